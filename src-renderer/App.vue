@@ -2,32 +2,32 @@
 import { useTitle } from '@vueuse/core';
 import { ConfigProvider } from 'reka-ui';
 import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
-import { defineCommands, listenForKeys } from './commands/registry.ts';
-import { bookmarkCommands } from './features/bookmarks/bookmark-commands.ts';
+import { defineCommands, listenForShortcuts } from './commands/registry.ts';
+import { createBookmarkCommands } from './features/bookmarks/bookmark-commands.ts';
 import BookmarkDialog from './features/bookmarks/BookmarkDialog.vue';
-import { clusterCommands } from './features/cluster/cluster-commands.ts';
-import { membershipCommands } from './features/cluster/member-commands.ts';
-import { compareCommands } from './features/compare/compare-commands.ts';
+import { createClusterCommands } from './features/cluster/cluster-commands.ts';
+import { createMembershipCommands } from './features/cluster/member-commands.ts';
+import { createStartComparisonCommands } from './features/compare/compare-commands.ts';
 import CompareDialog from './features/compare/CompareDialog.vue';
 import RunSummaryBar from './features/ending/RunSummaryBar.vue';
 import ExercisePanel from './features/exercises/ExercisePanel.vue';
 import { useExercisesStore } from './features/exercises/exercises-store.ts';
 import ExportDialog from './features/exchange/ExportDialog.vue';
 import ImportBars from './features/exchange/ImportBars.vue';
-import { faultCommands } from './features/faults/fault-commands.ts';
+import { createFaultCommands } from './features/faults/fault-commands.ts';
 import InjectDialog from './features/faults/InjectDialog.vue';
 import PartitionDialog from './features/faults/PartitionDialog.vue';
-import { followingCommands } from './features/following/following-commands.ts';
+import { createFollowCommands } from './features/following/following-commands.ts';
 import FollowPrompt from './features/following/FollowPrompt.vue';
-import { forkCommands } from './features/fork/fork-commands.ts';
+import { createForkCommands } from './features/fork/fork-commands.ts';
 import ForkDialog from './features/fork/ForkDialog.vue';
 import { syncUrl } from './features/places/sync-url.ts';
-import { linkCommands } from './features/places/link-commands.ts';
+import { createLinkCommands } from './features/places/link-commands.ts';
 import LinkPrompt from './features/places/LinkPrompt.vue';
-import { playbackCommands } from './features/playback/playback-commands.ts';
-import { reportCommands } from './features/report/report-commands.ts';
+import { createPlaybackCommands } from './features/playback/playback-commands.ts';
+import { createReportCommands } from './features/report/report-commands.ts';
 import ReportDialog from './features/report/ReportDialog.vue';
-import { rerunCommands } from './features/runs/rerun-commands.ts';
+import { createRerunCommands } from './features/runs/rerun-commands.ts';
 import RerunDialog from './features/runs/RerunDialog.vue';
 import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
@@ -39,7 +39,7 @@ import NavigationRail from './shell/NavigationRail.vue';
 import NoticeBars from './shell/NoticeBars.vue';
 import RunBar from './shell/RunBar.vue';
 import StatusBar from './shell/StatusBar.vue';
-import { windowCommands } from './shell/window-commands.ts';
+import { createAppCommands } from './shell/window-commands.ts';
 import { useAppearanceStore } from './stores/appearance.ts';
 import { useConnectionStore } from './stores/bridge.ts';
 import { useClusterState } from './stores/cluster-state.ts';
@@ -70,19 +70,19 @@ const nonce = document.querySelector<HTMLMetaElement>('meta[property=csp-nonce]'
 const current = computed(() => availableViews.get(view.needsRun && !run.runId ? 'home' : view.name));
 
 const disposers = [
-  defineCommands(playbackCommands()),
-  defineCommands(followingCommands()),
-  defineCommands(bookmarkCommands()),
-  defineCommands(linkCommands()),
-  defineCommands(clusterCommands()),
-  defineCommands(membershipCommands()),
-  defineCommands(faultCommands()),
-  defineCommands(windowCommands()),
-  defineCommands(reportCommands()),
-  defineCommands(compareCommands()),
-  defineCommands(forkCommands()),
-  defineCommands(rerunCommands()),
-  listenForKeys(window),
+  defineCommands(createPlaybackCommands()),
+  defineCommands(createFollowCommands()),
+  defineCommands(createBookmarkCommands()),
+  defineCommands(createLinkCommands()),
+  defineCommands(createClusterCommands()),
+  defineCommands(createMembershipCommands()),
+  defineCommands(createFaultCommands()),
+  defineCommands(createAppCommands()),
+  defineCommands(createReportCommands()),
+  defineCommands(createStartComparisonCommands()),
+  defineCommands(createForkCommands()),
+  defineCommands(createRerunCommands()),
+  listenForShortcuts(window),
   syncUrl(),
   announceElections(),
 ];

@@ -10,9 +10,9 @@ import { copyFileSync, existsSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { open, PAINTED_MS_MAX, quit } from './installed/app.ts';
 import { inBareDebian, mountSystem } from './installed/bare-debian.ts';
-import { demandNothingLeft } from './installed/leftovers.ts';
-import { demand, Machine, USER } from './installed/machine.ts';
-import { upgradeUnderIt, useIt } from './installed/use.ts';
+import { checkNoLeftovers } from './installed/leftovers.ts';
+import { reportCheck, Machine, USER } from './installed/machine.ts';
+import { checkUpgradeWhileRunning, checkInstalledApp } from './installed/use.ts';
 
 /** The packages that every desktop has for its menu, file types and links. */
 const OF_A_DESKTOP = ['libglib2.0-bin', 'shared-mime-info', 'desktop-file-utils'];
@@ -32,7 +32,7 @@ async function startOften(machine: Machine, starts: number): Promise<void> {
     await quit(machine, opened);
   }
   const slowest = Math.round(Math.max(...times));
-  demand(`${starts} starts, the slowest ${slowest} ms`, slowest < PAINTED_MS_MAX);
+  reportCheck(`${starts} starts, the slowest ${slowest} ms`, slowest < PAINTED_MS_MAX);
 }
 
 async function tryOn(machine: Machine, file: string, starts: number): Promise<void> {
@@ -41,12 +41,12 @@ async function tryOn(machine: Machine, file: string, starts: number): Promise<vo
   machine.addUser();
   try {
     const result = machine.asUser('quorum-lab run leader-crash --json 2>>~/said');
-    demand('a new user runs a scenario on real processes', (JSON.parse(result) as { ok: boolean }).ok);
+    reportCheck('a new user runs a scenario on real processes', (JSON.parse(result) as { ok: boolean }).ok);
     machine.install(...OF_A_DESKTOP);
     await machine.startDisplay();
-    await useIt(machine);
+    await checkInstalledApp(machine);
     if (starts > 0) await startOften(machine, starts);
-    await upgradeUnderIt(machine, file);
+    await checkUpgradeWhileRunning(machine, file);
   } catch (error) {
     tell(error);
   } finally {
@@ -56,7 +56,7 @@ async function tryOn(machine: Machine, file: string, starts: number): Promise<vo
     for (const { pid } of machine.appProcesses()) process.kill(pid, 'SIGKILL');
     machine.asRoot('apt-get', 'purge', '--yes', '--quiet', 'quorum-lab');
     try {
-      demandNothingLeft(machine);
+      checkNoLeftovers(machine);
     } finally {
       machine.asRoot('userdel', '--remove', USER);
     }

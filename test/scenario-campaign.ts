@@ -14,11 +14,15 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import type { TraceCheck } from '../src-main/checks/model/verdict.ts';
+import type { TraceCheckResult } from '../src-main/checks/model/verdict.ts';
 import type { Engine, ScenarioResult } from '../src-main/scenarios/evaluate-scenario.ts';
 import type { ProtocolId } from '../src-main/consensus/protocols.ts';
-import { applicableProtocols } from '../src-main/scenarios/cluster-setup.ts';
-import { bugScenarios, shippedScenarios, type ShippedScenario } from '../src-main/scenarios/scenario.ts';
+import { listApplicableProtocols } from '../src-main/scenarios/cluster-setup.ts';
+import {
+  listPlantedBugScenarios,
+  listBuiltInScenarios,
+  type BuiltInScenario,
+} from '../src-main/scenarios/scenario.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 const { values, positionals } = parseArgs({
@@ -80,7 +84,7 @@ function complaintsOf(result: Partial<ScenarioResult>, { code, stderr }: Ended):
 async function complaintsOfTrace(trace: string, found: readonly string[]): Promise<string[]> {
   const { code, stdout, stderr } = await lab('check', trace, '--json');
   if (stdout === '') return [`the saved trace: ${stderr.trim()}`];
-  const { rules, linearizability } = JSON.parse(stdout) as TraceCheck;
+  const { rules, linearizability } = JSON.parse(stdout) as TraceCheckResult;
   const violated = rules.filter(({ verdict }) => verdict === 'violated').map(({ id }) => id);
   const isSame = found.length === 0 ? code === 0 : found.some((rule) => violated.includes(rule));
   return isSame
@@ -114,10 +118,10 @@ async function held({ name, engine, seed, protocol, sound }: Run): Promise<boole
  * Lists a scenario's runs for each protocol: one per round on real processes, each with its own seed, and one
  * in the simulation.
  */
-function runsOf({ name, scenario }: ShippedScenario, sound = false): Run[] {
+function runsOf({ name, scenario }: BuiltInScenario, sound = false): Run[] {
   const { engines, workload } = scenario;
   const places = workload.clients >= MANY_CLIENTS ? 2 : 1;
-  return applicableProtocols(scenario).flatMap((protocol) => {
+  return listApplicableProtocols(scenario).flatMap((protocol) => {
     const of = { name, protocol, sound, places };
     return [
       ...Array.from({ length: Number(rounds) }, (_, at): Run => ({ ...of, engine: 'process', seed: at + 1 })),
@@ -132,8 +136,10 @@ function isAsked(name: string, group: string): boolean {
   return asked.length === 0 || asked.includes(name) || asked.includes(group);
 }
 
-const shipped = shippedScenarios().filter(({ name }) => isAsked(name, name === 'random' ? name : 'shipped'));
-const bugs = bugScenarios().filter(({ name }) => isAsked(name, 'bugs'));
+const shipped = listBuiltInScenarios().filter(({ name }) =>
+  isAsked(name, name === 'random' ? name : 'shipped'),
+);
+const bugs = listPlantedBugScenarios().filter(({ name }) => isAsked(name, 'bugs'));
 const waiting = [
   ...shipped
     .toSorted((a, b) => Number(a.name === 'random') - Number(b.name === 'random'))

@@ -20,7 +20,7 @@ import { etcd } from './servers/etcd.ts';
 import { checkLongLogs } from './servers/long-logs.ts';
 import { nomad } from './servers/nomad.ts';
 import type { Program } from './servers/program.ts';
-import { suffer } from './servers/story.ts';
+import { injectFaults } from './servers/story.ts';
 import { vault } from './servers/vault.ts';
 
 const PROGRAMS: readonly Program[] = [etcd, consul, nomad, vault];
@@ -51,7 +51,7 @@ async function tryOut(program: Program, folder: string): Promise<Cluster> {
   console.log(`${program.name} ${versionOf(program)}`);
   const cluster = await Cluster.start(program, folder);
   try {
-    await suffer(program, cluster);
+    await injectFaults(program, cluster);
     for (const member of cluster.members) await cluster.stop(member);
   } finally {
     await cluster.end();

@@ -13,7 +13,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { PROTOCOLS, type ProtocolId } from '../src-main/consensus/protocols.ts';
-import { simulatedBugsOf } from '../src-main/simulation/schedule/bias.ts';
+import { listSimulatedBugs } from '../src-main/simulation/schedule/bias.ts';
 
 interface Report {
   violations: { seed: number; rule: string; shrunkEvents: number; trace: string; text: string }[];
@@ -73,7 +73,7 @@ const hashes = ['1', '2', '2'].map(
 );
 say(new Set(hashes).size === 1, `same hash with 1, 2 and 2 workers: ${[...new Set(hashes)].join(' ')}`);
 const planted = (Object.keys(PROTOCOLS) as ProtocolId[]).flatMap((protocol) =>
-  simulatedBugsOf(protocol).map((bug) => ({ protocol, bug })),
+  listSimulatedBugs(protocol).map((bug) => ({ protocol, bug })),
 );
 for (const { protocol, bug } of planted) {
   for (const seed of [first, first + 1_000_000, first + 2_000_000]) {

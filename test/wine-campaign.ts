@@ -6,15 +6,15 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { TraceCheck } from '../src-main/checks/model/verdict.ts';
+import type { TraceCheckResult } from '../src-main/checks/model/verdict.ts';
 import { ensureBuilt } from '../src-main/desktop/launcher/build.ts';
-import { addSqlite } from '../src-main/desktop/packaging/app.ts';
+import { copySqliteModule } from '../src-main/desktop/packaging/app.ts';
 import { stagePackageFiles } from '../src-main/desktop/packaging/stage.ts';
 import type { ScenarioResult } from '../src-main/scenarios/evaluate-scenario.ts';
 import { openDatabase } from '../src-main/trace/sqlite.ts';
 import { cached } from './e2e/runtime/cache.ts';
 import { runCommand } from './e2e/runtime/command.ts';
-import { demand, until } from './installed/machine.ts';
+import { reportCheck, until } from './installed/machine.ts';
 import { inWine, type Wine } from './package/wine.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
@@ -75,7 +75,7 @@ class WindowsLab {
     this.#node = node;
     this.folder = path.join(wine.prefix, 'drive_c', 'Quorum Lab');
     stagePackageFiles(root, this.folder);
-    addSqlite(root, this.folder, { platform: 'win32', arch: 'x64' });
+    copySqliteModule(root, this.folder, { platform: 'win32', arch: 'x64' });
     mkdirSync(this.path('home'));
   }
 
@@ -129,7 +129,7 @@ class WindowsLab {
 async function recordAndCheck(lab: WindowsLab): Promise<void> {
   const run = await lab.json<ScenarioResult>('run', 'leader-crash', '--trace', 'crash.qlab');
   const { operations, elections, trace } = run;
-  demand(
+  reportCheck(
     `run leader-crash: ${elections.length} elections, ${operations.acknowledged} operations acknowledged, ${operations.lost} lost`,
     run.ok &&
       elections.length >= 2 &&
@@ -138,10 +138,10 @@ async function recordAndCheck(lab: WindowsLab): Promise<void> {
       trace.complete &&
       trace.gaps === 0,
   );
-  const isClean = ({ rules, linearizability }: TraceCheck): boolean =>
+  const isClean = ({ rules, linearizability }: TraceCheckResult): boolean =>
     rules.every(({ verdict }) => verdict === 'holds') && linearizability.verdict === 'linearizable';
-  const check = await lab.json<TraceCheck>('check', 'crash.qlab');
-  demand(`check: ${check.rules.length} rules hold, and the history is linearizable`, isClean(check));
+  const check = await lab.json<TraceCheckResult>('check', 'crash.qlab');
+  reportCheck(`check: ${check.rules.length} rules hold, and the history is linearizable`, isClean(check));
 
   const exported = await lab.json<{ events: number }>(
     'trace',
@@ -159,9 +159,10 @@ async function recordAndCheck(lab: WindowsLab): Promise<void> {
     '--out',
     'imported.qlab',
   );
-  demand(
+  reportCheck(
     `trace import: ${imported.events} of ${exported.events} exported events, and the new trace passes the check`,
-    imported.events === exported.events && isClean(await lab.json<TraceCheck>('check', 'imported.qlab')),
+    imported.events === exported.events &&
+      isClean(await lab.json<TraceCheckResult>('check', 'imported.qlab')),
   );
 }
 
@@ -171,12 +172,12 @@ async function simulateAndSolve(lab: WindowsLab): Promise<void> {
     '--schedules',
     '50',
   );
-  demand(
+  reportCheck(
     `simulate: ${schedules} schedules, ${violations.length} violations`,
     schedules === 50 && violations.length === 0,
   );
   const { solved } = await lab.json<{ solved: boolean }>('exercise', 'run', 'see-an-election');
-  demand('exercise run see-an-election: solved on real processes', solved);
+  reportCheck('exercise run see-an-election: solved on real processes', solved);
 }
 
 async function refusePauses(lab: WindowsLab): Promise<void> {
@@ -187,7 +188,7 @@ async function refusePauses(lab: WindowsLab): Promise<void> {
     ['experiment', 'coordinated-omission', '--engine', 'process'],
   ]) {
     const { code, stderr } = await lab.run(...args);
-    demand(
+    reportCheck(
       `${args.join(' ')}: refused with exit code 2 before anything is written`,
       code === 2 && stderr.includes('no SIGSTOP') && files() === before,
     );
@@ -200,7 +201,7 @@ async function refusePauses(lab: WindowsLab): Promise<void> {
     '--seed',
     '1',
   );
-  demand('run membership-crashes --engine simulation: passes', ok);
+  reportCheck('run membership-crashes --engine simulation: passes', ok);
 }
 
 async function losePower(lab: WindowsLab): Promise<void> {
@@ -215,7 +216,7 @@ async function losePower(lab: WindowsLab): Promise<void> {
       .pluck()
       .all()
       .join(', ');
-    demand(
+    reportCheck(
       `a power loss is recorded as a kill, not a crash: n1 was ${reasons}`,
       ok && reasons === 'killed, stopped',
     );
@@ -231,7 +232,7 @@ async function killTheLab(lab: WindowsLab): Promise<void> {
   const running = lab.processes.length;
   child.kill('SIGKILL');
   await lab.allExited('run leader-crash');
-  demand(
+  reportCheck(
     `no command left a process behind, nor did a lab that was killed with ${running} processes running`,
     running > 5,
   );

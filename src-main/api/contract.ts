@@ -2,27 +2,27 @@
  * The API between the UI and the backend, used over both Electron IPC and WebSocket. Every call names its
  * run, because the backend has no "current" trace. The UI never sends SQL or file paths.
  */
-import type { CheckProgress, TraceCheck } from '../checks/model/verdict.ts';
-import type { ListedClaim } from '../experiments/model/claim.ts';
+import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
+import type { ClaimListItem } from '../experiments/model/claim.ts';
 import type {
   ExperimentSummary,
-  TimeoutRange,
-  PointTrials,
+  ElectionTimeoutRange,
+  GridPointTrials,
   PublishedCurves,
   ResultsId,
-  ResultsOutcome,
+  ExperimentResults,
   ResultsSummary,
   RunningExperiment,
   TrialEngine,
 } from '../experiments/model/results.ts';
-import type { Student } from '../exercises/model/results.ts';
+import type { StudentSubmission } from '../exercises/model/results.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import type { ExportFormat, ExportTable } from '../trace/model/exchange-formats.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import type { ForkedFrom, QueryName, TraceStatus } from '../trace/model/queries.ts';
+import type { ForkSourceRun, QueryName, TraceStatus } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
-import type { CourseSummary, ExerciseAttempt, ExerciseNote } from './exercise-types.ts';
+import type { CourseSummary, ExerciseAttempt, StudentActionRecord } from './exercise-types.ts';
 
 /** The id of a run, a UUIDv7. */
 export type RunId = string;
@@ -70,11 +70,11 @@ export interface RunSummary {
   /** The number of rule violations found. Absent while the run is live. */
   findings?: number;
   /** The run and time that this run was forked from. */
-  forkedFrom?: ForkedFrom;
+  forkedFrom?: ForkSourceRun;
   /** Present if a scenario was run on this machine and has finished. */
   verdict?: ScenarioVerdict;
   /** The verification status of an external trace, which can be used while it is being verified. */
-  verification?: Verification;
+  verification?: TraceVerificationStatus;
 }
 
 /** Whether a run met its scenario's expectations, as `quorum-lab run` reports it. */
@@ -91,7 +91,7 @@ export interface ScenarioVerdict {
 /**
  * The status of an external trace's integrity check, for which a separate process reads the whole file once.
  */
-export type Verification =
+export type TraceVerificationStatus =
   | { state: 'waiting' }
   | { state: 'verifying'; share: number; bytes: number; ofBytes: number }
   | { state: 'sound' }
@@ -105,12 +105,12 @@ export interface IncomingTrace {
   ofBytes: number;
 }
 
-export interface Timers {
+export interface TimerOptions {
   electionTimeoutMs: { min: number; max: number };
   heartbeatMs: number;
 }
 
-export interface ProfileSummary extends Timers {
+export interface ProfileSummary extends TimerOptions {
   name: string;
   title: string;
   description: string;
@@ -127,7 +127,7 @@ export interface ScenarioSummary {
 }
 
 /** Recording options for any run on real processes. */
-export interface RecordingRequest {
+export interface RecordingLimitOptions {
   /**
    * Stops the run gracefully when its trace reaches this size. By default, it stops only when the disk is
    * nearly full.
@@ -135,13 +135,13 @@ export interface RecordingRequest {
   traceBytesMax?: number;
 }
 
-export interface NewRun extends RecordingRequest {
+export interface NewRunRequest extends RecordingLimitOptions {
   nodes: number;
   /** Defaults to Raft. */
   protocol?: ProtocolId;
   profile: string;
   /** Overrides the profile's timers. */
-  options?: Partial<Timers>;
+  options?: Partial<TimerOptions>;
   title?: string;
   seed?: number;
   /** The initial number of workload clients. */
@@ -149,10 +149,10 @@ export interface NewRun extends RecordingRequest {
 }
 
 /** A request to fork a run at a point in time. Omitted settings keep their original values. */
-export interface ForkRequest extends RecordingRequest {
+export interface ForkRequest extends RecordingLimitOptions {
   runId: RunId;
   atNs: number;
-  options?: Partial<Timers> & { preVote?: boolean; checkQuorum?: boolean };
+  options?: Partial<TimerOptions> & { preVote?: boolean; checkQuorum?: boolean };
   /** The seed for all random choices after the fork point. */
   seed?: number;
   /** Whether to keep the actions that a simulated run had planned after the fork point. */
@@ -178,7 +178,7 @@ export interface ForkResponse {
 /**
  * A request to run a recorded run again with different settings. Omitted settings keep their original values.
  */
-export interface RerunRequest extends RecordingRequest {
+export interface RerunRequest extends RecordingLimitOptions {
   runId: RunId;
   protocol?: ProtocolId;
   profile?: string;
@@ -248,8 +248,8 @@ export interface ExportResponse {
 }
 
 /** The progress of checking a trace, with the result once it is finished. */
-export interface CheckSnapshot extends CheckProgress {
-  check: TraceCheck | null;
+export interface TraceCheckStatus extends CheckProgress {
+  check: TraceCheckResult | null;
 }
 
 export interface HelpPageSummary {
@@ -260,18 +260,18 @@ export interface HelpPageSummary {
 }
 
 /** Maps each API method to its parameters and result. */
-export interface LabMethods {
+export interface ApiMethods {
   capabilities: { params: object; answer: Capabilities };
   listRuns: { params: object; answer: { runs: RunSummary[] } };
   listProfiles: { params: object; answer: { profiles: ProfileSummary[] } };
   listScenarios: { params: object; answer: { scenarios: ScenarioSummary[] } };
-  startRun: { params: NewRun; answer: StartedRun };
+  startRun: { params: NewRunRequest; answer: StartedRun };
   /**
    * Starts a bundled scenario as a live run. With `stopAtFinding`, the cluster is frozen at the first rule
    * violation.
    */
   startScenario: {
-    params: { name: string; stopAtFinding?: boolean } & RecordingRequest;
+    params: { name: string; stopAtFinding?: boolean } & RecordingLimitOptions;
     answer: StartedRun;
   };
   /**
@@ -279,7 +279,7 @@ export interface LabMethods {
    * line and column.
    */
   startOwnScenario: {
-    params: { file: string; text: string; stopAtFinding?: boolean } & RecordingRequest;
+    params: { file: string; text: string; stopAtFinding?: boolean } & RecordingLimitOptions;
     answer: StartedRun;
   };
   /** Lists the exercises in the order in which they are meant to be done. */
@@ -294,20 +294,20 @@ export interface LabMethods {
   /** Returns the results file for the student to submit. `name` may be empty. */
   handInResults: { params: { name: string }; answer: { file: string; text: string } };
   /** Parses a submitted results file. If it is invalid, the error gives the line and column. */
-  readResults: { params: { file: string; text: string }; answer: { student: Student } };
+  readResults: { params: { file: string; text: string }; answer: { student: StudentSubmission } };
   /**
    * Resets the machine for the next student by moving the results and recorded attempts to the trash folder.
    */
   nextGroup: { params: object; answer: CourseSummary };
   /** Sets up an exercise's cluster for the student. If `shown` is true, the app demonstrates the solution. */
-  startExercise: { params: { name: string; shown?: boolean } & RecordingRequest; answer: StartedRun };
+  startExercise: { params: { name: string; shown?: boolean } & RecordingLimitOptions; answer: StartedRun };
   /**
    * Returns the progress of a live or saved attempt, or null if the run is not an exercise. For a live run,
    * the most recent events are not graded yet.
    */
   exerciseAttempt: { params: { runId: RunId }; answer: { attempt: ExerciseAttempt | null } };
   /** Records a student's action in the trace, where the grader reads it. */
-  noteInExercise: { params: { runId: RunId; note: ExerciseNote }; answer: object };
+  noteInExercise: { params: { runId: RunId; note: StudentActionRecord }; answer: object };
   /**
    * Performs the action of an exercise button. Returns once the action has started, and rejects if it is not
    * possible.
@@ -364,7 +364,7 @@ export interface LabMethods {
    */
   addExperiment: { params: { file: string; text: string }; answer: { experiment: ExperimentSummary } };
   /** Creates and saves an experiment that compares ranges of election timeouts. */
-  compareTimeouts: { params: { ranges: TimeoutRange[] }; answer: { experiment: ExperimentSummary } };
+  compareTimeouts: { params: { ranges: ElectionTimeoutRange[] }; answer: { experiment: ExperimentSummary } };
   /** Removes a user's experiment but keeps its results. */
   removeExperiment: { params: { name: string }; answer: object };
   /** Lists the measurement curves from published papers that can be overlaid on experiment results. */
@@ -387,18 +387,18 @@ export interface LabMethods {
    */
   experimentOutcome: {
     params: { resultsId: ResultsId; reference?: number | undefined };
-    answer: ResultsOutcome;
+    answer: ExperimentResults;
   };
   /** Returns the per-trial values of the given measures. */
   experimentTrials: {
     params: { resultsId: ResultsId; measures: string[] };
-    answer: { points: PointTrials[] };
+    answer: { points: GridPointTrials[] };
   };
   /**
    * Lists the claims (statements from an introductory article on Paxos and Raft that the app can test) with
    * their latest verdicts.
    */
-  listClaims: { params: object; answer: { claims: ListedClaim[] } };
+  listClaims: { params: object; answer: { claims: ClaimListItem[] } };
   /**
    * Runs the experiments that test the article's claims with the given ids, or all claims if the list is
    * empty. They are simulated where possible. An identical run that was interrupted is resumed.
@@ -415,15 +415,15 @@ export interface LabMethods {
   listHelp: { params: object; answer: { pages: HelpPageSummary[] } };
   help: { params: { name: string }; answer: { markdown: string } };
 }
-export type MethodName = keyof LabMethods;
-export type MethodParams<M extends MethodName> = LabMethods[M]['params'];
-export type MethodResult<M extends MethodName> = LabMethods[M]['answer'];
+export type MethodName = keyof ApiMethods;
+export type MethodParams<M extends MethodName> = ApiMethods[M]['params'];
+export type MethodResult<M extends MethodName> = ApiMethods[M]['answer'];
 
 /**
  * Maps each stream to its parameters and snapshot type. Only the latest snapshot is sent, at most 30 times
  * per second, and only after the previous one was acknowledged.
  */
-export interface LabStreams {
+export interface ApiStreams {
   live: { params: { runId: RunId }; snapshot: LiveSnapshot };
   /** The list of runs, sent whenever it changes. */
   runs: { params: object; snapshot: { runs: RunSummary[]; incoming?: IncomingTrace[] } };
@@ -444,8 +444,8 @@ export interface LabStreams {
    *
    * `initial` is the initial value for an imported history, as EDN or plain text.
    */
-  checkRun: { params: { runId: RunId; initial?: string }; snapshot: CheckSnapshot };
+  checkRun: { params: { runId: RunId; initial?: string }; snapshot: TraceCheckStatus };
 }
-export type StreamName = keyof LabStreams;
-export type StreamParams<S extends StreamName> = LabStreams[S]['params'];
-export type StreamSnapshot<S extends StreamName> = LabStreams[S]['snapshot'];
+export type StreamName = keyof ApiStreams;
+export type StreamParams<S extends StreamName> = ApiStreams[S]['params'];
+export type StreamSnapshot<S extends StreamName> = ApiStreams[S]['snapshot'];

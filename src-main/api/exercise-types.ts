@@ -1,5 +1,5 @@
 /** The exercise types that the API sends to the UI. */
-import type { AttemptGrade, OfferAnswer } from '../exercises/model/graded.ts';
+import type { AttemptGrade, ExerciseButtonResult } from '../exercises/model/graded.ts';
 import type { RunAnnotation } from '../trace/model/commands.ts';
 
 export interface ExerciseSummary {
@@ -31,7 +31,7 @@ export interface CourseSummary {
 }
 
 /** An action of the student that is recorded in the trace. */
-export type ExerciseNote =
+export type StudentActionRecord =
   | Extract<RunAnnotation, { kind: 'answer' | 'hint' | 'stuck' }>
   | { kind: 'point'; event: string };
 
@@ -50,7 +50,7 @@ export interface ExerciseAttempt extends ExerciseSummary {
     isBonus: boolean;
     isNow: boolean;
     /** The result of the last click. */
-    answer: OfferAnswer | null;
+    answer: ExerciseButtonResult | null;
   }[];
   /** Increasingly specific hints: where to look, what to do, and what to click. */
   hints: string[];

@@ -12,7 +12,7 @@ export type * from '../trace/model/log-window.ts';
 export type * from '../trace/model/queries.ts';
 export type * from '../trace/model/timeline-rows.ts';
 export type * from '../trace/model/rows.ts';
-export { leaderlessMs } from '../trace/model/leaderless-periods.ts';
+export { getLeaderlessTimeMs } from '../trace/model/leaderless-periods.ts';
 export type * from '../trace/model/state.ts';
 export { getAppliedIndex, formatEntryTerm, getRecordedIndex } from '../trace/model/state.ts';
 export { parseRecordedCommand } from '../trace/model/parse-recorded-command.ts';
@@ -36,19 +36,28 @@ export { describeCommand } from '../trace/model/describe-command.ts';
 export { readDeclaredFormat } from '../trace/model/file-formats.ts';
 export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../trace/model/text-decoding.ts';
 export type * from '../checks/model/verdict.ts';
-export { describeRepeats, groupFindings, RELATED_FINDINGS } from '../checks/model/finding-groups.ts';
+export {
+  describeOmittedFindings,
+  groupFindings,
+  RELATED_FINDINGS_HEADING,
+} from '../checks/model/finding-groups.ts';
 export type { RuleFindings } from '../checks/model/finding-groups.ts';
-export type { ExplainedOperation, Explanation } from '../checks/model/linearizability/explain.ts';
-export { LINEARIZABILITY, RULE_BOOK, describeRule, rulesForProtocol } from '../checks/model/rule-book.ts';
-export type { RuleText } from '../checks/model/rule-book.ts';
+export type { ExplainedOperation, ViolationExplanation } from '../checks/model/linearizability/explain.ts';
+export {
+  LINEARIZABILITY_CHECK_ID,
+  RULE_DEFINITIONS,
+  describeRule,
+  listRulesForProtocol,
+} from '../checks/model/rule-book.ts';
+export type { RuleDescription } from '../checks/model/rule-book.ts';
 export { describeStaleness } from '../checks/model/staleness.ts';
 export { formatEffectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
 export { sortAscending, quantile } from '../experiments/statistics/quantiles.ts';
-export type { Configuration, ProgressState, ReadMode } from '../consensus/replica.ts';
+export type { Configuration, FollowerProgressState, ReadMode } from '../consensus/replica.ts';
 export type { Entry, LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
 export * from '../trace/model/exchange-formats.ts';
-export type { OutlineScope, OutlineStep } from '../trace/model/run-outline.ts';
+export type { RunComparisonScope, ComparedEvent } from '../trace/model/run-outline.ts';
 export * from '../trace/model/divergence.ts';
 export * from '../trace/model/faults/fault.ts';
 export { faultSchema } from '../trace/model/faults/fault-schema.ts';
@@ -56,19 +65,19 @@ export * from '../trace/model/faults/links.ts';
 export * from '../trace/model/faults/regions.ts';
 export * from '../trace/model/faults/failpoint-names.ts';
 export { canCommit } from '../trace/model/can-commit.ts';
-export { holdsBackMessages, blocksLink } from '../trace/model/faults/blocking.ts';
+export { isMessageHoldingFault, blocksLink } from '../trace/model/faults/blocking.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';
 export * from '../trace/model/faults/describe-fault.ts';
 export { parseRecordedFault } from '../trace/model/faults/recorded-fault.ts';
 export {
   hasBallots,
   isLeaderlessProtocol,
-  whyUnsupported,
+  getUnsupportedCommandReason,
   getMessageTypeInfo,
-  messageGroups,
+  getMessageGroups,
   MESSAGE_TYPES,
   PROTOCOL_IDS,
-  protocolName,
+  getProtocolName,
   PROTOCOL_INFO,
   getVocabulary,
 } from '../trace/model/protocols.ts';
@@ -77,8 +86,13 @@ export { capitalize, RAFT_VOCABULARY } from '../trace/model/protocol-vocabulary.
 export type { ProtocolVocabulary } from '../trace/model/protocol-vocabulary.ts';
 export type { ProtocolId } from '../consensus/protocols.ts';
 export type { MessageType } from '../trace/model/protocols.ts';
-export type { MessageMark } from '../trace/model/message-type-info.ts';
+export type { MessageSymbol } from '../trace/model/message-type-info.ts';
 export * from '../experiments/model/claim.ts';
 export type * from '../exercises/model/graded.ts';
 export type * from '../exercises/model/results.ts';
-export { distinctStudents, resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';
+export {
+  mergeSubmissionsByStudent,
+  buildStudentResultRows,
+  formatResultsAsCsv,
+  findSubmissionWarnings,
+} from '../exercises/model/result-rows.ts';

@@ -5,6 +5,6 @@ export const QUERY_ROWS_MAX = 5_000;
 export const SCENARIO_CHARS_MAX = 100 * 1024;
 export const SETTINGS_CHARS_MAX = 100 * 1024;
 /** The maximum length of an exercise pack or a student's results file. */
-export const WORKSHOP_CHARS_MAX = 200 * 1024;
-export const CALL_BYTES_MAX = 256 * 1024;
+export const MAX_EXERCISE_FILE_CHARS = 200 * 1024;
+export const MAX_API_CALL_BYTES = 256 * 1024;
 export const REPORT_BYTES_MAX = 64 * 1024 * 1024;

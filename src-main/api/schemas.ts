@@ -1,17 +1,21 @@
 /** Validates every call from the UI against its schema. This is the only place where API input is checked. */
 import { z } from 'zod';
-import { EXPERIMENT_CHARS_MAX, TIMEOUT_MS, TRIALS_MAX } from '../experiments/model/results.ts';
+import {
+  EXPERIMENT_FILE_CHARS_MAX,
+  ELECTION_TIMEOUT_LIMITS_MS,
+  TRIALS_MAX,
+} from '../experiments/model/results.ts';
 import { commandSchema } from '../trace/model/command-schema.ts';
 import { EXPORT_FORMATS, EXPORT_TABLES } from '../trace/model/exchange-formats.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
-import type { WindowReport } from './bridge.ts';
+import type { GeneratedReport } from './bridge.ts';
 import type { MethodName, MethodParams, StreamName, StreamParams } from './contract.ts';
 import {
   QUERY_ROWS_MAX,
   REPORT_BYTES_MAX,
   SCENARIO_CHARS_MAX,
   SETTINGS_CHARS_MAX,
-  WORKSHOP_CHARS_MAX,
+  MAX_EXERCISE_FILE_CHARS,
 } from './limits.ts';
 
 // Turn off Zod's code generation, because even its test for `eval` support would violate the UI's content
@@ -39,7 +43,9 @@ const span = { fromNs: ns, toNs: ns };
 
 const workshopFile = z.strictObject({
   file: z.string().min(1).max(255),
-  text: z.string().max(WORKSHOP_CHARS_MAX, `the file must have at most ${WORKSHOP_CHARS_MAX} characters`),
+  text: z
+    .string()
+    .max(MAX_EXERCISE_FILE_CHARS, `the file must have at most ${MAX_EXERCISE_FILE_CHARS} characters`),
 });
 
 const term = z.number().int().min(0);
@@ -168,7 +174,7 @@ const resultsId = z
   .string()
   .max(200)
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]*(\/[A-Za-z0-9][A-Za-z0-9._-]*){1,2}$/, 'invalid results id');
-const timeout = z.number().min(TIMEOUT_MS.min).max(TIMEOUT_MS.max);
+const timeout = z.number().min(ELECTION_TIMEOUT_LIMITS_MS.min).max(ELECTION_TIMEOUT_LIMITS_MS.max);
 const timeoutRange = z
   .strictObject({ minMs: timeout, maxMs: timeout })
   .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum timeout must not exceed the maximum');
@@ -305,7 +311,10 @@ const methodSchemas = {
     file: z.string().min(1).max(255),
     text: z
       .string()
-      .max(EXPERIMENT_CHARS_MAX, `an experiment file must have at most ${EXPERIMENT_CHARS_MAX} characters`),
+      .max(
+        EXPERIMENT_FILE_CHARS_MAX,
+        `an experiment file must have at most ${EXPERIMENT_FILE_CHARS_MAX} characters`,
+      ),
   }),
   compareTimeouts: z.strictObject({ ranges: z.array(timeoutRange).min(2).max(6) }),
   removeExperiment: z.strictObject({ name: experiment }),
@@ -378,8 +387,8 @@ export function parseSubscription(stream: unknown, params: unknown): ParsedSubsc
 }
 
 /** Validates a report from the UI. Throws {@link InvalidCallError} if it is invalid. */
-export function parseReport(given: unknown): WindowReport {
-  return parse(report, 'saveReport', given) as WindowReport;
+export function parseReport(given: unknown): GeneratedReport {
+  return parse(report, 'saveReport', given) as GeneratedReport;
 }
 
 function parse(schema: z.ZodType, name: string, params: unknown): unknown {

@@ -7,10 +7,10 @@ import path from 'node:path';
 import { Cluster } from '../cluster/cluster.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
-import { dropReason } from '../node/faults/link-filter.ts';
+import { formatDropReason } from '../node/faults/link-filter.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
-import { allLinks } from '../trace/model/faults/links.ts';
+import { listAllLinks } from '../trace/model/faults/links.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { createRunHeader } from '../scenarios/header.ts';
 import { findLeader, LiveState } from '../control/live-state.ts';
@@ -89,7 +89,7 @@ const TIMER_MS = 1;
  * Measures each fault on its own cluster. `folder` must exist, and files created in it are removed
  * afterwards.
  */
-export async function benchFaults(
+export async function benchmarkFaults(
   folder: string,
   onProgress: (line: string) => void,
 ): Promise<FaultBenchResult> {
@@ -97,11 +97,11 @@ export async function benchFaults(
   onProgress(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
   const loss = await measureLoss(folder);
   onProgress(`loss: ${(loss.share * 100).toFixed(2)} %`);
-  const oneWay = await measureOneWay(folder);
+  const oneWay = await measureOneWayPartition(folder);
   onProgress(
     `one-way partition: ${oneWay.along.delivered} delivered forward, ${oneWay.back.delivered} in reverse`,
   );
-  const rate = await measureRate(folder);
+  const rate = await measureRateLimit(folder);
   onProgress(`rate: ${Math.round(rate.measuredBytesPerSecond)} bytes per second`);
   return { delay, loss, oneWay, rate };
 }
@@ -137,12 +137,15 @@ export async function measureLoss(folder: string, messages = 12_000): Promise<Fa
     messages,
   });
   const lost = copies.filter(({ fate }) => fate !== 'delivered');
-  const byFault = dropReason({ id: fault, fault: { type: 'loss' } });
+  const byFault = formatDropReason({ id: fault, fault: { type: 'loss' } });
   const otherwise = lost.filter(({ reason }) => reason !== byFault).length;
   return { messages: copies.length, share: (lost.length - otherwise) / copies.length, otherwise };
 }
 
-export async function measureOneWay(folder: string, messages = 1_000): Promise<FaultBenchResult['oneWay']> {
+export async function measureOneWayPartition(
+  folder: string,
+  messages = 1_000,
+): Promise<FaultBenchResult['oneWay']> {
   const { copies, leader, follower } = await runWithFault(folder, {
     clients: 2,
     fault: (to, from) => ({ type: 'partition', links: [`${from}>${to}`] }),
@@ -159,7 +162,7 @@ export async function measureOneWay(folder: string, messages = 1_000): Promise<F
   return { along: count(follower, leader), back: count(leader, follower) };
 }
 
-export async function measureRate(folder: string, messages = 400): Promise<FaultBenchResult['rate']> {
+export async function measureRateLimit(folder: string, messages = 400): Promise<FaultBenchResult['rate']> {
   const bytesPerSecond = 20_000;
   const { copies, endedNs, leader, follower } = await runWithFault(folder, {
     // Heartbeats queue behind entries on the slow link. The follower must not start an election that deposes
@@ -266,7 +269,7 @@ function nodes(): NodeId[] {
 }
 
 function everyLink(): string[] {
-  return allLinks(nodes());
+  return listAllLinks(nodes());
 }
 
 function spreadOf(values: readonly number[]): MeanAndDeviation {

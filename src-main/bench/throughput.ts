@@ -10,10 +10,10 @@ import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { WorkloadMetrics } from '../node/node-messages.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import { randomSeed, createRunHeader } from '../scenarios/header.ts';
+import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
 import { LiveState } from '../control/live-state.ts';
 import { readProfile } from '../scenarios/profile.ts';
-import { operationTimeoutMs } from '../scenarios/run-scenario.ts';
+import { getOperationTimeoutMs } from '../scenarios/run-scenario.ts';
 
 export interface ThroughputPlan {
   nodes: number;
@@ -33,7 +33,7 @@ export interface ThroughputPlan {
   folder: string;
 }
 
-export interface ThroughputLevel {
+export interface ThroughputMeasurement {
   clients: number;
   opsPerSecond: number;
   /** The median latency from invocation to acknowledgement, measured in the client process. */
@@ -44,7 +44,7 @@ export interface ThroughputLevel {
   failed: number;
 }
 
-export interface TracedLevel extends ThroughputLevel {
+export interface TracedThroughputMeasurement extends ThroughputMeasurement {
   /** The number of events in the whole run, including the warm-up. */
   events: number;
   gaps: number;
@@ -60,8 +60,8 @@ export interface ThroughputResult {
   profile: string;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
-  traced: TracedLevel[];
-  untraced: ThroughputLevel[];
+  traced: TracedThroughputMeasurement[];
+  untraced: ThroughputMeasurement[];
 }
 
 export type TracingMode = 'traced' | 'untraced';
@@ -86,11 +86,11 @@ const SETTLE_MS = 500;
  */
 export async function measureThroughput(
   plan: ThroughputPlan,
-  onLevel: (mode: TracingMode, level: ThroughputLevel) => void,
+  onLevel: (mode: TracingMode, level: ThroughputMeasurement) => void,
   signal?: AbortSignal,
 ): Promise<ThroughputResult> {
-  const traced: TracedLevel[] = [];
-  const untraced: ThroughputLevel[] = [];
+  const traced: TracedThroughputMeasurement[] = [];
+  const untraced: ThroughputMeasurement[] = [];
   for (const [turn, clients] of plan.clients.entries()) {
     const modes: TracingMode[] = turn % 2 === 0 ? ['traced', 'untraced'] : ['untraced', 'traced'];
     for (const mode of modes) {
@@ -112,7 +112,7 @@ function headerOf(
   title: string,
 ): ReturnType<typeof createRunHeader> {
   const { protocol, options } = readProfile(profile, asked);
-  return createRunHeader({ title, protocol, profile, options, nodes, seed: randomSeed() });
+  return createRunHeader({ title, protocol, profile, options, nodes, seed: generateRandomSeed() });
 }
 
 async function measureLevel(
@@ -120,7 +120,7 @@ async function measureLevel(
   clients: number,
   mode: TracingMode,
   signal: AbortSignal | undefined,
-): Promise<TracedLevel> {
+): Promise<TracedThroughputMeasurement> {
   const header = headerOf(plan, `throughput, ${clients} clients, ${mode}`);
   const { options } = readProfile(plan.profile, plan.protocol);
   const folder = path.join(plan.folder, header.runId);
@@ -136,7 +136,7 @@ async function measureLevel(
         traceFile: path.join(folder, 'trace.qlab'),
         untraced: mode === 'untraced',
         unwatched: true,
-        operationTimeoutMs: operationTimeoutMs(options),
+        operationTimeoutMs: getOperationTimeoutMs(options),
       },
       {
         snapshot: (snapshot) => live.take(snapshot),

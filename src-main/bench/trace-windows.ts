@@ -37,7 +37,7 @@ const OPERATIONS_MAX = 500;
  * Returns time ranges at random positions for eight geometrically spaced zoom levels, from the whole run down
  * to microseconds.
  */
-export function generateWindows(
+export function generateTimeRanges(
   durationNs: Nanoseconds,
   random: () => number,
 ): { spanNs: Nanoseconds; windows: Window[] }[] {
@@ -57,7 +57,7 @@ export function generateWindows(
  * viewports' worth of data and leaves the responses as text. Queries about the whole run are excluded,
  * because the app makes them only once.
  */
-export async function queryWindow(
+export async function queryTimelineTimeRange(
   trace: ReaderProcess,
   { fromNs, toNs }: Window,
   endNs: Nanoseconds,

@@ -4,16 +4,16 @@
  */
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { Reaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
-import { randomStream } from '../node/random.ts';
+import { createSeededRandom } from '../node/random.ts';
 import { generateLongSchedule, runLongSchedule } from '../simulation/long-run.ts';
 import { SimulatedSpools } from '../simulation/spools.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import { queryWindow, generateWindows, type ZoomLevelResult } from './trace-windows.ts';
+import { queryTimelineTimeRange, generateTimeRanges, type ZoomLevelResult } from './trace-windows.ts';
 
 export interface TraceBenchPlan {
   events: number;
@@ -72,7 +72,7 @@ const STATES = 100;
  *
  * @param onProgress Receives progress messages.
  */
-export async function benchTrace(
+export async function benchmarkTrace(
   plan: TraceBenchPlan,
   onProgress: (text: string) => void,
 ): Promise<TraceBenchResult> {
@@ -84,7 +84,7 @@ export async function benchTrace(
   const recorded = await record(plan, spoolFolder);
   rmSync(spoolFolder, { recursive: true });
   onProgress('Querying the trace.');
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     const openMs = await measureOpening(plan.file, reaper);
     const asked = await measureAnswers(plan, reaper);
@@ -130,7 +130,7 @@ async function record(
   };
 }
 
-async function measureOpening(file: string, reaper: Reaper): Promise<number> {
+async function measureOpening(file: string, reaper: ChildProcessReaper): Promise<number> {
   let best = Infinity;
   for (let reader = 0; reader < READERS; reader++) {
     const startedMs = performance.now();
@@ -147,7 +147,7 @@ async function measureOpening(file: string, reaper: Reaper): Promise<number> {
  *
  * @throws If the trace that was just recorded is damaged.
  */
-async function measureVerification(file: string, bytes: number, reaper: Reaper): Promise<number> {
+async function measureVerification(file: string, bytes: number, reaper: ChildProcessReaper): Promise<number> {
   const startedMs = performance.now();
   const problems = await new TraceVerifier(file, reaper, () => undefined).ended;
   const seconds = (performance.now() - startedMs) / 1000;
@@ -156,8 +156,8 @@ async function measureVerification(file: string, bytes: number, reaper: Reaper):
   return round(bytes / 1e6 / seconds);
 }
 
-async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): Promise<Answers> {
-  const random = randomStream(seed);
+async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: ChildProcessReaper): Promise<Answers> {
+  const random = createSeededRandom(seed);
   const trace = await ReaderProcess.open(file, reaper);
   try {
     const info: TraceInfo = await trace.query('info', {});
@@ -169,11 +169,11 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): P
       states.push(performance.now() - startedMs);
     }
     const zooms: ZoomLevelResult[] = [];
-    for (const { spanNs, windows } of generateWindows(info.durationNs, random)) {
+    for (const { spanNs, windows } of generateTimeRanges(info.durationNs, random)) {
       const took: number[] = [];
       for (const window of windows) {
         const startedMs = performance.now();
-        await queryWindow(trace, window, info.durationNs);
+        await queryTimelineTimeRange(trace, window, info.durationNs);
         took.push(performance.now() - startedMs);
       }
       zooms.push({ spanNs, samples: took.length, p50Ms: quantile(took, 0.5), p95Ms: quantile(took, 0.95) });

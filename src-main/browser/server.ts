@@ -5,10 +5,10 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer } from 'ws';
-import { CALL_BYTES_MAX } from '../api/limits.ts';
+import { MAX_API_CALL_BYTES } from '../api/limits.ts';
 import { formatLink, parseLink } from '../api/links.ts';
-import { commandText } from '../runtime/command-text.ts';
-import { createLab, type Lab } from '../lab/lab.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
+import { createAppBackend, type AppBackend } from '../lab/lab.ts';
 import { UploadTooLargeError } from '../lab/upload.ts';
 import { getUiFolder, readUiFile } from '../lab/ui-files.ts';
 import { BrowserAuth } from './auth.ts';
@@ -19,7 +19,7 @@ const CLOSE_MS_MAX = 1_000;
 export interface BrowserHost {
   /** The address to open, with its one-time token. */
   address: string;
-  lab: Lab;
+  lab: AppBackend;
   close(): Promise<void>;
 }
 
@@ -37,7 +37,7 @@ export interface BrowserHostOptions {
  */
 export async function startBrowserHost(options: BrowserHostOptions): Promise<BrowserHost> {
   getUiFolder();
-  const lab = createLab({ kind: 'browser', log: options.log });
+  const lab = createAppBackend({ kind: 'browser', log: options.log });
   try {
     const links = await linksTo(lab, options.open);
     return await listen(lab, links, options.port);
@@ -47,7 +47,7 @@ export async function startBrowserHost(options: BrowserHostOptions): Promise<Bro
   }
 }
 
-async function linksTo(lab: Lab, open: readonly string[]): Promise<string[]> {
+async function linksTo(lab: AppBackend, open: readonly string[]): Promise<string[]> {
   const links: string[] = [];
   for (const item of open) {
     const isLink = item.startsWith('quorum-lab:');
@@ -60,7 +60,7 @@ async function linksTo(lab: Lab, open: readonly string[]): Promise<string[]> {
   return links;
 }
 
-async function listen(lab: Lab, links: string[], port: number): Promise<BrowserHost> {
+async function listen(lab: AppBackend, links: string[], port: number): Promise<BrowserHost> {
   const server = createServer();
   await new Promise<void>((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
@@ -78,7 +78,7 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
   });
   const bound = (server.address() as AddressInfo).port;
   const auth = new BrowserAuth(bound);
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: CALL_BYTES_MAX });
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_API_CALL_BYTES });
   server.on('request', (request, response) => {
     answer(request, response, auth, lab).catch((error: Error) => sendError(response, 500, error.message));
   });
@@ -112,7 +112,7 @@ async function answer(
   request: IncomingMessage,
   response: ServerResponse,
   auth: BrowserAuth,
-  lab: Lab,
+  lab: AppBackend,
 ): Promise<void> {
   if (!auth.isSameOrigin(request, false))
     return sendError(response, 403, 'This address is only for Quorum Lab on this machine.');
@@ -148,10 +148,10 @@ async function answer(
 /** The maximum number of files in one upload, such as a cluster's logs including rotated ones. */
 const FILES_MAX = 200;
 
-const USED = `This browser is not authorised, because the printed link works only once. Run "${commandText('serve')}" again to get a new link.`;
+const USED = `This browser is not authorised, because the printed link works only once. Run "${formatCliCommand('serve')}" again to get a new link.`;
 
 /** Sends an exported file once. The file is deleted after it is sent or the browser disconnects. */
-async function sendDownload(address: string, response: ServerResponse, lab: Lab): Promise<void> {
+async function sendDownload(address: string, response: ServerResponse, lab: AppBackend): Promise<void> {
   const download = lab.takeDownload(address);
   if (download === undefined)
     return sendError(response, 404, 'This file has already been downloaded. Export it again.');
@@ -174,7 +174,7 @@ async function receiveUpload(
   request: IncomingMessage,
   response: ServerResponse,
   auth: BrowserAuth,
-  lab: Lab,
+  lab: AppBackend,
 ): Promise<void> {
   if (!auth.isSameOrigin(request, true))
     return sendError(response, 403, 'Uploads are accepted only from the Quorum Lab page.');
@@ -196,7 +196,7 @@ async function receiveUpload(
     if (!request.complete) response.setHeader('connection', 'close');
     if (error instanceof UploadTooLargeError)
       return json(response, 413, {
-        error: `${error.message} Open it from the command line instead: ${commandText('serve FILE')}`,
+        error: `${error.message} Open it from the command line instead: ${formatCliCommand('serve FILE')}`,
       });
     // Use status 200, because a rejected file is not a failed request and the browser would log an error
     // status in its console.

@@ -1,7 +1,7 @@
 /** Serves the API over one WebSocket. */
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
-import type { Lab } from '../lab/lab.ts';
+import type { AppBackend } from '../lab/lab.ts';
 
 const id = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 const requestSchema = z.discriminatedUnion('t', [
@@ -22,7 +22,7 @@ interface Subscription {
  * Serves one browser tab until its socket closes. Each snapshot is sent only after the UI has acknowledged
  * the previous one.
  */
-export function serveApiOverWebSocket(socket: WebSocket, lab: Lab): void {
+export function serveApiOverWebSocket(socket: WebSocket, lab: AppBackend): void {
   const subscriptions = new Map<number, Subscription>();
   const send = (message: object) => {
     if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(message));

@@ -3,18 +3,18 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
-import { benchFaults, type FaultBenchResult } from '../bench/faults.ts';
+import { benchmarkFaults, type FaultBenchResult } from '../bench/faults.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { describeIgnoredOptions } from '../scenarios/cluster-setup.ts';
 import { readProfile } from '../scenarios/profile.ts';
-import { countSplits, type CountedSplits } from '../experiments/split-votes/count-splits.ts';
-import { measureThroughput, type ThroughputResult, type ThroughputLevel } from '../bench/throughput.ts';
-import { benchTrace, type TraceBenchResult } from '../bench/traces.ts';
-import { protocolName } from '../trace/model/protocols.ts';
+import { countSplitVotes, type SplitVoteCountResult } from '../experiments/split-votes/count-splits.ts';
+import { measureThroughput, type ThroughputResult, type ThroughputMeasurement } from '../bench/throughput.ts';
+import { benchmarkTrace, type TraceBenchResult } from '../bench/traces.ts';
+import { getProtocolName } from '../trace/model/protocols.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { onInterrupt } from './interruptible.ts';
-import { readProtocol } from './option-flag.ts';
+import { parseProtocolFlag } from './option-flag.ts';
 import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
 
 interface BenchFlags {
@@ -73,7 +73,7 @@ async function bench(name: string, flags: BenchFlags): Promise<number> {
     .split(',')
     .map((text) => parseIntegerFlag('--clients', text.trim(), 1, CLIENTS_MAX));
   const { profile } = flags;
-  const protocol = readProtocol(flags.protocol);
+  const protocol = parseProtocolFlag(flags.protocol);
   // `readProfile` throws with the list of valid profiles if the name is unknown.
   const leftOut = describeIgnoredOptions(readProfile(profile, protocol));
   if (leftOut !== undefined) printProgress(leftOut);
@@ -104,7 +104,7 @@ async function runTraceBench({ events, seed, keep, json }: BenchFlags): Promise<
   try {
     const file = keep === undefined ? path.join(folder, 'bench.qlab') : path.resolve(keep);
     const plan = { events: count, seed: parseIntegerFlag('--seed', seed, 0, 2 ** 48), folder, file };
-    const result = await benchTrace(plan, printProgress);
+    const result = await benchmarkTrace(plan, printProgress);
     if (json) printJson(result);
     else print(describeTrace(result));
     return 0;
@@ -117,7 +117,7 @@ async function runTraceBench({ events, seed, keep, json }: BenchFlags): Promise<
 async function runFaultBench({ json }: BenchFlags): Promise<number> {
   const { folder, remove } = makeFolder();
   try {
-    const result = await benchFaults(folder, printProgress);
+    const result = await benchmarkFaults(folder, printProgress);
     if (json) printJson(result);
     else print(describeFaults(result));
     const { delay, loss, oneWay, rate } = result;
@@ -139,7 +139,7 @@ async function runFaultBench({ json }: BenchFlags): Promise<number> {
 /** Returns exit code 0 if every split-vote rate agrees with the closed-form prediction. */
 async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> {
   const count = parseIntegerFlag('--trials', trials, 100, SPLIT_TRIALS_MAX);
-  const counted = await countSplits(count, availableParallelism(), (one) =>
+  const counted = await countSplitVotes(count, availableParallelism(), (one) =>
     printProgress(
       `${one.alive} of ${one.servers} servers up: ${one.splits} of ${one.trials} elections had a split vote`,
     ),
@@ -149,7 +149,7 @@ async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> 
   return counted.every(({ holds }) => holds) ? 0 : 1;
 }
 
-function describeSplits(counted: readonly CountedSplits[]): string {
+function describeSplits(counted: readonly SplitVoteCountResult[]): string {
   const percent = (share: number): string => `${(share * 100).toFixed(2)} %`;
   return formatTextTable([
     ['servers', 'up', 'latency', 'measured', 'interval', 'expected', ''],
@@ -200,7 +200,7 @@ function makeFolder(): ScratchFolder {
   }
 }
 
-function line(mode: string, { clients, opsPerSecond, p50Ms, p99Ms }: ThroughputLevel): string {
+function line(mode: string, { clients, opsPerSecond, p50Ms, p99Ms }: ThroughputMeasurement): string {
   return `${clients} clients, ${mode}: ${whole(opsPerSecond)} puts/s, p50 ${ms(p50Ms)} ms, p99 ${ms(p99Ms)} ms`;
 }
 
@@ -221,7 +221,7 @@ function describe(result: ThroughputResult): string {
   });
   const heading = ['clients', 'puts/s', 'p50 ms', 'p99 ms', 'untraced', 'p50 ms', 'p99 ms', 'ratio'];
   return [
-    `Puts of ${valueBytes} bytes to ${nodes} ${protocolName(protocol)} nodes (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
+    `Puts of ${valueBytes} bytes to ${nodes} ${getProtocolName(protocol)} nodes (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
     '',
     formatTextTable([heading, ...rows]),
   ].join('\n');

@@ -2,13 +2,13 @@
 import { Option, type Command } from 'commander';
 import { MalformedCallError, UnsupportedCallError } from '../checks/histories/history-call.ts';
 import { InitialValueError, type ModelOptions } from '../checks/histories/interpret.ts';
-import { checkHistoryCalls, type HistoryCheckResult } from '../checks/histories/judge-history.ts';
+import { checkHistoryLinearizability, type HistoryCheckResult } from '../checks/histories/judge-history.ts';
 import { HISTORY_FORMATS, openHistory, type HistoryFormat } from '../checks/histories/read-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { createLineError } from '../trace/exchange/json-line.ts';
 import { ExchangeError } from '../trace/exchange/output-file.ts';
 import { formatDuration, formatEventTimestamp } from '../trace/model/time-format.ts';
-import { INITIAL_OPTION, readModelFlags, createModelOption } from './model-flags.ts';
+import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption } from './model-flags.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 interface Flags {
@@ -29,7 +29,7 @@ export function addCheckHistoryCommand(program: Command, finish: (exit: number) 
       ),
     )
     .addOption(createModelOption())
-    .option(...INITIAL_OPTION)
+    .option(...INITIAL_VALUE_OPTION)
     .option('--seconds <n>', 'time limit, after which the verdict is unknown', '60')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: Flags) => finish(await checkHistory(file, flags)));
@@ -77,7 +77,7 @@ async function checkFile(
     const { calls, taken } = history;
     if (taken !== undefined) printProgress(taken);
     const moment = (at: number): string => (isTimed ? formatEventTimestamp(at) : `line ${Math.floor(at)}`);
-    const judged = await checkHistoryCalls(calls, asked, {
+    const judged = await checkHistoryLinearizability(calls, asked, {
       limits: { ...DEFAULT_SEARCH_LIMITS, msMax },
       moment,
     });

@@ -2,26 +2,26 @@
 import path from 'node:path';
 import type { Command } from 'commander';
 import {
-  describeRepeats,
+  describeOmittedFindings,
   groupFindings,
-  RELATED_FINDINGS,
+  RELATED_FINDINGS_HEADING,
   type RuleFindings,
 } from '../checks/model/finding-groups.ts';
-import { LINEARIZABILITY, type RuleId } from '../checks/model/rule-book.ts';
+import { LINEARIZABILITY_CHECK_ID, type RuleId } from '../checks/model/rule-book.ts';
 import { explainCoverageGap } from '../checks/model/rule-needs.ts';
 import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
-import { checkTraceFile, toRunVerdict, type TraceCheck } from '../cluster/check-trace-file.ts';
+import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../cluster/check-trace-file.ts';
 import { migrateTrace } from '../cluster/migration.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import { Reaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
-import { INITIAL_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
+import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
 import { print, printJson, formatTextTable, UsageError } from './output.ts';
 
 export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
@@ -29,7 +29,7 @@ export function addCheckCommand(program: Command, finish: (exit: number) => void
     .command('check <trace>')
     .description('Check the invariants of a trace and the linearizability of its client history.')
     .addOption(createModelOption())
-    .option(...INITIAL_OPTION)
+    .option(...INITIAL_VALUE_OPTION)
     .option('--write', 'save new findings in the trace')
     .option('--json', 'print one JSON object')
     .action(async (trace: string, flags: CheckFlags) => finish(await check(path.resolve(trace), flags)));
@@ -41,7 +41,7 @@ interface CheckFlags extends ModelFlags {
 }
 
 async function check(file: string, { write, json, ...model }: CheckFlags): Promise<number> {
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     const options = { tell, foreign: true, asked: readModelFlags(model) };
     const found = await checkTraceFile(file, reaper, options).catch((error: Error) => {
@@ -63,15 +63,19 @@ function tell({ phase, share }: CheckProgress): void {
   process.stderr.write(`\r${what}: ${Math.floor(100 * share)} %${share === 1 ? '\n' : '  '}`);
 }
 
-async function saveFindings(file: string, found: TraceCheck, reaper: Reaper): Promise<void> {
+async function saveFindings(
+  file: string,
+  found: TraceCheckResult,
+  reaper: ChildProcessReaper,
+): Promise<void> {
   const reader = await ReaderProcess.open(file, reaper, { foreign: true });
   try {
     const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
     // Do not add a second linearizability finding. Each search may cite different operations, so it would not
     // be recognised as a duplicate.
-    const isRecorded = known.findings.some(({ rule }) => rule === LINEARIZABILITY);
+    const isRecorded = known.findings.some(({ rule }) => rule === LINEARIZABILITY_CHECK_ID);
     const findings = toRunVerdict(found).findings.filter(
-      ({ rule }) => !isRecorded || rule !== LINEARIZABILITY,
+      ({ rule }) => !isRecorded || rule !== LINEARIZABILITY_CHECK_ID,
     );
     // Findings can only be written to a trace in the current format.
     if (findings.length > 0 && fileNeedsMigration(file)) await migrateTrace(file, file, reaper);
@@ -87,7 +91,7 @@ async function saveFindings(file: string, found: TraceCheck, reaper: Reaper): Pr
  * True if the check passed. An unknown verdict fails, unless this kind of trace cannot provide the evidence:
  * a client history says nothing about servers, and a Raft library's trace says nothing about clients.
  */
-function isClean({ rules, linearizability, coverage }: TraceCheck): boolean {
+function isClean({ rules, linearizability, coverage }: TraceCheckResult): boolean {
   if (isProtocolTrace(coverage))
     return rules.every(
       ({ id, verdict, checked, reason }) =>
@@ -106,7 +110,7 @@ function formatCheck({
   isToldLive,
   events,
   ms,
-}: TraceCheck): string {
+}: TraceCheckResult): string {
   const { verdict, model, keys, operations, reason, explanation } = linearizability;
   const rows = [
     ['rule', 'verdict', 'checked'],
@@ -148,9 +152,11 @@ function formatCheck({
 /** Formats the first finding of each rule in a group. `--json` lists the repeats. */
 function formatGroup(group: readonly RuleFindings<FindingWithEvidence>[]): string[] {
   return group.flatMap(({ first, repeats }, place) => [
-    ...(place === 1 ? [`\n${RELATED_FINDINGS}:`] : []),
+    ...(place === 1 ? [`\n${RELATED_FINDINGS_HEADING}:`] : []),
     findingText(first),
-    ...(repeats.length === 0 ? [] : [`  and ${describeRepeats(repeats.length)} (listed with --json)`]),
+    ...(repeats.length === 0
+      ? []
+      : [`  and ${describeOmittedFindings(repeats.length)} (listed with --json)`]),
   ]);
 }
 

@@ -5,14 +5,18 @@
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { readBuiltInClaims, type ClaimFile } from '../experiments/claims/claim-file.ts';
-import { claimsRoot } from '../experiments/claims/reports.ts';
-import { withClaimsEngine, folderForClaims, runClaims } from '../experiments/claims/run-claims.ts';
-import { CLAIMS_SOURCE } from '../experiments/model/claim.ts';
+import { getClaimResultsFolder } from '../experiments/claims/reports.ts';
+import {
+  applyEngineOverride,
+  findOrCreateOutputFolder,
+  runClaimExperiments,
+} from '../experiments/claims/run-claims.ts';
+import { CLAIMS_SOURCE_NOTICE } from '../experiments/model/claim.ts';
 import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';
 import type { ClaimMetric, ClaimReport } from '../experiments/model/claim.ts';
 import { ResultsFileError } from '../experiments/trials/results-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { formatNoise } from './format-experiment.ts';
+import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
@@ -34,13 +38,14 @@ export interface ClaimsFlags {
 export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   const engine = readEngineFlag(flags);
   const chosen = selectClaims(flags);
-  const claims = engine === undefined ? chosen : withClaimsEngine(chosen, engine);
+  const claims = engine === undefined ? chosen : applyEngineOverride(chosen, engine);
   const threads = parseIntegerFlag('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
-  const root = flags.out === undefined ? claimsRoot(openDataRoot().experiments) : path.resolve(flags.out);
-  const folder = folderForClaims(root, claims);
+  const root =
+    flags.out === undefined ? getClaimResultsFolder(openDataRoot().experiments) : path.resolve(flags.out);
+  const folder = findOrCreateOutputFolder(root, claims);
   const tell = createProgressReporter();
   const reports = await runInterruptibly((signal) =>
-    runClaims({ claims, folder, threads, engine, signal, progress: (what, at) => tell(at, what) }),
+    runClaimExperiments({ claims, folder, threads, engine, signal, progress: (what, at) => tell(at, what) }),
   ).catch((error: unknown) => {
     throw error instanceof ResultsFileError ? new UsageError(error.message) : error;
   });
@@ -49,7 +54,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
     return 1;
   }
   if (flags.json) printJson({ claims: reports, results: folder });
-  else print(`${CLAIMS_SOURCE}\n\n${reports.map(describe).join('\n\n')}\n\nresults  ${folder}`);
+  else print(`${CLAIMS_SOURCE_NOTICE}\n\n${reports.map(describe).join('\n\n')}\n\nresults  ${folder}`);
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 
@@ -121,7 +126,7 @@ function formatMeasurement({
   const unknown = met === null ? 'unknown' : 'timed out';
   return [
     `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
-    ` [${trials} trials, ${engine}${noise === null ? '' : `; ${formatNoise(noise)}`}]`,
+    ` [${trials} trials, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
     warning === null ? '' : ` ${warning}`,
   ].join('');
 }

@@ -2,13 +2,13 @@
 import type { Command } from 'commander';
 
 /** Registers a command. `finish` receives its exit code. */
-export type AddCommand = (program: Command, finish: (code: number) => void) => void;
+export type CommandRegistrar = (program: Command, finish: (code: number) => void) => void;
 
 /**
  * The commands by name. They are loaded on demand, because loading all of them takes longer than most take to
  * run.
  */
-export const COMMANDS: Readonly<Record<string, () => Promise<AddCommand>>> = {
+export const COMMANDS: Readonly<Record<string, () => Promise<CommandRegistrar>>> = {
   run: async () => (await import('./run.ts')).addRunCommand,
   simulate: async () => (await import('./simulate.ts')).addSimulateCommand,
   experiment: async () => (await import('./experiment.ts')).addExperimentCommand,

@@ -7,16 +7,16 @@ import {
   checkElectronBinary,
   checkDisplay,
   checkSandbox,
-  thisMachine,
+  localSystemInfo,
 } from '../desktop/launcher/startup-checks.ts';
 import { findElectron } from '../desktop/launcher/electron-binary.ts';
-import { resourceFolder } from '../runtime/resources.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
 import type { DiagnosticResult } from './doctor.ts';
 
 export async function diagnoseElectron(): Promise<DiagnosticResult> {
   const finding = { weight: 'optional', what: 'Desktop window (Electron)' } as const;
-  const obstacle = checkDisplay(thisMachine);
-  const binary = findElectron(path.join(resourceFolder(), '..'));
+  const obstacle = checkDisplay(localSystemInfo);
+  const binary = findElectron(path.join(getResourceFolder(), '..'));
   if (obstacle)
     return {
       ...finding,
@@ -34,8 +34,8 @@ export async function diagnoseElectron(): Promise<DiagnosticResult> {
   if (!binary.found)
     return { ...finding, ok: false, found: binary.reason, remedy: `To fix this, ${binary.remedy}.` };
   const stopped =
-    (await checkSandbox(thisMachine, binary.executable)) ??
-    (await checkElectronBinary(thisMachine, binary.executable));
+    (await checkSandbox(localSystemInfo, binary.executable)) ??
+    (await checkElectronBinary(localSystemInfo, binary.executable));
   if (stopped)
     return { ...finding, ok: false, found: stopped.reason, remedy: `To fix this, ${stopped.remedy}.` };
   return { ...finding, ok: true, found: binary.executable };

@@ -5,7 +5,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { ClusterPorts } from '../cluster/ports.ts';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
-import { isCheckout } from '../runtime/command-text.ts';
+import { isSourceCheckout } from '../runtime/command-text.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { getUiFolder } from '../lab/ui-files.ts';
 import { formatMilliseconds } from '../trace/model/time-format.ts';
@@ -24,7 +24,7 @@ export interface DiagnosticResult {
 }
 
 /** Running the TypeScript sources directly needs Node.js 24. An installed lab is precompiled. */
-const NODE_MAJOR_MIN = isCheckout() ? 24 : 22;
+const NODE_MAJOR_MIN = isSourceCheckout() ? 24 : 22;
 const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;
 const SYNC_MS_SLOW = 20;
@@ -59,7 +59,7 @@ async function examine(): Promise<DiagnosticResult[]> {
     pause(),
     window(),
     // The installed command shows its UI in a browser, so it does not need Electron.
-    ...(isCheckout() ? [await diagnoseElectron()] : []),
+    ...(isSourceCheckout() ? [await diagnoseElectron()] : []),
   ];
 }
 
@@ -70,7 +70,7 @@ function nodeVersion(): DiagnosticResult {
     what: 'Node.js',
     ok: major >= NODE_MAJOR_MIN,
     found: process.versions.node,
-    remedy: isCheckout()
+    remedy: isSourceCheckout()
       ? 'Run commands through npm (npm run -s lab -- …), which provides its own Node.js, or install Node.js 24 or newer.'
       : 'Install a newer version of Node.js.',
   };
@@ -93,7 +93,7 @@ function sqlite(): DiagnosticResult {
   const finding = {
     weight: 'needed',
     what: 'SQLite',
-    remedy: `${isCheckout() ? 'Run "npm ci" again' : 'Reinstall Quorum Lab'}. better-sqlite3 includes binaries for Linux, macOS and Windows.`,
+    remedy: `${isSourceCheckout() ? 'Run "npm ci" again' : 'Reinstall Quorum Lab'}. better-sqlite3 includes binaries for Linux, macOS and Windows.`,
   } as const;
   try {
     const database = openDatabase(':memory:');
@@ -189,7 +189,7 @@ function window(): DiagnosticResult {
   const finding = {
     weight: 'optional',
     what: 'Window',
-    remedy: isCheckout() ? 'Run "npm start" to build it.' : 'Reinstall Quorum Lab.',
+    remedy: isSourceCheckout() ? 'Run "npm start" to build it.' : 'Reinstall Quorum Lab.',
   } as const;
   try {
     const built = readFileSync(path.join(getUiFolder(), 'index.html'));

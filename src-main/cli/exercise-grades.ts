@@ -5,17 +5,21 @@
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import { Reaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { findExerciseId, gradeTrace, type TraceQueryFunction } from '../exercises/graded-trace.ts';
 import type { AttemptGrade, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
-import { resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';
-import type { Student } from '../exercises/model/results.ts';
-import { readResults } from '../exercises/results-file.ts';
+import {
+  buildStudentResultRows,
+  formatResultsAsCsv,
+  findSubmissionWarnings,
+} from '../exercises/model/result-rows.ts';
+import type { StudentSubmission } from '../exercises/model/results.ts';
+import { parseStudentResults } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
-import { labVersion } from '../runtime/version.ts';
-import { addBomIfNeeded, printableCsv } from '../trace/model/csv.ts';
+import { getAppVersion } from '../runtime/version.ts';
+import { addBomIfNeeded, toPrintableCsv } from '../trace/model/csv.ts';
 import { readDeclaredFormat } from '../trace/model/file-formats.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
@@ -38,7 +42,7 @@ export async function gradeFiles(
   { csv, each, json }: GradeOutputOptions,
 ): Promise<number> {
   const traces: Found[] = [];
-  const submitted: { readonly file: string; readonly student: Student }[] = [];
+  const submitted: { readonly file: string; readonly student: StudentSubmission }[] = [];
   for (const one of given)
     for (const file of filesIn(one)) {
       const found = await readOne(file, known).catch((error: Error) => {
@@ -56,12 +60,12 @@ export async function gradeFiles(
     submitted.map(({ student }) => student),
     traces,
   );
-  for (const sentence of resultWarnings(students)) printProgress(sentence);
+  for (const sentence of findSubmissionWarnings(students)) printProgress(sentence);
   const results = students.flatMap(({ seat, name, attempts }) =>
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );
-  const table = csv === undefined ? '' : resultsCsv(resultRows(students), each);
-  if (csv === '-') process.stdout.write(printableCsv(table));
+  const table = csv === undefined ? '' : formatResultsAsCsv(buildStudentResultRows(students), each);
+  if (csv === '-') process.stdout.write(toPrintableCsv(table));
   else if (csv !== undefined) {
     writeFileAtomically(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
@@ -81,7 +85,7 @@ export async function gradeFiles(
  * Merges graded traces into the results that students submitted. The grade from a trace overrides the
  * submitted one. Traces that match no submission are grouped under one anonymous student.
  */
-function withTraces(submitted: readonly Student[], traces: readonly Found[]): Student[] {
+function withTraces(submitted: readonly StudentSubmission[], traces: readonly Found[]): StudentSubmission[] {
   const regraded = new Map(traces.map(({ file: _, ...graded }) => [graded.runId, graded]));
   const students = submitted.map((student) => ({
     ...student,
@@ -89,10 +93,10 @@ function withTraces(submitted: readonly Student[], traces: readonly Found[]): St
   }));
   for (const { attempts } of students) for (const { runId } of attempts) regraded.delete(runId);
   if (regraded.size === 0) return students;
-  return [...students, { lab: labVersion(), seat: '', name: '', attempts: [...regraded.values()] }];
+  return [...students, { lab: getAppVersion(), seat: '', name: '', attempts: [...regraded.values()] }];
 }
 
-function formatSolvedCount({ attempts }: Student): string {
+function formatSolvedCount({ attempts }: StudentSubmission): string {
   const solved = new Set(
     attempts.flatMap((one) => (one.solved && one.played === null ? [one.exercise] : [])),
   );
@@ -116,11 +120,14 @@ function filesIn(given: string): string[] {
  * Reads a trace or a results file. If it is not an attempt at an exercise, returns a sentence that explains
  * why.
  */
-async function readOne(file: string, known: readonly Exercise[]): Promise<Found | Student | string> {
+async function readOne(
+  file: string,
+  known: readonly Exercise[],
+): Promise<Found | StudentSubmission | string> {
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file);
   return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
-    ? readResults(file, text)
+    ? parseStudentResults(file, text)
     : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
@@ -156,7 +163,7 @@ export function formatGrade(title: string, { solved, objectives, bonus }: Attemp
 
 /** Opens a trace, runs `work` with a function that queries it, and closes the trace. */
 async function withTraceReader<T>(file: string, work: (ask: TraceQueryFunction) => Promise<T>): Promise<T> {
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     const reader = await ReaderProcess.open(file, reaper, { foreign: true });
     try {

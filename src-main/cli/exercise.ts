@@ -1,19 +1,19 @@
 /** `quorum-lab exercise list|run|grade|check`: lists, plays, grades and verifies exercises. */
 import { existsSync } from 'node:fs';
 import { Option, type Command } from 'commander';
-import { readCourse, shippedCourse, type Course } from '../exercises/course.ts';
-import { shippedExercise, type Exercise } from '../exercises/exercise.ts';
+import { readCourse, loadBuiltInCourse, type Course } from '../exercises/course.ts';
+import { loadBuiltInExercise, type Exercise } from '../exercises/exercise.ts';
 import { buildSetupScenario } from '../exercises/exercise-scenario.ts';
 import {
-  BONUS_SCRIPT,
-  bonusScript,
-  listScripts,
-  SOLUTION_SCRIPT,
+  BONUS_SCRIPT_NAME,
+  getBonusScript,
+  listAttemptScripts,
+  SOLUTION_SCRIPT_NAME,
   type AttemptScript,
 } from '../exercises/play.ts';
-import { playRecorded } from '../exercises/play-recorded.ts';
+import { runAndRecordAttempt } from '../exercises/play-recorded.ts';
 import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
-import { randomSeed } from '../scenarios/header.ts';
+import { generateRandomSeed } from '../scenarios/header.ts';
 import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
@@ -35,7 +35,7 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
     .option('--pack <file>', 'list the exercises of this pack')
     .option('--json', 'print one JSON object')
     .action(({ pack, json }: { pack?: string; json?: true }) => {
-      list(pack === undefined ? shippedCourse() : readCourse(pack), json === true);
+      list(pack === undefined ? loadBuiltInCourse() : readCourse(pack), json === true);
       finish(0);
     });
   exercise
@@ -44,8 +44,8 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
     .argument('<exercise>', 'a built-in exercise name, or a file')
     .option(
       '--play <what>',
-      `${SOLUTION_SCRIPT}, ${BONUS_SCRIPT} (the solution, then the bonus task), nothing, or the name of a decoy`,
-      SOLUTION_SCRIPT,
+      `${SOLUTION_SCRIPT_NAME}, ${BONUS_SCRIPT_NAME} (the solution, then the bonus task), nothing, or the name of a decoy`,
+      SOLUTION_SCRIPT_NAME,
     )
     .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'process')
     .option('--seed <n>', 'seed for all random choices')
@@ -67,7 +67,7 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
         if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
         if (form.csv === '-' && form.json)
           throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
-        const { exercises } = own === undefined ? shippedCourse() : open(own);
+        const { exercises } = own === undefined ? loadBuiltInCourse() : open(own);
         finish(await gradeFiles(files, exercises, form));
       },
     );
@@ -83,7 +83,7 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
 
 function open(name: string): Pick<Course, 'exercises'> {
   const isName = /^[a-z0-9-]+$/.test(name) && !existsSync(name);
-  return isName ? { exercises: [shippedExercise(name)] } : readCourse(name);
+  return isName ? { exercises: [loadBuiltInExercise(name)] } : readCourse(name);
 }
 
 /** Opens a single exercise. Throws if the name refers to a pack of several. */
@@ -125,8 +125,8 @@ function list(course: Course, json: boolean): void {
 
 function partOf(exercise: Exercise, wanted: string, engine: Engine): AttemptScript {
   const parts = [
-    ...listScripts(exercise, engine),
-    ...[bonusScript(exercise)].filter((part) => part !== undefined),
+    ...listAttemptScripts(exercise, engine),
+    ...[getBonusScript(exercise)].filter((part) => part !== undefined),
   ];
   const part = parts.find(({ name }) => name === wanted);
   if (part !== undefined) return part;
@@ -139,13 +139,14 @@ async function run(name: string, flags: EngineFlags & { play: string; trace?: st
   const exercise = openOne(name);
   const engine = engineOf(flags);
   const part = partOf(exercise, flags.play, engine);
-  const seed = flags.seed === undefined ? randomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
+  const seed =
+    flags.seed === undefined ? generateRandomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const ended = new AbortController();
   const stopListening = onInterrupt(() => ended.abort());
   try {
     const trace = flags.trace === undefined ? {} : { trace: flags.trace };
     const place = (runId: string) => chooseRunLocation(trace, runId, engine);
-    const played = await playRecorded(exercise, part, { engine, seed, place, signal: ended.signal });
+    const played = await runAndRecordAttempt(exercise, part, { engine, seed, place, signal: ended.signal });
     if (played.failure !== null) printProgress(played.failure);
     if (flags.json) printJson(played);
     else {
@@ -159,7 +160,7 @@ async function run(name: string, flags: EngineFlags & { play: string; trace?: st
 }
 
 async function check(name: string, flags: EngineFlags): Promise<number> {
-  const { exercises } = name === 'all' ? shippedCourse() : open(name);
+  const { exercises } = name === 'all' ? loadBuiltInCourse() : open(name);
   const count = parseIntegerFlag('--seeds', flags.seeds, 1, 10_000);
   const seeds = Array.from({ length: count }, (_, at) => at + 1);
   const engine = engineOf(flags);

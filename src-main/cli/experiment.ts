@@ -5,30 +5,37 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { describeEnvironment } from '../scenarios/header.ts';
 import { ENGINES } from '../scenarios/evaluate-scenario.ts';
-import { TIMEOUT_MS, TRIALS_MAX, type TimeoutRange } from '../experiments/model/results.ts';
 import {
-  assertTrialsRunHere,
+  ELECTION_TIMEOUT_LIMITS_MS,
+  TRIALS_MAX,
+  type ElectionTimeoutRange,
+} from '../experiments/model/results.ts';
+import {
+  assertPlatformSupportsTrials,
   validateTrialCount,
   parseExperiment,
   readExperiment,
-  shippedExperimentFile,
-  trialsMax,
-  withEngine,
+  getBuiltInExperimentPath,
+  getMaxTrialCount,
+  switchExperimentEngine,
   filterGridPoints,
   type Experiment,
 } from '../experiments/trials/experiment.ts';
-import { buildTimeoutExperiment, RANGES_EXPERIMENT } from '../experiments/trials/timeout-experiment.ts';
+import {
+  buildTimeoutExperiment,
+  TEMPLATE_EXPERIMENT_NAME,
+} from '../experiments/trials/timeout-experiment.ts';
 import {
   chooseResultsFolder,
-  resultsFileIn,
+  getResultsFilePath,
   type ResultsLocation,
 } from '../experiments/trials/results-location.ts';
 import { ResultsFile, ResultsFileError } from '../experiments/trials/results-file.ts';
 import { runExperiment } from '../experiments/trials/run-experiment.ts';
-import { summarizeExperiment, type PointSummary } from '../experiments/trials/summary.ts';
+import { summarizeExperiment, type GridPointSummary } from '../experiments/trials/summary.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { runClaimsCommand } from './claims.ts';
-import { describeOutcome, type ExperimentOutcome } from './format-experiment.ts';
+import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
@@ -81,7 +88,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
   if (isName && name === 'claims') return runClaimsCommand(flags);
   const { file, ...read } = readFrom(name, isName, flags.timeouts);
   const asked = withFlags(read.experiment, flags);
-  assertTrialsRunHere(asked);
+  assertPlatformSupportsTrials(asked);
   const [reference = 0] = pointsWith(asked, '--against', flags.against).chosen;
   const threads = parseIntegerFlag('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
   const title = path.basename(file, '.yaml');
@@ -93,7 +100,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
     printProgress(
       `Starting a new run, because the experiment file, a profile or the lab has changed since the last one was interrupted. Its results remain in ${leftBehind}.`,
     );
-  const results = openResults(resultsFileIn(folder), asked, read.text);
+  const results = openResults(getResultsFilePath(folder), asked, read.text);
   try {
     const plan = { experiment: asked, results, folder, threads, progress: createProgressReporter() };
     const isWhole = await runInterruptibly((signal) => runExperiment({ ...plan, signal }));
@@ -106,7 +113,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
     const points = summarizeExperiment(asked, results, reference);
     const outcome = { points, reference };
     if (flags.json) printJson(inJson(title, asked, outcome, results.file));
-    else print(`${describeOutcome(asked, outcome)}\nresults  ${results.file}`);
+    else print(`${formatExperimentOutcome(asked, outcome)}\nresults  ${results.file}`);
     return points.every(({ trials }) => trials > 0) ? 0 : 1;
   } finally {
     results.close();
@@ -119,22 +126,22 @@ function readFrom(
   timeouts: string | undefined,
 ): { readonly file: string; readonly experiment: Experiment; readonly text: string } {
   if (timeouts === undefined) {
-    const file = isName ? shippedExperimentFile(name) : path.resolve(name);
+    const file = isName ? getBuiltInExperimentPath(name) : path.resolve(name);
     return { file, ...readExperiment(file) };
   }
-  if (name !== RANGES_EXPERIMENT)
+  if (name !== TEMPLATE_EXPERIMENT_NAME)
     throw new UsageError(
-      `--timeouts applies only to ${RANGES_EXPERIMENT}. Other experiments set their options in their files.`,
+      `--timeouts applies only to ${TEMPLATE_EXPERIMENT_NAME}. Other experiments set their options in their files.`,
     );
   const { file, text } = buildTimeoutExperiment(rangesIn(timeouts));
   return { file, text, experiment: parseExperiment(file, text, null) };
 }
 
-function rangesIn(list: string): TimeoutRange[] {
+function rangesIn(list: string): ElectionTimeoutRange[] {
   return list.split(',').map((text) => {
     const [, from, to] = /^\s*([\d.]+)-([\d.]+)\s*$/.exec(text) ?? [];
     const range = { minMs: Number(from), maxMs: Number(to) };
-    const { min, max } = TIMEOUT_MS;
+    const { min, max } = ELECTION_TIMEOUT_LIMITS_MS;
     if (range.minMs >= min && range.minMs <= range.maxMs && range.maxMs <= max) return range;
     throw new UsageError(
       `--timeouts "${text}" is not a valid range. Give the minimum and maximum in milliseconds, between ${min} and ${max}, such as 150-300.`,
@@ -146,11 +153,11 @@ function withFlags(read: Experiment, { engine: name, trials, quantiles, only }: 
   const engine = name === undefined ? read.engine : ENGINES.find((known) => known === name);
   if (engine === undefined) throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
   const asked = {
-    ...pointsWith(withEngine(read, engine), '--only', only),
+    ...pointsWith(switchExperimentEngine(read, engine), '--only', only),
     ...(trials === undefined ? {} : { trials: parseIntegerFlag('--trials', trials, 1, TRIALS_MAX) }),
     ...(quantiles === undefined ? {} : { quantiles: readQuantiles(quantiles) }),
   };
-  const flaw = validateTrialCount(trialsMax(asked), asked);
+  const flaw = validateTrialCount(getMaxTrialCount(asked), asked);
   if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} (--quantiles 50,90).`);
   return asked;
 }
@@ -224,7 +231,7 @@ function inJson(
   };
 }
 
-function flat(figures: PointSummary['figures'][string] | undefined): object {
+function flat(figures: GridPointSummary['figures'][string] | undefined): object {
   if (figures === undefined) return {};
   const { quantiles, ...rest } = figures;
   return { ...quantiles, ...rest };

@@ -1,15 +1,15 @@
 /** Prints progress to standard error while an interrupted simulation finishes writing its trace. */
-import type { FinishingProgress } from '../scenarios/run-simulated.ts';
+import type { TraceFinalizationProgress } from '../scenarios/run-simulated.ts';
 import { printProgress } from './output.ts';
 
 const REPORT_MS = 1_000;
 
 /** Stays silent until the user interrupts the run. From then on it prints each new phase, and the current state once per second. */
-export class FinishingReport {
-  #latest: FinishingProgress | undefined;
+export class ShutdownProgressReporter {
+  #latest: TraceFinalizationProgress | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  update(next: FinishingProgress): void {
+  update(next: TraceFinalizationProgress): void {
     const isNewPhase = next.phase !== this.#latest?.phase;
     this.#latest = next;
     if (isNewPhase && this.#timer !== undefined) this.#print();
@@ -29,13 +29,13 @@ export class FinishingReport {
   }
 }
 
-const PHASES: Readonly<Record<FinishingProgress['phase'], string>> = {
+const PHASES: Readonly<Record<TraceFinalizationProgress['phase'], string>> = {
   writing: 'Writing the trace',
   indexing: 'Indexing the trace',
   rules: 'Checking the rules',
   orders: 'Checking linearizability',
 };
 
-function describe({ phase, share }: FinishingProgress): string {
+function describe({ phase, share }: TraceFinalizationProgress): string {
   return share === undefined ? `${PHASES[phase]}…` : `${PHASES[phase]}: ${Math.floor(share * 100)}%`;
 }

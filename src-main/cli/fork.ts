@@ -7,15 +7,15 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { RejectedError } from '../cluster/cluster.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import { Reaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { parseDuration } from '../scenarios/duration.ts';
 import {
-  describeCommitted,
-  describeReplayed,
+  describeCommittedEntries,
+  describeReplayedEvents,
   ForkRejectedError,
   forkSimulatedScenario,
   forkSimulation,
-  idleScenario,
+  createWorkloadOnlyScenario,
   prepareFork,
   readReplaySource,
   replayOrRestore,
@@ -23,7 +23,7 @@ import {
   type PreparedFork,
   type ReplaySource,
 } from '../scenarios/fork.ts';
-import { actionsToScenario } from '../scenarios/forking/actions-to-scenario.ts';
+import { convertActionsToScenario } from '../scenarios/forking/actions-to-scenario.ts';
 import { toOptionChanges } from '../scenarios/options.ts';
 import type { OptionOverrides } from '../scenarios/options-schema.ts';
 import type { ExpectationResult } from '../scenarios/performing/expectation-result.ts';
@@ -34,14 +34,14 @@ import { openDataRoot } from '../lab/data-root.ts';
 import { RecordingRegistry } from '../lab/recording-registry.ts';
 import { withRunFolder } from '../lab/run-folder.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
-import { readActions } from '../simulation/schedule/read.ts';
+import { parseScheduleActions } from '../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runInterruptibly } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
-import { assertRunsHere } from '../scenarios/cluster-setup.ts';
+import { assertPlatformSupportsScenario } from '../scenarios/cluster-setup.ts';
 
 interface ForkFlags {
   at: string;
@@ -97,7 +97,7 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
   const forNs = flags.for === undefined ? undefined : durationNs('--for', flags.for);
   const seed = flags.seed === undefined ? undefined : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const options = flags.option === undefined ? undefined : readOptionFlags(flags.option);
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     const moment = await momentOf(path.resolve(file), atNs, flags.trace, reaper);
     const replay = engineOf(flags.engine, moment);
@@ -122,7 +122,7 @@ interface Asked {
   readonly forNs: number | undefined;
   readonly seed: number | undefined;
   readonly options: OptionOverrides | undefined;
-  readonly reaper: Reaper;
+  readonly reaper: ChildProcessReaper;
 }
 
 /**
@@ -134,7 +134,7 @@ async function momentOf(
   traceFile: string,
   atNs: number,
   to: string | undefined,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
 ): Promise<ForkPoint> {
   if (!existsSync(traceFile))
     throw new UsageError(`${traceFile} does not exist. Specify a trace file (.qlab).`);
@@ -207,7 +207,7 @@ async function inSimulation(
     forkedFrom: originOf(moment),
     trace: file,
     notRestored: [],
-    same: describeReplayed(sameEvents),
+    same: describeReplayedEvents(sameEvents),
     sameEvents,
     events,
     durationNs: endedNs,
@@ -236,7 +236,7 @@ async function ofScenario(
     forkedFrom: originOf(moment),
     trace: file,
     notRestored: [],
-    same: describeReplayed(sameEvents),
+    same: describeReplayedEvents(sameEvents),
     sameEvents,
     recorded: result.trace,
   };
@@ -255,7 +255,7 @@ async function inPlace<T>(
 function actionsOf(file: string): ScheduleAction[] {
   const text = readText(file);
   try {
-    return readActions(text);
+    return parseScheduleActions(text);
   } catch (error) {
     throw new UsageError(
       `--scenario ${file} is not a valid list of simulation actions: ${(error as Error).message}.`,
@@ -278,7 +278,7 @@ async function onProcesses(
     flags.scenario === undefined || actions !== undefined
       ? undefined
       : { ...readScenario(flags.scenario), file: flags.scenario };
-  if (given !== undefined) assertRunsHere(given.scenario, given);
+  if (given !== undefined) assertPlatformSupportsScenario(given.scenario, given);
   let place: RunOutputLocation | undefined;
   const prepared = await prepareFork(
     moment,
@@ -308,7 +308,7 @@ async function onProcesses(
     const scenario =
       actions === undefined
         ? (given?.scenario ?? defaultScenario(prepared, forNs))
-        : actionsToScenario(actions, prepared, forNs);
+        : convertActionsToScenario(actions, prepared, forNs);
     const result = await runScenario({
       ...prepared,
       scenario,
@@ -319,7 +319,7 @@ async function onProcesses(
         place?.started();
         same = cluster.sameCommitted;
         printProgress(`${header.title}: ${start.restoration.nodes.length} nodes, run ${header.runId}`);
-        printProgress(describeCommitted(prepared, same));
+        printProgress(describeCommittedEntries(prepared, same));
       },
     });
     return {
@@ -329,7 +329,7 @@ async function onProcesses(
       committed: start.restoration.committed,
       sameCommitted: same,
       notRestored: start.restoration.notRestored,
-      same: describeCommitted(prepared, same),
+      same: describeCommittedEntries(prepared, same),
       trace: traceFile,
       recorded: result.trace,
     };
@@ -348,7 +348,7 @@ function defaultScenario({ header, fork }: PreparedFork, forNs: number | undefin
   const { workload, nodes } = fork.restoration;
   const idle = parseScenario(
     'fork',
-    idleScenario(header.title, workload, forNs === undefined ? FOR_MS : forNs / 1e6),
+    createWorkloadOnlyScenario(header.title, workload, forNs === undefined ? FOR_MS : forNs / 1e6),
   );
   // Without a majority no leader is elected, so waiting for one would only time out.
   const awaitLeader = nodes.filter(({ status }) => status === 'running').length > nodes.length / 2;

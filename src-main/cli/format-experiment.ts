@@ -1,27 +1,30 @@
 /** Formats the results of an experiment for the terminal. */
-import { MEASURES } from '../experiments/measures/measures.ts';
+import { MEASURES_BY_ID } from '../experiments/measures/measures.ts';
 import { formatEffectSize } from '../experiments/model/effect-size.ts';
-import { EXPECTED_SPLIT_RATE } from '../experiments/model/results.ts';
-import type { ConfidenceInterval, NoiseMetrics } from '../experiments/model/results.ts';
+import { PREDICTED_SPLIT_VOTE_RATE_INFO } from '../experiments/model/results.ts';
+import type { ConfidenceInterval, MachineNoiseMetrics } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
-import type { PointSummary } from '../experiments/trials/summary.ts';
+import type { GridPointSummary } from '../experiments/trials/summary.ts';
 import { formatMilliseconds } from '../trace/model/time-format.ts';
 import { formatTextTable } from './output.ts';
 
 export interface ExperimentOutcome {
-  readonly points: readonly PointSummary[];
+  readonly points: readonly GridPointSummary[];
   /** The index of the parameter combination that the others are compared with. */
   readonly reference: number;
 }
 
 type Cell = string | number;
 
-export function describeOutcome(experiment: Experiment, { points, reference }: ExperimentOutcome): string {
+export function formatExperimentOutcome(
+  experiment: Experiment,
+  { points, reference }: ExperimentOutcome,
+): string {
   const { title, engine, measures } = experiment;
   const [first = ''] = measures;
   const names = Object.keys(points[0]?.labels ?? {});
   /** Builds a table with one row per parameter combination, starting with its parameter values. */
-  const byPoint = (heading: readonly string[], cells: (point: PointSummary) => readonly Cell[]): string =>
+  const byPoint = (heading: readonly string[], cells: (point: GridPointSummary) => readonly Cell[]): string =>
     formatTextTable([
       [...names, ...heading],
       ...points.map((point) => [...names.map((name) => String(point.labels[name])), ...cells(point)]),
@@ -36,11 +39,11 @@ export function describeOutcome(experiment: Experiment, { points, reference }: E
   return `${parts.join('\n\n')}\n`;
 }
 
-type ByPoint = (heading: readonly string[], cells: (point: PointSummary) => readonly Cell[]) => string;
+type ByPoint = (heading: readonly string[], cells: (point: GridPointSummary) => readonly Cell[]) => string;
 
 function resultsTable(
   { measures, quantiles }: Experiment,
-  points: readonly PointSummary[],
+  points: readonly GridPointSummary[],
   byPoint: ByPoint,
 ): string {
   const rates = Object.keys(points[0]?.rates ?? {});
@@ -56,8 +59,8 @@ function resultsTable(
       ...(isNoisy ? [lateness(point.noise), formatPercentage(point.noise?.stolen)] : []),
     ];
   });
-  return rates.includes(EXPECTED_SPLIT_RATE.rate)
-    ? `${rows}\n${EXPECTED_SPLIT_RATE.rate}: ${EXPECTED_SPLIT_RATE.assumes}.`
+  return rates.includes(PREDICTED_SPLIT_VOTE_RATE_INFO.rate)
+    ? `${rows}\n${PREDICTED_SPLIT_VOTE_RATE_INFO.rate}: ${PREDICTED_SPLIT_VOTE_RATE_INFO.assumes}.`
     : rows;
 }
 
@@ -73,7 +76,7 @@ function intervals({ measures, quantiles }: Experiment, byPoint: ByPoint): strin
 /** Formats the statistical comparisons, with a legend for readers who do not know the tests. */
 function comparisons({ measures, points }: Experiment, reference: number, byPoint: ByPoint): string {
   const [first = ''] = measures;
-  const unit = MEASURES.get(first)?.unit ?? 'count';
+  const unit = MEASURES_BY_ID.get(first)?.unit ?? 'count';
   const isTime = unit === 'ms';
   const larger = isTime ? 'longer' : 'more';
   const there = Object.entries(points[reference]?.labels ?? {}).map(([name, label]) => `${name} ${label}`);
@@ -102,7 +105,7 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
 }
 
 /** Returns the caveats for the results of one parameter combination. */
-function notes(point: PointSummary): string[] {
+function notes(point: GridPointSummary): string[] {
   const { labels, censored, censoredAt, failed, failure, noise, medianNotWithin, trials } = point;
   const where = Object.values(labels).join(', ') || 'all';
   return [
@@ -124,11 +127,11 @@ function notes(point: PointSummary): string[] {
 }
 
 /** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0 %`. */
-export function formatNoise(noise: NoiseMetrics): string {
+export function formatMachineNoise(noise: MachineNoiseMetrics): string {
   return `timer lag ${lateness(noise)}, CPU steal ${formatPercentage(noise.stolen)}`;
 }
 
-function lateness(noise: Pick<NoiseMetrics, 'timerLateMsP50'> | null): string {
+function lateness(noise: Pick<MachineNoiseMetrics, 'timerLateMsP50'> | null): string {
   const late = noise?.timerLateMsP50 ?? null;
   return late === null ? '-' : formatMilliseconds(late);
 }

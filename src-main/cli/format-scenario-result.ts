@@ -1,10 +1,10 @@
 /** Formats the result of a scenario run for the terminal. */
-import { describeRepeats, splitByRule } from '../checks/model/finding-groups.ts';
+import { describeOmittedFindings, splitByRule } from '../checks/model/finding-groups.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { formatSize } from '../trace/model/amounts.ts';
-import type { BallotCount } from '../trace/model/ballots.ts';
-import { termToCell } from '../trace/model/protocol-vocabulary.ts';
+import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
+import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { formatTextTable } from './output.ts';
@@ -17,7 +17,7 @@ export function formatScenarioResult(scenario: Scenario, result: ScenarioResult)
     ...expectationLines(result),
     ...splitByRule(findings).flatMap(({ first, repeats }) => [
       `  finding  ${first.rule}: ${first.text}`,
-      ...(repeats.length === 0 ? [] : [`           and ${describeRepeats(repeats.length)}`]),
+      ...(repeats.length === 0 ? [] : [`           and ${describeOmittedFindings(repeats.length)}`]),
     ]),
     '',
     formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
@@ -39,7 +39,7 @@ function electionRows({ protocol, elections }: ScenarioResult): (string | number
   return [
     [words.term, 'leader', ...parts.map((part) => `${part} ms`)],
     ...elections.map((election) => [
-      termToCell(words, election.term),
+      toTermTableCell(words, election.term),
       election.leader,
       ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(inMs),
       inMs(election.downtimeMs),
@@ -48,7 +48,7 @@ function electionRows({ protocol, elections }: ScenarioResult): (string | number
 }
 
 /** Basic Paxos has no elections, so ballots are listed instead. */
-function ballotRows(ballots: readonly BallotCount[]): (string | number)[][] {
+function ballotRows(ballots: readonly BallotOutcomeCounts[]): (string | number)[][] {
   return [
     ['proposer', 'ballots chosen', 'ballots preempted'],
     ...ballots.map(({ node, chosen, outbid }) => [node, chosen, outbid]),

@@ -1,12 +1,12 @@
 /** Descriptions of the `--json` output fields. The tables in the manual are generated from them. */
-import type { ThroughputResult, TracedLevel } from '../bench/throughput.ts';
+import type { ThroughputResult, TracedThroughputMeasurement } from '../bench/throughput.ts';
 import type { TraceBenchResult } from '../bench/traces.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { SimulationReport } from './simulate.ts';
 
 type Fields<Printed> = Readonly<Record<keyof Printed, string>>;
 
-export const RUN_FIELDS: Fields<ScenarioResult> = {
+export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   ok: 'true if the exit code is 0',
   engine: '`process` or `simulation`',
   protocol: 'the protocol that ran',
@@ -34,7 +34,7 @@ export const RUN_FIELDS: Fields<ScenarioResult> = {
   trace: '`file`, `events`, `messages`, `complete`, `gaps`',
 };
 
-export const SIMULATION_FIELDS: Fields<SimulationReport> = {
+export const SIMULATION_JSON_FIELD_DOCS: Fields<SimulationReport> = {
   violations:
     'a list of the violations, sorted by seed, each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`',
   schedules:
@@ -45,7 +45,7 @@ export const SIMULATION_FIELDS: Fields<SimulationReport> = {
   traceHash: 'a SHA-256 hash over every event of every schedule, for checking that two runs were identical',
 };
 
-export const THROUGHPUT_FIELDS: Fields<ThroughputResult> = {
+export const THROUGHPUT_JSON_FIELD_DOCS: Fields<ThroughputResult> = {
   nodes: 'the number of nodes',
   valueBytes: 'the size of each value',
   keys: 'the number of keys',
@@ -59,7 +59,7 @@ export const THROUGHPUT_FIELDS: Fields<ThroughputResult> = {
   untraced: 'the results with tracing off, with the same fields except `events` and `gaps`',
 };
 
-export const LEVEL_FIELDS: Fields<TracedLevel> = {
+export const LOAD_LEVEL_JSON_FIELD_DOCS: Fields<TracedThroughputMeasurement> = {
   clients: 'the number of closed-loop clients',
   opsPerSecond: 'acknowledged puts per second',
   p50Ms: 'the median latency from invocation to acknowledgement, measured in the client process',
@@ -70,7 +70,7 @@ export const LEVEL_FIELDS: Fields<TracedLevel> = {
   gaps: 'the number of gaps in the trace',
 };
 
-export const TRACE_BENCH_FIELDS: Fields<TraceBenchResult> = {
+export const TRACE_BENCH_JSON_FIELD_DOCS: Fields<TraceBenchResult> = {
   events: 'the number of events recorded',
   fileBytes: 'the size of the trace file',
   bytesPerEvent: 'the file size per event',

@@ -18,7 +18,7 @@ export function createModelOption(): Option {
     .default(AUTO_MODEL);
 }
 
-export const INITIAL_OPTION = [
+export const INITIAL_VALUE_OPTION = [
   '--initial <value>',
   'the initial value of the object, such as 0 (default: empty)',
 ] as const;

@@ -2,13 +2,13 @@
 import type { Command } from 'commander';
 import { parse } from 'yaml';
 import {
-  isProtocol,
+  isProtocolId,
   getProtocol,
   PROTOCOLS,
   type ProtocolId,
   type ProtocolOptions,
 } from '../consensus/protocols.ts';
-import { findOptionsProblem, withOverrides } from '../scenarios/options.ts';
+import { findOptionsProblem, applyOptionOverrides } from '../scenarios/options.ts';
 import { OPTION_NAMES, optionsSchema, type OptionOverrides } from '../scenarios/options-schema.ts';
 import { BUG_CHOICES } from '../scenarios/with-bug.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
@@ -55,7 +55,7 @@ export function applyOptionFlags(
   overrides: OptionOverrides,
   voters?: number,
 ): ProtocolOptions {
-  const options = withOverrides(base, overrides);
+  const options = applyOptionOverrides(base, overrides);
   const flaw = findOptionsProblem(protocol, options, voters);
   if (flaw !== undefined) throw new UsageError(`--option: ${flaw.text}.`);
   return options;
@@ -93,7 +93,7 @@ export function readRandomScheduleOptions(
 }
 
 /** Parses `--bug`. For an unknown bug, throws a {@link UsageError} that lists the valid ones. */
-export function readBug(name: string | undefined): PlantedBug | 'none' | undefined {
+export function parseBugFlag(name: string | undefined): PlantedBug | 'none' | undefined {
   if (name === undefined) return undefined;
   const bug = BUG_CHOICES.find((known) => known === name);
   if (bug === undefined)
@@ -102,8 +102,8 @@ export function readBug(name: string | undefined): PlantedBug | 'none' | undefin
 }
 
 /** Parses `--protocol`. For an unknown protocol, throws a {@link UsageError} that lists the valid ones. */
-export function readProtocol(name: string | undefined): ProtocolId | undefined {
-  if (name === undefined || isProtocol(name)) return name;
+export function parseProtocolFlag(name: string | undefined): ProtocolId | undefined {
+  if (name === undefined || isProtocolId(name)) return name;
   throw new UsageError(
     `--protocol ${name}: unknown protocol. Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
   );

@@ -3,15 +3,15 @@ import { Command, CommanderError } from 'commander';
 import { recoverAfterCrash } from '../lab/crash-recovery.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import { exitWhenNpmExits } from '../runtime/npm.ts';
-import { labVersion } from '../runtime/version.ts';
+import { getAppVersion } from '../runtime/version.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import { commandText } from '../runtime/command-text.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
 import { FileError } from '../scenarios/text-file.ts';
-import { COMMANDS, type AddCommand } from './commands.ts';
+import { COMMANDS, type CommandRegistrar } from './commands.ts';
 import { escapeControlCharacters, printProgress, UsageError } from './output.ts';
 
 /** Loads the requested command, or all commands if they must be listed for help or an unknown name. */
-function loadCommands(args: readonly string[]): Promise<AddCommand[]> {
+function loadCommands(args: readonly string[]): Promise<CommandRegistrar[]> {
   const one = Object.hasOwn(COMMANDS, args[0] ?? '') ? COMMANDS[args[0] ?? ''] : undefined;
   return Promise.all((one === undefined ? Object.values(COMMANDS) : [one]).map((load) => load()));
 }
@@ -40,9 +40,9 @@ function rejectEmptyArguments(command: Command): void {
 /** Returns the exit code: 0 on success, 1 if a check or expectation failed, 2 for invalid usage or input. */
 async function main(args: string[]): Promise<number> {
   let code = 0;
-  const program = new Command(commandText('').trim())
+  const program = new Command(formatCliCommand('').trim())
     .description('Run, record and inspect real consensus clusters, and inject faults into them.')
-    .version(labVersion())
+    .version(getAppVersion())
     .exitOverride()
     .configureOutput({ writeErr: (text) => process.stderr.write(escapeControlCharacters(text)) });
   const finish = (exit: number) => {

@@ -17,8 +17,8 @@ import { openDataRoot } from '../lab/data-root.ts';
 import { RecordingRegistry } from '../lab/recording-registry.ts';
 import { restoreTraceBackup, moveTraceToBackup, findBackupPath } from '../lab/replaced-trace.ts';
 import { removeTrace } from '../trace/side-files.ts';
-import { traceFilePath } from '../lab/run-folder.ts';
-import { claimFiles, createScratchFolder } from '../runtime/scratch.ts';
+import { getTraceFilePath } from '../lab/run-folder.ts';
+import { registerFilesForCleanup, createScratchFolder } from '../runtime/scratch.ts';
 import type { Engine } from '../scenarios/evaluate-scenario.ts';
 import { APPLICATION_ID } from '../trace/schema.ts';
 import { UsageError } from './output.ts';
@@ -46,12 +46,12 @@ export function chooseRunLocation(
   if (flags.keepDisks !== undefined) {
     const folder = path.resolve(flags.keepDisks);
     requireWritable(path.dirname(folder), '--keep-disks');
-    return recordedLocation(runId, folder, traceFile ?? traceFilePath(folder), 'disks');
+    return recordedLocation(runId, folder, traceFile ?? getTraceFilePath(folder), 'disks');
   }
   if (engine === 'simulation') return simulatedLocation(runId, traceFile);
   if (traceFile === undefined) {
     const folder = path.join(rootOrUsage().runs, runId);
-    return recordedLocation(runId, folder, traceFilePath(folder), 'run');
+    return recordedLocation(runId, folder, getTraceFilePath(folder), 'run');
   }
   return recordedLocation(runId, path.join(tmpdir(), `quorum-lab-run-${runId}`), traceFile, 'trace');
 }
@@ -66,13 +66,13 @@ function simulatedLocation(runId: string, traceFile: string | undefined): RunOut
     return { folder, traceFile, started: () => undefined, cleanUp: remove };
   }
   const folder = path.join(rootOrUsage().runs, runId);
-  const claim = claimFiles(folder, traceFilePath(folder));
+  const claim = registerFilesForCleanup(folder, getTraceFilePath(folder));
   const started = (): void => claim.release();
   const cleanUp = (): void => {
-    if (!existsSync(traceFilePath(folder))) rmSync(folder, { recursive: true, force: true });
+    if (!existsSync(getTraceFilePath(folder))) rmSync(folder, { recursive: true, force: true });
     claim.release();
   };
-  return { folder, traceFile: traceFilePath(folder), started, cleanUp };
+  return { folder, traceFile: getTraceFilePath(folder), started, cleanUp };
 }
 
 /**

@@ -2,30 +2,45 @@
  * `quorum-lab run SCENARIO`: runs one scenario on real processes or in the simulation, and prints its
  * verdict.
  */
-import { commandText } from '../runtime/command-text.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { DEFAULT_WINDOW_RETENTION } from '../cluster/windows-kept.ts';
-import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/cluster-setup.ts';
+import { DEFAULT_TRACE_RETENTION_POLICY } from '../cluster/windows-kept.ts';
+import {
+  assertPlatformSupportsScenario,
+  resolveClusterSetup,
+  describeIgnoredOptions,
+} from '../scenarios/cluster-setup.ts';
 import { needsAckTimes } from '../scenarios/expectations.ts';
-import { randomSeed, createRunHeader } from '../scenarios/header.ts';
+import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../scenarios/duration.ts';
 import { findLeader } from '../control/live-state.ts';
-import { isSoak } from '../scenarios/performing/soak.ts';
+import { isSoakTest } from '../scenarios/performing/soak.ts';
 import { ENGINES, type ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import { runScenario } from '../scenarios/run-scenario.ts';
-import { readScenario, shippedScenario, shippedScenarios, type Scenario } from '../scenarios/scenario.ts';
+import {
+  readScenario,
+  loadBuiltInScenario,
+  listBuiltInScenarios,
+  type Scenario,
+} from '../scenarios/scenario.ts';
 import { parseSize } from '../scenarios/size.ts';
-import { withBug } from '../scenarios/with-bug.ts';
+import { replacePlantedBug } from '../scenarios/with-bug.ts';
 import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
 import { saveScenarioVerdict } from '../lab/scenario-verdict.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import { FinishingReport } from './finishing-report.ts';
+import { ShutdownProgressReporter } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
-import { addOptionFlag, applyOptionFlags, readBug, readOptionFlags, readProtocol } from './option-flag.ts';
+import {
+  addOptionFlag,
+  applyOptionFlags,
+  parseBugFlag,
+  readOptionFlags,
+  parseProtocolFlag,
+} from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
 import { chooseRunLocation } from './run-location.ts';
@@ -71,7 +86,7 @@ export function addRunCommand(program: Command, finish: (code: number) => void):
     .action(async (scenario: string | undefined, flags: RunFlags) => {
       if (scenario === undefined)
         throw new UsageError(
-          `Specify a scenario file or one of the built-in scenarios: ${shippedScenarios()
+          `Specify a scenario file or one of the built-in scenarios: ${listBuiltInScenarios()
             .map(({ name }) => name)
             .join(', ')}.`,
         );
@@ -97,7 +112,8 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     throw new UsageError(
       `${needless[1]} requires --engine process. A simulated run has no real disks or live recorder, and is checked after it ends.`,
     );
-  const seed = flags.seed === undefined ? randomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
+  const seed =
+    flags.seed === undefined ? generateRandomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const forMs = flags.for === undefined ? undefined : parseDuration(flags.for);
   if (flags.for !== undefined && forMs === undefined)
     throw new UsageError(`--for "${flags.for}" is not a valid duration. Use a value such as 20s or 10m.`);
@@ -109,15 +125,15 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   if (flags.keep !== undefined && flags.keep !== 'all' && flags.keep !== 'windows')
     throw new UsageError(`--keep must be all or windows, not "${flags.keep}".`);
   const overrides = readOptionFlags(flags.option);
-  const asked = readBug(flags.bug);
+  const asked = parseBugFlag(flags.bug);
   const { scenario: written, text } = open(name, flags.protocol);
-  const scenario = withBug(written, asked);
+  const scenario = replacePlantedBug(written, asked);
   const { bug } = scenario;
   if (!scenario.engines.includes(engine))
     throw new UsageError(
       `"${scenario.title}" needs features that the ${engine} engine lacks. Run it with --engine ${scenario.engines.join(' or ')}.`,
     );
-  if (engine === 'process') assertRunsHere(scenario, { file: name, text });
+  if (engine === 'process') assertPlatformSupportsScenario(scenario, { file: name, text });
   if (engine === 'simulation' && bug !== undefined && !SIMULATED_BUGS.some((known) => known === bug))
     throw new UsageError(`The bug ${bug} needs real disks. Remove --engine ${engine}.`);
   if (flags.keep === 'windows' && scenario.expect.some(needsAckTimes))
@@ -125,7 +141,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
       `"${scenario.title}" has an expectation about writes during a fault, which needs the whole trace. Remove --keep windows.`,
     );
   const profile = flags.profile ?? scenario.cluster.profile;
-  const beginning = resolveClusterSetup(scenario, { protocol: readProtocol(flags.protocol), profile });
+  const beginning = resolveClusterSetup(scenario, { protocol: parseProtocolFlag(flags.protocol), profile });
   const { protocol } = beginning;
   const options = applyOptionFlags(protocol, beginning.options, overrides, scenario.cluster.nodes);
   const leftOut = describeIgnoredOptions(beginning);
@@ -142,14 +158,14 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   });
   const place = chooseRunLocation(flags, header.runId, engine);
   const ended = new AbortController();
-  const finishing = new FinishingReport();
+  const finishing = new ShutdownProgressReporter();
   const stopListening = onInterrupt(() => {
     ended.abort();
     finishing.start();
   });
   // No timer is needed for a simulation, which ends in virtual time, or for a soak test, which finishes its
   // current round.
-  const isCutShort = forMs !== undefined && engine === 'process' && !isSoak(scenario.steps);
+  const isCutShort = forMs !== undefined && engine === 'process' && !isSoakTest(scenario.steps);
   const timer = isCutShort ? setTimeout(() => ended.abort(), forMs) : undefined;
   const plan = {
     ...{ scenario, header, options, ...place, signal: ended.signal },
@@ -163,15 +179,15 @@ async function run(name: string, flags: RunFlags): Promise<number> {
       printProgress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
       // Load the simulation on demand. It is a third of all the code, so loading it would delay runs on real
       // processes.
-      const { runSimulated } = await import('../scenarios/run-simulated.ts');
-      result = await runSimulated({ ...plan, onProgress: (next) => finishing.update(next) });
+      const { runSimulatedScenario } = await import('../scenarios/run-simulated.ts');
+      result = await runSimulatedScenario({ ...plan, onProgress: (next) => finishing.update(next) });
       place.started();
     } else
       result = await runScenario({
         ...plan,
         ...(traceBytesMax === undefined ? {} : { limits: { traceBytesMax } }),
         ...(flags.stopAtFinding === true ? { stopAtFinding: true } : {}),
-        ...(flags.keep === 'windows' ? { windows: DEFAULT_WINDOW_RETENTION } : {}),
+        ...(flags.keep === 'windows' ? { windows: DEFAULT_TRACE_RETENTION_POLICY } : {}),
         onStarted: (cluster) => {
           place.started();
           printProgress(`${scenario.title}: ${cluster.nodes.length} nodes up, run ${header.runId}`);
@@ -183,7 +199,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     if (flags.json) printJson(result);
     else {
       print(formatScenarioResult(scenario, result));
-      printProgress(`To view the trace: ${commandText(`serve "${result.trace.file}"`)}`);
+      printProgress(`To view the trace: ${formatCliCommand(`serve "${result.trace.file}"`)}`);
     }
     return result.ok ? 0 : 1;
   } catch (error) {
@@ -210,7 +226,7 @@ function readSize(text: string): number {
 
 function open(name: string, protocol: string | undefined): { scenario: Scenario; text: string } {
   const isName = /^(bugs\/)?[a-z0-9-]+$/.test(name) && !existsSync(name);
-  return isName ? shippedScenario(name, protocol) : readScenario(name);
+  return isName ? loadBuiltInScenario(name, protocol) : readScenario(name);
 }
 
 /** Returns a listener that prints the leader whenever it changes. */

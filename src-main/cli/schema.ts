@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { resourceFolder } from '../runtime/resources.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
 import { UsageError } from './output.ts';
 
 const ENDING = '.schema.json';
@@ -22,7 +22,7 @@ export function addSchemaCommand(program: Command, finish: (code: number) => voi
 }
 
 function schemaOf(kind: string): string {
-  const folder = path.join(resourceFolder(), 'schemas');
+  const folder = path.join(getResourceFolder(), 'schemas');
   const kinds = readdirSync(folder).flatMap((file) =>
     file.endsWith(ENDING) ? [file.slice(0, -ENDING.length)] : [],
   );

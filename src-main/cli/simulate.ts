@@ -1,5 +1,5 @@
 /** `quorum-lab simulate`: runs randomly generated fault schedules in virtual time to find rule violations. */
-import { isProtocol, parseProtocolId, PROTOCOLS } from '../consensus/protocols.ts';
+import { isProtocolId, parseProtocolId, PROTOCOLS } from '../consensus/protocols.ts';
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
@@ -9,15 +9,15 @@ import { createRunHeader } from '../scenarios/header.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { runCampaign, type CampaignListener, type CampaignResult } from '../simulation/campaign/campaign.ts';
-import type { RunFinding } from '../simulation/engine/finding.ts';
+import type { SimulationViolation } from '../simulation/engine/finding.ts';
 import { runSchedule } from '../simulation/run.ts';
-import { simulatedBugsOf, type SimulatedBug } from '../simulation/schedule/bias.ts';
+import { listSimulatedBugs, type SimulatedBug } from '../simulation/schedule/bias.ts';
 import {
   generateSchedule,
   RANDOM_CLUSTER_SIZES,
   type ScheduleRequest,
 } from '../simulation/schedule/generate.ts';
-import { readSchedule } from '../simulation/schedule/read.ts';
+import { parseSchedule } from '../simulation/schedule/read.ts';
 import { countScheduledEvents, type Schedule } from '../simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
@@ -80,7 +80,7 @@ export function addSimulateCommand(program: Command, finish: (code: number) => v
 }
 
 async function simulate(flags: SimulateFlags): Promise<number> {
-  if (!isProtocol(flags.protocol))
+  if (!isProtocolId(flags.protocol))
     throw new UsageError(
       `Unknown protocol "${flags.protocol}". Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
     );
@@ -114,7 +114,7 @@ async function replay(file: string, place: TraceLocation): Promise<SimulationRep
   const text = readText(file);
   let schedule: Schedule;
   try {
-    schedule = readSchedule(text);
+    schedule = parseSchedule(text);
   } catch (error) {
     throw new UsageError(`${file} is not a valid schedule: ${(error as Error).message}`);
   }
@@ -139,7 +139,7 @@ async function replay(file: string, place: TraceLocation): Promise<SimulationRep
  */
 function requestOf({ protocol, bug, nodes, option }: SimulateFlags): ScheduleRequest {
   const id = parseProtocolId(protocol);
-  const bugs = simulatedBugsOf(id);
+  const bugs = listSimulatedBugs(id);
   if (bug !== undefined && !isOneOf(bugs, bug))
     throw new UsageError(`Unknown planted bug "${bug}" for ${protocol}. Available bugs: ${bugs.join(', ')}.`);
   const count = nodes === undefined ? undefined : parseIntegerFlag('--nodes', nodes, 1, 9);
@@ -162,7 +162,7 @@ function isOneOf(bugs: readonly SimulatedBug[], name: string): name is Simulated
 /** Minimizes the fault schedule that caused a violation, and records a trace of it. */
 async function shrinkAndRecord(
   schedule: Schedule,
-  finding: RunFinding,
+  finding: SimulationViolation,
   place: TraceLocation,
 ): Promise<Violation> {
   const shrunk = shrinkSchedule(schedule, finding);
@@ -172,7 +172,11 @@ async function shrinkAndRecord(
   return record(shrunk.schedule, shrunk.finding, place);
 }
 
-async function record(schedule: Schedule, finding: RunFinding, place: TraceLocation): Promise<Violation> {
+async function record(
+  schedule: Schedule,
+  finding: SimulationViolation,
+  place: TraceLocation,
+): Promise<Violation> {
   const { seed, protocol, options, voters } = schedule;
   const header = createRunHeader({
     title: `Simulation, seed ${seed}: ${finding.rule}`,

@@ -1,7 +1,7 @@
 /** Enables the compile cache and runs the requested command. */
 import module from 'node:module';
 import { compileCacheFolder } from '../cluster/compile-cache.ts';
-import { labVersion } from '../runtime/version.ts';
+import { getAppVersion } from '../runtime/version.ts';
 
 // Enable the cache before loading anything else, or those modules would be compiled again.
 if (compileCacheFolder !== undefined) {
@@ -11,5 +11,5 @@ if (compileCacheFolder !== undefined) {
 }
 const [asked, ...others] = process.argv.slice(2);
 // Answer `--version` here, because loading the commands would take much longer.
-if (asked === '--version' && others.length === 0) console.log(labVersion());
+if (asked === '--version' && others.length === 0) console.log(getAppVersion());
 else await import('./program.ts');

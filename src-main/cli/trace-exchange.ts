@@ -1,17 +1,17 @@
 /** `quorum-lab trace export` and `quorum-lab trace import`. */
 import path from 'node:path';
 import type { Command } from 'commander';
-import { labVersion } from '../runtime/version.ts';
+import { getAppVersion } from '../runtime/version.ts';
 import { ExchangeError } from '../trace/exchange/output-file.ts';
-import { startExport, startImport, type ExchangeTask } from '../cluster/exchange-process.ts';
-import { Reaper } from '../cluster/reaper.ts';
+import { startExport, startImport, type ImportExportTask } from '../cluster/exchange-process.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import {
   EXPORT_FORMATS,
   IMPORT_FORMATS,
   type ExportFormat,
   type ImportFormat,
 } from '../trace/model/exchange-formats.ts';
-import type { ExchangeProgress } from '../trace/exchange/exchange-messages.ts';
+import type { ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
 import { onInterrupt } from './interruptible.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
 
@@ -110,7 +110,7 @@ async function runImport(
     out,
     force: flags.force ?? false,
     freshId: await newId(),
-    labVersion: labVersion(),
+    labVersion: getAppVersion(),
     now: new Date().toISOString(),
   };
   const outcome = await runHelperProcess((reaper) => startImport(options, reaper, createProgressPrinter()));
@@ -122,8 +122,8 @@ async function runImport(
   for (const note of outcome.notes ?? []) print(note);
 }
 
-async function runHelperProcess<T>(begin: (reaper: Reaper) => ExchangeTask<T>): Promise<T> {
-  const reaper = new Reaper();
+async function runHelperProcess<T>(begin: (reaper: ChildProcessReaper) => ImportExportTask<T>): Promise<T> {
+  const reaper = new ChildProcessReaper();
   const begun = begin(reaper);
   const stopListening = onInterrupt(() => begun.cancel());
   try {
@@ -137,7 +137,7 @@ async function runHelperProcess<T>(begin: (reaper: Reaper) => ExchangeTask<T>): 
 }
 
 /** Returns a listener that prints progress to standard error once per second. */
-function createProgressPrinter(): (at: ExchangeProgress) => void {
+function createProgressPrinter(): (at: ImportExportProgress) => void {
   let reportedMs = performance.now();
   return ({ phase, done, total }) => {
     if (performance.now() - reportedMs < REPORT_MS) return;

@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import { Reaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
@@ -14,14 +14,14 @@ import { parseDuration } from '../scenarios/duration.ts';
 import { openDataRoot, type DataRoot } from '../lab/data-root.ts';
 import { EVENT_KINDS, type EventKind } from '../trace/model/events.ts';
 import type { EventFilter } from '../trace/model/queries.ts';
-import { termToCell } from '../trace/model/protocol-vocabulary.ts';
+import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts';
 import { getAppliedIndex, getRecordedIndex } from '../trace/model/state.ts';
 import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
 import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
 import { formatMeasure, type RunMeasure } from '../trace/model/certainty.ts';
-import { coverageNotes, isClientHistory } from '../trace/model/coverage.ts';
+import { describeMissingCoverage, isClientHistory } from '../trace/model/coverage.ts';
 
 export function addTraceCommand(program: Command, finish: (code: number) => void): void {
   const trace = program.command('trace').description('Inspect, export and import traces.');
@@ -39,9 +39,9 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
           `--out ${flags.out}: the file already exists. Choose another file or add --force.`,
         );
       // Loaded on demand, because the scenario writer takes longer to load than a trace query takes to run.
-      const { scenarioFromRecording } = await import('../lab/recorded-scenario.ts');
+      const { createScenarioFromRecording } = await import('../lab/recorded-scenario.ts');
       await withTraceReader(file, async (reader) => {
-        const text = await scenarioFromRecording((query, params) => reader.query(query, params));
+        const text = await createScenarioFromRecording((query, params) => reader.query(query, params));
         if (flags.out === '-') process.stdout.write(text);
         else writeOut(flags.out, text);
       });
@@ -132,9 +132,9 @@ function parseTimeFlag(flag: string, text: string): number {
 
 async function withTraceReader(
   file: string,
-  use: (reader: ReaderProcess, reaper: Reaper) => Promise<void>,
+  use: (reader: ReaderProcess, reaper: ChildProcessReaper) => Promise<void>,
 ): Promise<void> {
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     await finishRecording(file, reaper);
     const reader = await ReaderProcess.open(path.resolve(file), reaper, { foreign: true });
@@ -165,7 +165,7 @@ function writeOut(file: string, text: string): void {
  * Recovers the events that are still in the run's spool files because the lab was killed, and adds them to
  * the trace.
  */
-async function finishRecording(file: string, reaper: Reaper): Promise<void> {
+async function finishRecording(file: string, reaper: ChildProcessReaper): Promise<void> {
   let root: DataRoot;
   try {
     root = openDataRoot();
@@ -186,7 +186,7 @@ function isIntact(verified: Verified): boolean {
   return verified === null || verified.length === 0;
 }
 
-async function verify(file: string, reaper: Reaper): Promise<readonly string[]> {
+async function verify(file: string, reaper: ChildProcessReaper): Promise<readonly string[]> {
   let reportedPercent = 0;
   const verification = new TraceVerifier(path.resolve(file), reaper, ({ share }) => {
     const percent = Math.floor(share * 10) * 10;
@@ -225,7 +225,7 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
           ? 'unknown'
           : `${found.nodes.length} nodes, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
-      ...coverageNotes(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
+      ...describeMissingCoverage(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
       ...(found.forgotten.length > 0 ? [['kept', 'only time windows around findings']] : []),
       ['events', `${found.events}, ${found.gaps} gaps`],
       ['messages', shown('messages', found.messages)],
@@ -268,7 +268,7 @@ async function state(atNs: number, reader: ReaderProcess, json: boolean): Promis
     node.id,
     node.status,
     words.roles[node.role],
-    termToCell(words, node.term),
+    toTermTableCell(words, node.term),
     node.votedFor ?? '-',
     node.leader ?? '-',
     getRecordedIndex(node, 'commit') ?? '-',

@@ -10,7 +10,7 @@ import type { NodeId } from '../consensus/replica.ts';
  */
 export const ACKNOWLEDGEMENT_TIMEOUT_MS = 5_000;
 
-export const UNRESPONSIVE_REASON = `it has not responded for ${ACKNOWLEDGEMENT_TIMEOUT_MS / 1_000} s; kill it, or find out what is blocking it`;
+export const UNRESPONSIVE_NODE_MESSAGE = `it has not responded for ${ACKNOWLEDGEMENT_TIMEOUT_MS / 1_000} s; kill it, or find out what is blocking it`;
 
 export interface NodeAcknowledgements {
   /**

@@ -1,7 +1,7 @@
 /** Tracks the active faults and records the start and end of each. */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
-import { faultsOnNode, faultStartedEvent } from '../trace/model/faults/active-faults.ts';
+import { listFaultsOnNode, createFaultStartedEvent } from '../trace/model/faults/active-faults.ts';
 import {
   isLinkFault,
   getFaultReceivers,
@@ -46,7 +46,7 @@ export class ActiveFaultTracker {
 
   /** Returns the faults on the node itself, including those that are being ended. */
   on(node: NodeId): TrackedFault[] {
-    return faultsOnNode(this.#faults.values(), node);
+    return listFaultsOnNode(this.#faults.values(), node);
   }
 
   /** Returns the faults that a node must know about: those on the node itself and on its inbound links. */
@@ -71,7 +71,7 @@ export class ActiveFaultTracker {
     timeIsUp: (id: FaultId) => void,
   ): FaultId {
     const id = this.#newId();
-    this.#record({ ...faultStartedEvent(id, fault, forMs), confirmedBy }, cause);
+    this.#record({ ...createFaultStartedEvent(id, fault, forMs), confirmedBy }, cause);
     const begun: TrackedFault = { id, fault };
     if (forMs !== undefined) begun.timer = setTimeout(() => timeIsUp(id), forMs);
     this.#faults.set(id, begun);

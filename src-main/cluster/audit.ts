@@ -1,7 +1,7 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
 import type { AuditRequest, AuditReport, AuditResponse } from '../node/audit/audit-messages.ts';
-import { LabChildProcess } from './child.ts';
-import type { Reaper } from './reaper.ts';
+import { SupervisedChildProcess } from './child.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 export type { AuditReport } from '../node/audit/audit-messages.ts';
 
@@ -19,12 +19,12 @@ export interface AuditOptions {
 export async function auditDisks(
   traceFile: string,
   disks: readonly string[],
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   { times = true, spawned }: AuditOptions = {},
 ): Promise<AuditReport> {
   let result: AuditReport | undefined;
   let failure: string | undefined;
-  const child = new LabChildProcess<AuditResponse, AuditRequest>('audit', reaper, (message) => {
+  const child = new SupervisedChildProcess<AuditResponse, AuditRequest>('audit', reaper, (message) => {
     if (message.kind === 'audited') result = message.result;
     else failure = message.error;
   });

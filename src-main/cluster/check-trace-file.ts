@@ -6,16 +6,16 @@ import { statSync } from 'node:fs';
 import type { ModelOptions } from '../checks/histories/interpret.ts';
 import type { SearchLimits } from '../checks/judge/judge.ts';
 import { summarizeViolation } from '../checks/model/linearizability/summarize-violation.ts';
-import { LINEARIZABILITY } from '../checks/model/rule-book.ts';
-import type { CheckProgress, TraceCheck } from '../checks/model/verdict.ts';
-import type { CheckRequest, FromChecker } from '../checks/trace/check-messages.ts';
-import { commandText } from '../runtime/command-text.ts';
-import { LabChildProcess } from './child.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
+import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
+import type { CheckRequest, MessageFromChecker } from '../checks/trace/check-messages.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
+import { SupervisedChildProcess } from './child.ts';
 import type { RunVerdict } from './checker-supervisor.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
-export type { TraceCheck } from '../checks/model/verdict.ts';
+export type { TraceCheckResult } from '../checks/model/verdict.ts';
 
 export interface CheckTraceOptions {
   /** True if the trace is external and must not be trusted. */
@@ -44,12 +44,12 @@ const MS_PER_MIB_MAX = 1_000;
  */
 export async function checkTraceFile(
   file: string,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   { foreign = false, bounded = false, asked = {}, onProgress, signal }: CheckTraceOptions = {},
-): Promise<TraceCheck> {
-  let check: TraceCheck | undefined;
+): Promise<TraceCheckResult> {
+  let check: TraceCheckResult | undefined;
   let failure: string | undefined;
-  const child = new LabChildProcess<FromChecker, CheckRequest>('checker', reaper, (message) => {
+  const child = new SupervisedChildProcess<MessageFromChecker, CheckRequest>('checker', reaper, (message) => {
     if (message.kind === 'checking') onProgress?.(message);
     else if (message.kind === 'checked') check = message.check;
     else failure = message.error;
@@ -72,7 +72,7 @@ export async function checkTraceFile(
   if (check) return check;
   if (watch.exceeded !== undefined)
     throw new Error(
-      `The check of ${file} ${watch.exceeded} and was stopped. Run "${commandText('check')}" on the command line, which has no such limit.`,
+      `The check of ${file} ${watch.exceeded} and was stopped. Run "${formatCliCommand('check')}" on the command line, which has no such limit.`,
     );
   throw new Error(failure ?? exit.lastWords ?? `The check of ${file} ended without a result.`);
 }
@@ -84,14 +84,14 @@ function limitsFor(file: string): ProcessLimits {
 }
 
 /** Combines the results of the rule checks and the linearizability check into one verdict. */
-export function toRunVerdict({ rules, linearizability }: TraceCheck): RunVerdict {
+export function toRunVerdict({ rules, linearizability }: TraceCheckResult): RunVerdict {
   const { verdict, operations, reason, explanation, evidence } = linearizability;
   const isFlawed = verdict === 'not-linearizable';
   const few = explanation?.contradiction ?? [];
   const atNs = explanation?.failsAt ?? 0;
   const text = summarizeViolation(explanation?.key ?? null, few);
   const events = evidence.map(({ id }) => id);
-  const flaw = { rule: LINEARIZABILITY, atNs, event: events.at(-1) ?? null, text, events };
+  const flaw = { rule: LINEARIZABILITY_CHECK_ID, atNs, event: events.at(-1) ?? null, text, events };
   return {
     rules: [
       ...rules.map(({ id: rule, findings: _findings, reason, ...standing }) => ({
@@ -100,7 +100,7 @@ export function toRunVerdict({ rules, linearizability }: TraceCheck): RunVerdict
         ...(reason === null ? {} : { reason }),
       })),
       {
-        rule: LINEARIZABILITY,
+        rule: LINEARIZABILITY_CHECK_ID,
         verdict: isFlawed ? 'violated' : verdict === 'linearizable' ? 'holds' : 'unknown',
         checked: operations,
         violations: isFlawed ? 1 : 0,

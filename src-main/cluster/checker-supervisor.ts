@@ -4,14 +4,18 @@
  * rereads the spools from the beginning. Under a retention policy, the beginning may already be deleted.
  * Violations found earlier then remain valid, and the remaining rules report only that data is missing.
  */
-import type { ProtocolFacts } from '../checks/model/rule.ts';
-import type { FromLiveChecker, LiveCheckStatus, ToLiveChecker } from '../checks/live/live-check-messages.ts';
+import type { ProtocolSettings } from '../checks/model/rule.ts';
+import type {
+  MessageFromLiveChecker,
+  LiveCheckStatus,
+  MessageToLiveChecker,
+} from '../checks/live/live-check-messages.ts';
 import type { RuleStatus } from '../checks/live/run-checks.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
-import type { LiveChecks } from '../trace/model/live-snapshot.ts';
+import type { LiveCheckResults } from '../trace/model/live-snapshot.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
-import { LabChildProcess } from './child.ts';
-import type { Reaper } from './reaper.ts';
+import { SupervisedChildProcess } from './child.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 export interface RunVerdict {
   readonly rules: LiveCheckStatus['rules'];
@@ -40,13 +44,13 @@ const REPORT_MS_MAX = 2_000;
 const SILENCE_MS_MAX = 60_000;
 
 export class CheckerSupervisor {
-  readonly #request: ToLiveChecker;
-  readonly #reaper: Reaper;
+  readonly #request: MessageToLiveChecker;
+  readonly #reaper: ChildProcessReaper;
   readonly #found: (findings: readonly NewFinding[]) => void;
   readonly #reached: (untilNs: Nanoseconds) => void;
   readonly #findings: NewFinding[] = [];
   readonly #known = new Set<string>();
-  #child: LabChildProcess<FromLiveChecker, ToLiveChecker> | undefined;
+  #child: SupervisedChildProcess<MessageFromLiveChecker, MessageToLiveChecker> | undefined;
   #failures = 0;
   /** When the current checker process sent its first report, or Infinity until then. */
   #atWorkMs = Infinity;
@@ -65,8 +69,8 @@ export class CheckerSupervisor {
    *   has ended.
    */
   constructor(
-    config: { readonly spoolFolder: string; readonly facts: ProtocolFacts },
-    reaper: Reaper,
+    config: { readonly spoolFolder: string; readonly facts: ProtocolSettings },
+    reaper: ChildProcessReaper,
     found: (findings: readonly NewFinding[]) => void,
     reached: (untilNs: Nanoseconds) => void = () => undefined,
   ) {
@@ -86,7 +90,10 @@ export class CheckerSupervisor {
    *
    * @param findings The number of findings in the trace.
    */
-  status(findings: number, cluster: Pick<LiveChecks, 'stopsAtFinding' | 'frozenAt'>): LiveChecks | null {
+  status(
+    findings: number,
+    cluster: Pick<LiveCheckResults, 'stopsAtFinding' | 'frozenAt'>,
+  ): LiveCheckResults | null {
     if (this.#standing === undefined || this.#isOver) return null;
     const { rules, behindMs } = this.#standing;
     const silentMs = performance.now() - this.#heardMs;
@@ -99,11 +106,15 @@ export class CheckerSupervisor {
   }
 
   start(): void {
-    const child = new LabChildProcess<FromLiveChecker, ToLiveChecker>('checker', this.#reaper, (message) => {
-      this.#resetWatchdog();
-      // Ignore a `failed` message: the checker exits after sending it, and the exit triggers a restart.
-      if (message.kind !== 'failed') this.#take(message);
-    });
+    const child = new SupervisedChildProcess<MessageFromLiveChecker, MessageToLiveChecker>(
+      'checker',
+      this.#reaper,
+      (message) => {
+        this.#resetWatchdog();
+        // Ignore a `failed` message: the checker exits after sending it, and the exit triggers a restart.
+        if (message.kind !== 'failed') this.#take(message);
+      },
+    );
     this.#child = child;
     this.#atWorkMs = Infinity;
     void child.exited.then(() => {
@@ -144,7 +155,7 @@ export class CheckerSupervisor {
     await this.#child?.exited;
   }
 
-  #take({ kind, standing, findings }: Exclude<FromLiveChecker, { kind: 'failed' }>): void {
+  #take({ kind, standing, findings }: Exclude<MessageFromLiveChecker, { kind: 'failed' }>): void {
     this.#heardMs = performance.now();
     this.#atWorkMs = Math.min(this.#atWorkMs, this.#heardMs);
     const fresh = findings.filter((finding) => this.#isNew(finding));

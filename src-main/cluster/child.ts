@@ -2,7 +2,7 @@
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
 import { childEntryPath, type ChildKind } from './child-entries.ts';
 import { compileCacheFolder } from './compile-cache.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 export interface ChildExit {
   code: number | null;
@@ -37,14 +37,14 @@ const STDERR_BYTES_KEPT = 8_192;
  * How long a child process may take to report that it is ready. The limit is generous because a slow machine
  * may have to start nine nodes.
  */
-export const READY_MS_MAX = 30_000;
+export const CHILD_STARTUP_TIMEOUT_MS = 30_000;
 
 /**
  * A child process of the supervisor. `In` is the type of the messages that it sends to the supervisor, and
  * `Out` the type of those that it receives. It runs on the same binary as its parent: Node.js, or Electron in
  * Node mode.
  */
-export class LabChildProcess<In extends { kind: string }, Out extends { kind: string }> {
+export class SupervisedChildProcess<In extends { kind: string }, Out extends { kind: string }> {
   readonly pid: number;
   readonly exited: Promise<ChildExit>;
   readonly #process: ChildProcess;
@@ -55,7 +55,7 @@ export class LabChildProcess<In extends { kind: string }, Out extends { kind: st
 
   constructor(
     kind: ChildKind,
-    reaper: Reaper,
+    reaper: ChildProcessReaper,
     onMessage: (message: In) => void,
     { heapMibMax, flags = [], stdout = 'ignore' }: ChildLimits = {},
   ) {
@@ -134,7 +134,7 @@ export class LabChildProcess<In extends { kind: string }, Out extends { kind: st
   }
 
   /** Resolves once the child is ready. Rejects if it fails to start or is not ready within `msMax`. */
-  async started(msMax = READY_MS_MAX): Promise<void> {
+  async started(msMax = CHILD_STARTUP_TIMEOUT_MS): Promise<void> {
     let timer: NodeJS.Timeout | undefined;
     const silent = new Promise<never>((_, reject) => {
       timer = setTimeout(

@@ -2,11 +2,11 @@
 import { withLeaderDefaults } from '../consensus/log-options.ts';
 import { parseProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
-import type { LoadStartMessage, PeerAddress } from '../node/node-messages.ts';
+import type { LoadGeneratorStartMessage, PeerAddress } from '../node/node-messages.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
 import type { NodeStartSettings } from './cluster-nodes.ts';
-import type { ForkedStart } from './restore-disks.ts';
+import type { ForkedRunInitialState } from './restore-disks.ts';
 
 export const NODES_MIN = 1;
 export const NODES_MAX = 9;
@@ -44,7 +44,7 @@ export interface ClusterConfig {
   /** The bug to inject deliberately into every node. */
   bug?: PlantedBug;
   /** Set if the run is a fork of another run. The restored disks must already be in `folder`. */
-  fork?: ForkedStart;
+  fork?: ForkedRunInitialState;
 }
 
 /** The values that are generated for each run and shared by all of its processes. */
@@ -66,11 +66,11 @@ export function createNodeStartSettings(config: ClusterConfig, run: SharedRunSet
   };
 }
 
-export function createLoadStartMessage(
+export function createLoadGeneratorStartMessage(
   config: ClusterConfig,
   run: SharedRunSettings,
   members: PeerAddress[],
-): LoadStartMessage {
+): LoadGeneratorStartMessage {
   return {
     ...commonStartFields(config, run),
     kind: 'start',

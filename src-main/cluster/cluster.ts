@@ -11,7 +11,7 @@ import type {
   CallResult,
   ClientCall,
   WorkloadMetrics,
-  ReleaseAction,
+  HeldMessageAction,
   HeldMessageSelector,
 } from '../node/node-messages.ts';
 import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
@@ -19,7 +19,7 @@ import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { HealResult } from './fault-manager.ts';
-import { LoadUnavailableError, type Workload } from './load-supervisor.ts';
+import { LoadGeneratorUnavailableError, type Workload } from './load-supervisor.ts';
 import type { NamedProcesses } from './memory-log.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
 import { RejectedError } from './refused.ts';
@@ -151,7 +151,7 @@ export class Cluster implements RunningCluster {
   async release(
     node: NodeId,
     which: HeldMessageSelector,
-    how: ReleaseAction,
+    how: HeldMessageAction,
     cause: EventId,
   ): Promise<number> {
     this.#assertRunning();
@@ -307,7 +307,7 @@ export class Cluster implements RunningCluster {
     try {
       return await this.#run.load.call(call, cause, node);
     } catch (error) {
-      throw error instanceof LoadUnavailableError ? new RejectedError(error.message) : error;
+      throw error instanceof LoadGeneratorUnavailableError ? new RejectedError(error.message) : error;
     }
   }
 

@@ -5,29 +5,29 @@
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { ExchangeError, UnrelatedFilesError } from '../trace/exchange/output-file.ts';
-import { claimFiles } from '../runtime/scratch.ts';
+import { registerFilesForCleanup } from '../runtime/scratch.ts';
 import type {
   ExportOptions,
   ExportOutcome,
-  FromExchange,
+  MessageFromImportExport,
   ImportOptions,
   ImportOutcome,
-  ExchangeProgress,
-  ToExchange,
+  ImportExportProgress,
+  MessageToImportExport,
 } from '../trace/exchange/exchange-messages.ts';
 import { removePartialOutput } from '../trace/exchange/partial-output.ts';
-import { LabChildProcess, type ChildExit } from './child.ts';
+import { SupervisedChildProcess, type ChildExit } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
-export interface ExchangeTask<T> {
+export interface ImportExportTask<T> {
   readonly outcome: Promise<T>;
   /** Cancels the task. No files are left behind, and `outcome` rejects. */
   cancel(): void;
 }
 
 /** The resource limits of a task that reads an untrusted file. */
-export interface ExchangeLimits extends ProcessLimits {
+export interface ImportExportLimits extends ProcessLimits {
   readonly heapMibMax: number;
 }
 
@@ -37,7 +37,7 @@ export interface ExchangeLimits extends ProcessLimits {
  * between two progress reports. They must allow for building a long trace's indexes, during which no progress
  * is reported.
  */
-export const IMPORT_LIMITS: ExchangeLimits = {
+export const IMPORT_LIMITS: ImportExportLimits = {
   heapMibMax: 512,
   rssBytesMax: 1280 * 2 ** 20,
   cpuMsMax: 120_000,
@@ -47,7 +47,7 @@ export const IMPORT_LIMITS: ExchangeLimits = {
 /**
  * The limits for an interactive export of an external trace. The output is streamed while the trace is read.
  */
-export const EXPORT_LIMITS: ExchangeLimits = {
+export const EXPORT_LIMITS: ImportExportLimits = {
   ...IMPORT_LIMITS,
   heapMibMax: 1_024,
   rssBytesMax: 1_536 * 2 ** 20,
@@ -57,10 +57,10 @@ const CANCELLED = 'Cancelled. Nothing was written.';
 
 export function startExport(
   options: Omit<ExportOptions, 'part'>,
-  reaper: Reaper,
-  onProgress: (progress: ExchangeProgress) => void,
-  limits?: ExchangeLimits,
-): ExchangeTask<ExportOutcome> {
+  reaper: ChildProcessReaper,
+  onProgress: (progress: ImportExportProgress) => void,
+  limits?: ImportExportLimits,
+): ImportExportTask<ExportOutcome> {
   const part = temporaryPathFor(options.out);
   return start(
     { kind: 'export', options: { ...options, part } },
@@ -74,10 +74,10 @@ export function startExport(
 
 export function startImport(
   options: Omit<ImportOptions, 'part'>,
-  reaper: Reaper,
-  onProgress: (progress: ExchangeProgress) => void,
-  limits: ExchangeLimits = IMPORT_LIMITS,
-): ExchangeTask<ImportOutcome> {
+  reaper: ChildProcessReaper,
+  onProgress: (progress: ImportExportProgress) => void,
+  limits: ImportExportLimits = IMPORT_LIMITS,
+): ImportExportTask<ImportOutcome> {
   const part = temporaryPathFor(options.out);
   const name = options.name ?? options.file;
   return start(
@@ -100,19 +100,19 @@ function temporaryPathFor(out: string): string {
 }
 
 function start<T>(
-  task: ToExchange,
+  task: MessageToImportExport,
   part: string,
-  reaper: Reaper,
-  onProgress: (progress: ExchangeProgress) => void,
-  outcomeOf: (message: FromExchange) => T | undefined,
-  bounded?: { readonly name: string; readonly limits: ExchangeLimits },
-): ExchangeTask<T> {
-  const claim = claimFiles(part);
+  reaper: ChildProcessReaper,
+  onProgress: (progress: ImportExportProgress) => void,
+  outcomeOf: (message: MessageFromImportExport) => T | undefined,
+  bounded?: { readonly name: string; readonly limits: ImportExportLimits },
+): ImportExportTask<T> {
+  const claim = registerFilesForCleanup(part);
   let outcome: T | undefined;
   let failure: Error | undefined;
   let reached = '';
   const toStandardOutput = task.kind === 'export' && task.options.out === '-';
-  const child = new LabChildProcess<FromExchange, ToExchange>(
+  const child = new SupervisedChildProcess<MessageFromImportExport, MessageToImportExport>(
     'exchange',
     reaper,
     (message) => {
@@ -155,7 +155,7 @@ function start<T>(
   };
 }
 
-function failureOf({ error, usage, isApart }: Extract<FromExchange, { kind: 'failed' }>): Error {
+function failureOf({ error, usage, isApart }: Extract<MessageFromImportExport, { kind: 'failed' }>): Error {
   if (isApart) return new UnrelatedFilesError(error);
   return usage ? new ExchangeError(error) : new Error(error);
 }
@@ -169,7 +169,7 @@ function ranOutOfHeap({ code, signal }: ChildExit): boolean {
 }
 
 function refusalOf(
-  what: ToExchange['kind'],
+  what: MessageToImportExport['kind'],
   name: string,
   exit: ChildExit,
   exceeded: string | undefined,

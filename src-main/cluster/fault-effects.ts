@@ -1,8 +1,13 @@
 /** Applies faults to a node's process and disk from outside the process. */
 import { randomInt } from 'node:crypto';
-import { explainCannotCorrupt, restoreDiskCopy, flipRandomBit, wipeDisk } from '../node/disk/disk-damage.ts';
+import {
+  explainWhyFileCannotBeCorrupted,
+  restoreDiskCopy,
+  flipRandomBit,
+  wipeDisk,
+} from '../node/disk/disk-damage.ts';
 import { applyPowerLoss } from '../node/disk/power-loss.ts';
-import { randomStream } from '../node/random.ts';
+import { createSeededRandom } from '../node/random.ts';
 import { explainPauseUnsupported } from '../runtime/platform.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
@@ -21,7 +26,7 @@ export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): vo
   const refusal = checkFaultPrecondition(fault, node);
   if (refusal !== undefined) throw new RejectedError(refusal);
   if (type === 'bit-rot') {
-    const nothing = explainCannotCorrupt(node.folder, fault.file);
+    const nothing = explainWhyFileCannotBeCorrupted(node.folder, fault.file);
     if (nothing !== undefined) throw new RejectedError(`Cannot flip a bit on ${node.id}: ${nothing}.`);
   }
   if (type === 'stale-disk' && !node.hasDiskCopy)
@@ -40,7 +45,7 @@ export function fillRandomParameters(fault: Fault): Fault {
  * Returns a function with which the supervisor applies a fault from outside the node, for example with a
  * signal. Returns undefined if the node must apply the fault itself.
  */
-export function getExternalEffect(
+export function getOutOfProcessFaultHandler(
   fault: NodeFault,
 ): ((node: ClusterMember, cause?: EventId) => Promise<void> | void) | undefined {
   switch (fault.type) {
@@ -53,7 +58,7 @@ export function getExternalEffect(
     case 'bit-rot':
       return async (node, cause) => {
         await node.kill(cause);
-        flipRandomBit(node.folder, fault.file, randomStream(fault.seed ?? 0));
+        flipRandomBit(node.folder, fault.file, createSeededRandom(fault.seed ?? 0));
       };
     case 'stale-disk':
       return async (node, cause) => {

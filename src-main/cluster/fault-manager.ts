@@ -16,16 +16,20 @@ import {
   type Fault,
   type NodeFault,
 } from '../trace/model/faults/fault.ts';
-import { unknownFaultMessage } from '../trace/model/faults/preconditions.ts';
+import { formatUnknownFaultError } from '../trace/model/faults/preconditions.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import {
   assertFaultApplicable,
   fillRandomParameters,
-  getExternalEffect,
+  getOutOfProcessFaultHandler,
   discardUnsyncedData,
 } from './fault-effects.ts';
 import { ActiveFaultTracker, type TrackedFault } from './active-fault-tracker.ts';
-import { UNRESPONSIVE_REASON, awaitAcknowledgements, type NodeAcknowledgements } from './acknowledgements.ts';
+import {
+  UNRESPONSIVE_NODE_MESSAGE,
+  awaitAcknowledgements,
+  type NodeAcknowledgements,
+} from './acknowledgements.ts';
 import type { ClusterMember } from './member.ts';
 import { RejectedError } from './refused.ts';
 
@@ -97,7 +101,7 @@ export class FaultManager {
     const acting = this.#active.get(id);
     if (acting === undefined)
       throw new RejectedError(
-        unknownFaultMessage(
+        formatUnknownFaultError(
           id,
           this.#active.all.map((one) => one.id),
         ),
@@ -132,7 +136,7 @@ export class FaultManager {
       const ids = links.map(({ id }) => id);
       steps.push(
         this.#lift(ids, [...new Set(receivers)], cause).then((unresponsive) => {
-          for (const node of unresponsive) refused.set(node, UNRESPONSIVE_REASON);
+          for (const node of unresponsive) refused.set(node, UNRESPONSIVE_NODE_MESSAGE);
         }),
       );
     }
@@ -214,7 +218,8 @@ export class FaultManager {
   #begin(fault: Fault, cause: EventId | undefined, forMs: number | undefined): FaultId {
     if (!isLinkFault(fault) && (takesNodeDown(fault) || fault.type === 'pause'))
       this.#active.endOutside(fault.node);
-    const concerned = isLinkFault(fault) || getExternalEffect(fault) === undefined ? nodesOf([fault]) : [];
+    const concerned =
+      isLinkFault(fault) || getOutOfProcessFaultHandler(fault) === undefined ? nodesOf([fault]) : [];
     const running = this.#nodes.present.filter(
       ({ id, alive, paused }) => concerned.includes(id) && alive && !paused,
     );
@@ -229,7 +234,7 @@ export class FaultManager {
    * fault is in effect.
    */
   async #actOn(fault: NodeFault, cause?: EventId): Promise<readonly NodeId[]> {
-    const effect = getExternalEffect(fault);
+    const effect = getOutOfProcessFaultHandler(fault);
     if (effect !== undefined) {
       // Killing or stopping a paused process also ends its `pause` fault.
       if (fault.type !== 'pause') this.#endPause(fault.node, cause);
@@ -352,7 +357,7 @@ export class FaultManager {
 function assertAllResponded(unresponsive: readonly NodeId[]): void {
   if (unresponsive.length > 0)
     throw new RejectedError(
-      `${unresponsive.join(' and ')} did not acknowledge the change: ${UNRESPONSIVE_REASON}.`,
+      `${unresponsive.join(' and ')} did not acknowledge the change: ${UNRESPONSIVE_NODE_MESSAGE}.`,
     );
 }
 

@@ -12,7 +12,7 @@ import type { EventId, EventPayload } from '../trace/model/events.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { ClusterMember } from './member.ts';
-import type { ForkedStart } from './restore-disks.ts';
+import type { ForkedRunInitialState } from './restore-disks.ts';
 
 export interface ForkedCluster {
   node(id: NodeId): ClusterMember;
@@ -55,7 +55,7 @@ function canWait(protocol: string, options: ProtocolOptions): boolean {
  */
 export function recordForkOrigin(
   cluster: ForkedCluster,
-  { from, restoration, inherited }: ForkedStart,
+  { from, restoration, inherited }: ForkedRunInitialState,
 ): EventId {
   const { nodes, leader, committed, notRestored } = restoration;
   const cause = cluster.recordOperator({ kind: 'fork', from, leader, committed, notRestored, nodes }, ORIGIN);
@@ -69,7 +69,7 @@ export function recordForkOrigin(
  */
 export async function startForkedNodes(
   cluster: ForkedCluster,
-  { restoration }: ForkedStart,
+  { restoration }: ForkedRunInitialState,
   { header: { protocol }, options }: Pick<ClusterConfig, 'header' | 'options'>,
   cause: EventId,
   startOthers: () => Promise<void>,
@@ -122,7 +122,10 @@ async function elect(
  * @returns The nodes whose logs contain all committed entries.
  * @throws Error if a node has different entries.
  */
-export function verifyCommittedEntries(cluster: ForkedCluster, { restoration }: ForkedStart): NodeId[] {
+export function verifyCommittedEntries(
+  cluster: ForkedCluster,
+  { restoration }: ForkedRunInitialState,
+): NodeId[] {
   const { committed, nodes } = restoration;
   if (committed === null) return [];
   const same: NodeId[] = [];

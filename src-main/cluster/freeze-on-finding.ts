@@ -1,18 +1,18 @@
 /** Freezes a cluster as soon as a live check finds a rule violation, so that its state can be inspected. */
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
-import type { LabSpool } from './lab-spool.ts';
+import type { SupervisorEventWriter } from './lab-spool.ts';
 import type { StepMode } from './step-mode.ts';
 
-export class FreezeOnFinding {
+export class FreezeOnViolationController {
   /** If true, a rule violation freezes the cluster. */
   on = false;
   readonly #stepping: StepMode;
-  readonly #spool: LabSpool;
+  readonly #spool: SupervisorEventWriter;
   #freezing: Promise<string | undefined> | undefined;
   #finding: NewFinding | undefined;
 
-  constructor(stepping: StepMode, spool: LabSpool) {
+  constructor(stepping: StepMode, spool: SupervisorEventWriter) {
     this.#stepping = stepping;
     this.#spool = spool;
   }

@@ -7,7 +7,7 @@ import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
 import { openSpool, type Spool } from '../trace/spool/open-spool.ts';
 
-export class LabSpool {
+export class SupervisorEventWriter {
   readonly #spool: Spool;
   readonly #onFailure: (error: string) => void;
   #reportedFailure = false;

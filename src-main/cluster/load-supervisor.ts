@@ -6,16 +6,16 @@ import type { NodeId } from '../consensus/replica.ts';
 import type {
   CallResult,
   ClientCall,
-  MessageFromLoad,
-  LoadStartMessage,
+  MessageFromLoadGenerator,
+  LoadGeneratorStartMessage,
   WorkloadMetrics,
   PeerAddress,
-  MessageToLoad,
+  MessageToLoadGenerator,
 } from '../node/node-messages.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { LabChildProcess, wasKilled } from './child.ts';
-import type { Reaper } from './reaper.ts';
-import { deriveStreamSeed } from '../node/stream-seed.ts';
+import { SupervisedChildProcess, wasKilled } from './child.ts';
+import type { ChildProcessReaper } from './reaper.ts';
+import { deriveProcessSeed } from '../node/stream-seed.ts';
 
 export interface Workload {
   clients: number;
@@ -31,7 +31,7 @@ export interface Workload {
 }
 
 /** Thrown if the load generator process is not available to run an operation. */
-export class LoadUnavailableError extends Error {}
+export class LoadGeneratorUnavailableError extends Error {}
 
 const RESTART_MS = 100;
 const FAILURES_MAX = 5;
@@ -41,13 +41,13 @@ const FAILURES_MAX = 5;
  */
 const STEADY_MS = 10_000;
 
-export class LoadSupervisor {
-  #start: LoadStartMessage;
-  readonly #reaper: Reaper;
+export class LoadGeneratorSupervisor {
+  #start: LoadGeneratorStartMessage;
+  readonly #reaper: ChildProcessReaper;
   readonly #record: (payload: EventPayload) => void;
   readonly #calls = new Map<number, (result: CallResult) => void>();
   readonly #measurements = new Map<number, (measured: WorkloadMetrics) => void>();
-  #child: LabChildProcess<MessageFromLoad, MessageToLoad> | undefined;
+  #child: SupervisedChildProcess<MessageFromLoadGenerator, MessageToLoadGenerator> | undefined;
   #incarnation = 0;
   #failures = 0;
   #startedMs = 0;
@@ -61,7 +61,11 @@ export class LoadSupervisor {
    * @param start The start message. It is sent again after each restart, with a new incarnation number and
    *   seed.
    */
-  constructor(start: LoadStartMessage, reaper: Reaper, record: (payload: EventPayload) => void) {
+  constructor(
+    start: LoadGeneratorStartMessage,
+    reaper: ChildProcessReaper,
+    record: (payload: EventPayload) => void,
+  ) {
     this.#start = start;
     this.#reaper = reaper;
     this.#record = record;
@@ -98,19 +102,23 @@ export class LoadSupervisor {
   async start(): Promise<void> {
     const of = ++this.#incarnation;
     let error: string | undefined;
-    const child = new LabChildProcess<MessageFromLoad, MessageToLoad>('load', this.#reaper, (message) => {
-      if (message.kind === 'ready') child.ready();
-      else if (message.kind === 'failed') {
-        error = message.error;
-        child.refuse(new Error(message.error));
-      } else if (message.kind === 'measured') {
-        this.#measurements.get(message.id)?.(message.measured);
-        this.#measurements.delete(message.id);
-      } else {
-        this.#calls.get(message.id)?.(message.result);
-        this.#calls.delete(message.id);
-      }
-    });
+    const child = new SupervisedChildProcess<MessageFromLoadGenerator, MessageToLoadGenerator>(
+      'load',
+      this.#reaper,
+      (message) => {
+        if (message.kind === 'ready') child.ready();
+        else if (message.kind === 'failed') {
+          error = message.error;
+          child.refuse(new Error(message.error));
+        } else if (message.kind === 'measured') {
+          this.#measurements.get(message.id)?.(message.measured);
+          this.#measurements.delete(message.id);
+        } else {
+          this.#calls.get(message.id)?.(message.result);
+          this.#calls.delete(message.id);
+        }
+      },
+    );
     this.#child = child;
     this.#startedMs = performance.now();
     this.#record({ kind: 'process-spawned', node: 'load', pid: child.pid, of });
@@ -132,7 +140,7 @@ export class LoadSupervisor {
       });
       if (!this.#ending && child === this.#child) this.#restart(error);
     });
-    child.send({ ...this.#start, incarnation: of, seed: deriveStreamSeed(this.#start.seed, 'load', of) });
+    child.send({ ...this.#start, incarnation: of, seed: deriveProcessSeed(this.#start.seed, 'load', of) });
     await child.started();
     this.#record({ kind: 'process-ready', node: 'load', of });
     if (this.#isClockFrozen) child.send({ kind: 'stand-still', on: true });
@@ -152,14 +160,16 @@ export class LoadSupervisor {
 
   /**
    * Runs a single key-value operation for a user or scenario. The promise also resolves if the operation
-   * fails or has an unknown outcome. It rejects with {@link LoadUnavailableError} if the load generator is
+   * fails or has an unknown outcome. It rejects with {@link LoadGeneratorUnavailableError} if the load generator is
    * not running.
    */
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
     const child = this.#child;
     if (!child?.running) {
       return Promise.reject(
-        new LoadUnavailableError(this.#givenUp ?? 'The load process is restarting. Try again in a moment.'),
+        new LoadGeneratorUnavailableError(
+          this.#givenUp ?? 'The load process is restarting. Try again in a moment.',
+        ),
       );
     }
     const id = ++this.#callCount;
@@ -179,7 +189,7 @@ export class LoadSupervisor {
   measure(ms: number): Promise<WorkloadMetrics> {
     const child = this.#child;
     if (!child?.running)
-      return Promise.reject(new LoadUnavailableError('There is no load process to measure.'));
+      return Promise.reject(new LoadGeneratorUnavailableError('There is no load process to measure.'));
     const id = ++this.#callCount;
     return new Promise((resolve, reject) => {
       this.#measurements.set(id, resolve);

@@ -4,7 +4,7 @@
  */
 import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
-import type { PeerAddress, ReleaseAction, HeldMessageSelector } from '../node/node-messages.ts';
+import type { PeerAddress, HeldMessageAction, HeldMessageSelector } from '../node/node-messages.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
 
@@ -76,7 +76,7 @@ export interface ClusterMember extends ControlledNode {
    * Delivers or drops messages that a fault is holding back. Returns their number, or undefined if the member
    * did not reply.
    */
-  release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number | undefined>;
+  release(which: HeldMessageSelector, how: HeldMessageAction, cause: EventId): Promise<number | undefined>;
   /**
    * Returns the arrival time of the oldest message that a fault is holding back. It is Infinity if there is
    * none, and undefined if the member did not reply.

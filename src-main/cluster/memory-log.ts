@@ -18,7 +18,7 @@ export interface ProcessMemory {
 
 const SAMPLE_INTERVAL_MS = 1_000;
 
-export class MemoryLog {
+export class MemoryUsageTracker {
   readonly #processes: () => NamedProcesses;
   readonly #seen = new Map<string, ProcessMemory>();
   readonly #timer = setInterval(() => this.#sample(), SAMPLE_INTERVAL_MS).unref();

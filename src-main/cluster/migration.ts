@@ -3,10 +3,10 @@
  * the trace.
  */
 import { statSync } from 'node:fs';
-import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
-import { LabChildProcess } from './child.ts';
+import type { MessageFromWriter, MessageToWriter } from '../trace/trace-messages.ts';
+import { SupervisedChildProcess } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 export interface MigrationLimits extends ProcessLimits {
   readonly heapMibMax: number;
@@ -16,7 +16,7 @@ const MS_MAX_AT_LEAST = 10_000;
 const MS_PER_MIB_MAX = 200;
 
 /** Returns the resource limits for the process that migrates a file. */
-export function migrationLimits(file: string): MigrationLimits {
+export function getMigrationLimits(file: string): MigrationLimits {
   const bytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   const msMax = Math.max(MS_MAX_AT_LEAST, Math.round((bytes / 2 ** 20) * MS_PER_MIB_MAX));
   return { heapMibMax: 1_024, rssBytesMax: 1_536 * 2 ** 20, cpuMsMax: msMax, wallMsMax: 20 * msMax };
@@ -26,10 +26,10 @@ export function migrationLimits(file: string): MigrationLimits {
  * Migrates a file to the current version in place, in a separate process. The file must be an independent
  * copy. Rejects with a user-facing message that refers to the file as `name`.
  */
-export async function migrateTrace(file: string, name: string, reaper: Reaper): Promise<void> {
-  const limits = migrationLimits(file);
-  const answers: FromWriter[] = [];
-  const child = new LabChildProcess<FromWriter, ToWriter>(
+export async function migrateTrace(file: string, name: string, reaper: ChildProcessReaper): Promise<void> {
+  const limits = getMigrationLimits(file);
+  const answers: MessageFromWriter[] = [];
+  const child = new SupervisedChildProcess<MessageFromWriter, MessageToWriter>(
     'writer',
     reaper,
     (answer) => answers.push(answer),

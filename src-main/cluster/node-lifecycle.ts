@@ -7,18 +7,18 @@ import type { EventId } from '../trace/model/events.ts';
 import { NODES_MAX } from './cluster-config.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
-import type { LoadSupervisor } from './load-supervisor.ts';
+import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
 import { RejectedError } from './refused.ts';
 import type { StepMode } from './step-mode.ts';
 
 export class NodeLifecycle {
   readonly #nodes: ClusterNodes;
-  readonly #load: LoadSupervisor;
+  readonly #load: LoadGeneratorSupervisor;
   readonly #faults: FaultManager;
   readonly #stepping: StepMode;
 
-  constructor(nodes: ClusterNodes, load: LoadSupervisor, faults: FaultManager, stepping: StepMode) {
+  constructor(nodes: ClusterNodes, load: LoadGeneratorSupervisor, faults: FaultManager, stepping: StepMode) {
     this.#nodes = nodes;
     this.#load = load;
     this.#faults = faults;

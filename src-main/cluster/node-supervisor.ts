@@ -8,7 +8,7 @@ import type {
   MessageFromNode,
   NodeStartMessage,
   PeerAddress,
-  ReleaseAction,
+  HeldMessageAction,
   MessageToNode,
   HeldMessageSelector,
 } from '../node/node-messages.ts';
@@ -16,13 +16,13 @@ import type { EventId, EventPayload } from '../trace/model/events.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import { copyDisk } from '../node/disk/disk-damage.ts';
 import { PendingResponses } from './pending-responses.ts';
-import { LabChildProcess, wasKilled } from './child.ts';
+import { SupervisedChildProcess, wasKilled } from './child.ts';
 import { ACKNOWLEDGEMENT_TIMEOUT_MS } from './acknowledgements.ts';
 import type { ClusterMember } from './member.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 import { RejectedError } from './refused.ts';
-import { EXTERNAL_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
-import { deriveStreamSeed } from '../node/stream-seed.ts';
+import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
+import { deriveProcessSeed } from '../node/stream-seed.ts';
 
 export interface NodeProcessEvents {
   record(payload: EventPayload, cause?: EventId): void;
@@ -47,9 +47,9 @@ export class NodeSupervisor implements ClusterMember {
   readonly id: NodeId;
   readonly diskCopy: string;
   #start: NodeStartMessage;
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   readonly #events: NodeProcessEvents;
-  #child: LabChildProcess<MessageFromNode, MessageToNode> | undefined;
+  #child: SupervisedChildProcess<MessageFromNode, MessageToNode> | undefined;
   #incarnation = 0;
   #paused = false;
   #error: string | undefined;
@@ -67,7 +67,12 @@ export class NodeSupervisor implements ClusterMember {
   #hash: ChainHash | undefined;
 
   /** @param diskCopy The folder for a copy of the node's disk. */
-  constructor(start: NodeStartMessage, diskCopy: string, reaper: Reaper, events: NodeProcessEvents) {
+  constructor(
+    start: NodeStartMessage,
+    diskCopy: string,
+    reaper: ChildProcessReaper,
+    events: NodeProcessEvents,
+  ) {
     this.id = start.id;
     this.diskCopy = diskCopy;
     this.#start = start;
@@ -137,27 +142,31 @@ export class NodeSupervisor implements ClusterMember {
     this.#ending = undefined;
     this.#paused = false;
     this.#ready = false;
-    const child = new LabChildProcess<MessageFromNode, MessageToNode>('node', this.#reaper, (message) => {
-      switch (message.kind) {
-        case 'ready':
-          this.#hash = message.hash;
-          child.ready();
-          break;
-        case 'failed':
-          this.#error = message.error;
-          child.refuse(new RejectedError(message.error));
-          break;
-        case 'faults-set':
-          this.#answers.settle(`faults ${message.version}`, 0);
-          break;
-        case 'oldest-held':
-          this.#answers.settle(`oldest ${message.request}`, message.sinceNs ?? Infinity);
-          break;
-        case 'released':
-          this.#answers.settle(`release ${message.request}`, message.messages);
-          break;
-      }
-    });
+    const child = new SupervisedChildProcess<MessageFromNode, MessageToNode>(
+      'node',
+      this.#reaper,
+      (message) => {
+        switch (message.kind) {
+          case 'ready':
+            this.#hash = message.hash;
+            child.ready();
+            break;
+          case 'failed':
+            this.#error = message.error;
+            child.refuse(new RejectedError(message.error));
+            break;
+          case 'faults-set':
+            this.#answers.settle(`faults ${message.version}`, 0);
+            break;
+          case 'oldest-held':
+            this.#answers.settle(`oldest ${message.request}`, message.sinceNs ?? Infinity);
+            break;
+          case 'released':
+            this.#answers.settle(`release ${message.request}`, message.messages);
+            break;
+        }
+      },
+    );
     this.#child = child;
     const port = this.#start.members.find(({ id }) => id === this.id)?.port;
     this.#events.record(
@@ -188,7 +197,7 @@ export class NodeSupervisor implements ClusterMember {
       if (!ending) {
         const type = reason === 'killed' ? 'kill' : reason === 'stopped' ? 'stop' : 'crash';
         this.#events.down(this.id, type, {
-          origin: EXTERNAL_ORIGIN,
+          origin: EXTERNAL_FAULT_ORIGIN,
           ...(error === undefined ? {} : { error }),
         });
       }
@@ -198,7 +207,7 @@ export class NodeSupervisor implements ClusterMember {
     child.send({
       ...this.#start,
       incarnation: of,
-      seed: deriveStreamSeed(this.#start.seed, this.id, of),
+      seed: deriveProcessSeed(this.#start.seed, this.id, of),
       emptyDisk: !this.#hasRun,
     });
     try {
@@ -298,7 +307,11 @@ export class NodeSupervisor implements ClusterMember {
     await Promise.race([acting, this.#ended]);
   }
 
-  async release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number | undefined> {
+  async release(
+    which: HeldMessageSelector,
+    how: HeldMessageAction,
+    cause: EventId,
+  ): Promise<number | undefined> {
     const request = ++this.#version;
     const released = this.#answers.of(`release ${request}`, ACKNOWLEDGEMENT_TIMEOUT_MS);
     this.#child?.send({ kind: 'release', request, which, how, cause });

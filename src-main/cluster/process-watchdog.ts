@@ -2,7 +2,7 @@
  * Kills a child process that exceeds its limits, because an untrusted file may be crafted to exhaust CPU or
  * memory.
  */
-import type { LabChildProcess } from './child.ts';
+import type { SupervisedChildProcess } from './child.ts';
 import { HAS_PROCESS_USAGE, readProcessUsage } from './process-usage.ts';
 
 export interface ProcessLimits {
@@ -28,7 +28,7 @@ const BUSY_FACTOR = 6;
 const POLL_MS = 25;
 
 export class ProcessWatchdog {
-  readonly #child: Pick<LabChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>;
+  readonly #child: Pick<SupervisedChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>;
   readonly #hasUsage: boolean;
   #limits: ProcessLimits | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -41,7 +41,7 @@ export class ProcessWatchdog {
   exceeded: string | undefined;
 
   constructor(
-    child: Pick<LabChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>,
+    child: Pick<SupervisedChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>,
     hasUsage = HAS_PROCESS_USAGE,
   ) {
     this.#child = child;

@@ -5,14 +5,14 @@
 import { statSync } from 'node:fs';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
-import type { FromReader, ToReader } from '../trace/trace-messages.ts';
+import type { MessageFromReader, MessageToReader } from '../trace/trace-messages.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
-import { LabChildProcess, READY_MS_MAX } from './child.ts';
-import { migrationLimits, type MigrationLimits } from './migration.ts';
+import { SupervisedChildProcess, CHILD_STARTUP_TIMEOUT_MS } from './child.ts';
+import { getMigrationLimits, type MigrationLimits } from './migration.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
-export interface ReadingOptions {
+export interface TraceReaderOptions {
   /**
    * True if the trace is external. It is then not trusted, and its reader has strict memory and time limits.
    */
@@ -52,7 +52,7 @@ const QUERY_LIMITS: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_00
  * `info` query. The limits are at least three times what a valid trace of this size needs, but still reject a
  * malicious file within two seconds of CPU time. The wall-clock limit is higher, to allow for a busy machine.
  */
-export function openingLimits(bytes: number): ProcessLimits {
+export function getTraceOpenLimits(bytes: number): ProcessLimits {
   const mib = Math.min(Math.floor(bytes / MIB), INSPECTED_MIB_MAX);
   return {
     rssBytesMax: RSS_BYTES_MAX,
@@ -77,7 +77,7 @@ interface Waiting {
 }
 
 export class ReaderProcess {
-  readonly #child: LabChildProcess<FromReader, ToReader>;
+  readonly #child: SupervisedChildProcess<MessageFromReader, MessageToReader>;
   /** The pending queries, in the order in which they are answered. */
   readonly #waiting = new Map<number, Waiting>();
   readonly #file: string;
@@ -91,15 +91,15 @@ export class ReaderProcess {
 
   private constructor(
     file: string,
-    reaper: Reaper,
-    options: ReadingOptions,
+    reaper: ChildProcessReaper,
+    options: TraceReaderOptions,
     migrating: MigrationLimits | undefined,
   ) {
     const foreign = options.foreign ?? false;
-    this.#opening = migrating ?? openingLimits(bytesOf(file));
+    this.#opening = migrating ?? getTraceOpenLimits(bytesOf(file));
     this.#file = file;
     this.#name = options.name ?? file;
-    this.#child = new LabChildProcess<FromReader, ToReader>(
+    this.#child = new SupervisedChildProcess<MessageFromReader, MessageToReader>(
       'reader',
       reaper,
       (message) => {
@@ -137,13 +137,17 @@ export class ReaderProcess {
   }
 
   /** Opens a trace. Rejects with {@link TraceOpenError} if it cannot be opened. */
-  static async open(file: string, reaper: Reaper, options: ReadingOptions = {}): Promise<ReaderProcess> {
+  static async open(
+    file: string,
+    reaper: ChildProcessReaper,
+    options: TraceReaderOptions = {},
+  ): Promise<ReaderProcess> {
     // A trace in an older format is migrated first, which needs higher limits if it is large. An external
     // trace is migrated in a private copy.
-    const migrating = fileNeedsMigration(file) ? migrationLimits(file) : undefined;
+    const migrating = fileNeedsMigration(file) ? getMigrationLimits(file) : undefined;
     const reader = new ReaderProcess(file, reaper, options, migrating);
     try {
-      await reader.#child.started(migrating?.wallMsMax ?? READY_MS_MAX);
+      await reader.#child.started(migrating?.wallMsMax ?? CHILD_STARTUP_TIMEOUT_MS);
       reader.#watch?.end();
       return reader;
     } catch (error) {
@@ -180,7 +184,7 @@ export class ReaderProcess {
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, { query, resolve, reject });
       if (this.#waiting.size === 1) this.#timeFirst();
-      this.#child.send({ kind: 'query', id, query, params } as ToReader);
+      this.#child.send({ kind: 'query', id, query, params } as MessageToReader);
     });
   }
 

@@ -16,7 +16,7 @@ done
 for p in $pids; do kill -9 "$p" 2>/dev/null; done
 `;
 
-export class Reaper {
+export class ChildProcessReaper {
   readonly #shell: ChildProcess | undefined;
 
   /** Starts the shell. Windows needs no reaper, because it has no SIGSTOP. */

@@ -5,18 +5,18 @@
  * little CPU time, it is replaced by one with normal priority.
  */
 import type {
-  FromRecorder,
+  MessageFromRecorder,
   RunHeader,
-  ToRecorder,
+  MessageToRecorder,
   TraceLimits,
   RetentionPolicy,
 } from '../trace/trace-messages.ts';
 import type { EventPayload, Nanoseconds } from '../trace/model/events.ts';
-import type { RecordedSnapshot } from '../trace/model/live-snapshot.ts';
+import type { RecorderStatusSnapshot } from '../trace/model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
-import { LabChildProcess, wasKilled, type ChildExit } from './child.ts';
+import { SupervisedChildProcess, wasKilled, type ChildExit } from './child.ts';
 import { setIdlePriority } from './priority.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 export interface RecordingConfig {
   traceFile: string;
@@ -35,7 +35,7 @@ export interface RecordingConfig {
 export interface RecordingEvents {
   /** Records the lifecycle events of recorder processes. */
   record(payload: EventPayload): void;
-  snapshot(snapshot: RecordedSnapshot): void;
+  snapshot(snapshot: RecorderStatusSnapshot): void;
   /** Called when the trace reaches its size limit and the run must end. It may be called more than once. */
   limitReached(reason: string): void;
   /**
@@ -58,9 +58,9 @@ const killSignals: ReadonlySet<string> = new Set(['SIGKILL', 'SIGTERM', 'SIGINT'
 
 export class RecorderSupervisor {
   readonly #config: RecordingConfig;
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   readonly #events: RecordingEvents;
-  #child: LabChildProcess<FromRecorder, ToRecorder> | undefined;
+  #child: SupervisedChildProcess<MessageFromRecorder, MessageToRecorder> | undefined;
   #incarnation = 0;
   #failures = 0;
   #hz = 0;
@@ -79,7 +79,7 @@ export class RecorderSupervisor {
   /** The bookmark changes that the recorder has not acknowledged yet. */
   readonly #marking = new Map<number, { resolve(): void; reject(error: Error): void }>();
 
-  constructor(config: RecordingConfig, reaper: Reaper, events: RecordingEvents) {
+  constructor(config: RecordingConfig, reaper: ChildProcessReaper, events: RecordingEvents) {
     this.#config = config;
     this.#hasIdlePriority = config.givesWay;
     this.#reaper = reaper;
@@ -96,31 +96,35 @@ export class RecorderSupervisor {
     const incarnation = ++this.#incarnation;
     const givesWay = this.#hasIdlePriority;
     let readyMs = Infinity;
-    const child = new LabChildProcess<FromRecorder, ToRecorder>('recorder', this.#reaper, (message) => {
-      if (message.kind === 'ready') {
-        readyMs = performance.now();
-        child.ready();
-      } else if (message.kind === 'snapshot') {
-        this.#events.snapshot(message.snapshot);
-        child.send({ kind: 'snapshotTaken' });
-      } else if (message.kind === 'limit') {
-        this.#events.limitReached(message.reason);
-      } else if (message.kind === 'closing') {
-        this.#stillClosing();
-      } else if (message.kind === 'closed') {
-        this.#closed?.({ events: message.events, gaps: message.gaps });
-      } else if (message.kind === 'bookmarked') {
-        const waiting = this.#marking.get(message.id);
-        this.#marking.delete(message.id);
-        if (message.error === undefined) waiting?.resolve();
-        else waiting?.reject(new Error(message.error));
-      } else if (message.kind === 'resigned') {
-        this.#hasIdlePriority = false;
-      } else {
-        this.#lastError = message.error;
-        child.refuse(new Error(message.error));
-      }
-    });
+    const child = new SupervisedChildProcess<MessageFromRecorder, MessageToRecorder>(
+      'recorder',
+      this.#reaper,
+      (message) => {
+        if (message.kind === 'ready') {
+          readyMs = performance.now();
+          child.ready();
+        } else if (message.kind === 'snapshot') {
+          this.#events.snapshot(message.snapshot);
+          child.send({ kind: 'snapshotTaken' });
+        } else if (message.kind === 'limit') {
+          this.#events.limitReached(message.reason);
+        } else if (message.kind === 'closing') {
+          this.#stillClosing();
+        } else if (message.kind === 'closed') {
+          this.#closed?.({ events: message.events, gaps: message.gaps });
+        } else if (message.kind === 'bookmarked') {
+          const waiting = this.#marking.get(message.id);
+          this.#marking.delete(message.id);
+          if (message.error === undefined) waiting?.resolve();
+          else waiting?.reject(new Error(message.error));
+        } else if (message.kind === 'resigned') {
+          this.#hasIdlePriority = false;
+        } else {
+          this.#lastError = message.error;
+          child.refuse(new Error(message.error));
+        }
+      },
+    );
     this.#child = child;
     this.#events.record({ kind: 'process-spawned', node: 'recorder', pid: child.pid, of: incarnation });
     void child.exited.then((exit) => {
@@ -233,7 +237,7 @@ export class RecorderSupervisor {
 
   /** Waits for the recorder to reply or exit, and kills it if it is silent for too long. */
   async #awaitClose<T>(
-    child: LabChildProcess<FromRecorder, ToRecorder>,
+    child: SupervisedChildProcess<MessageFromRecorder, MessageToRecorder>,
     answer: Promise<T>,
   ): Promise<T | ChildExit> {
     let timer: NodeJS.Timeout | undefined;

@@ -3,9 +3,9 @@
  * trace.
  */
 import { existsSync, rmSync } from 'node:fs';
-import type { FromRecorder, ToRecorder } from '../trace/trace-messages.ts';
-import { LabChildProcess } from './child.ts';
-import type { Reaper } from './reaper.ts';
+import type { MessageFromRecorder, MessageToRecorder } from '../trace/trace-messages.ts';
+import { SupervisedChildProcess } from './child.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 /** A callback that receives the number of bytes of recorded events that are still to be imported. */
 export type RecoveryProgress = (backlogBytes: number) => void;
@@ -24,18 +24,22 @@ const SILENCE_MS_MAX = 120_000;
 export async function recoverInterruptedTrace(
   traceFile: string,
   spoolFolder: string,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   progress: RecoveryProgress = () => undefined,
   reason?: string,
 ): Promise<void> {
   if (!existsSync(spoolFolder)) return;
   let folded = false;
   let timer: NodeJS.Timeout | undefined;
-  const child = new LabChildProcess<FromRecorder, ToRecorder>('recorder', reaper, (message) => {
-    resetWatchdog();
-    if (message.kind === 'closed') folded = true;
-    else if (message.kind === 'closing') progress(message.backlogBytes);
-  });
+  const child = new SupervisedChildProcess<MessageFromRecorder, MessageToRecorder>(
+    'recorder',
+    reaper,
+    (message) => {
+      resetWatchdog();
+      if (message.kind === 'closed') folded = true;
+      else if (message.kind === 'closing') progress(message.backlogBytes);
+    },
+  );
   const resetWatchdog = () => {
     clearTimeout(timer);
     timer = setTimeout(() => child.signal('SIGKILL'), SILENCE_MS_MAX).unref();

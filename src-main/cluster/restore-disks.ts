@@ -2,17 +2,17 @@
 import type {
   RestoreResponse,
   InheritedEntriesEvent,
-  Restoration,
+  RestoredClusterState,
   RestoreRequest,
 } from '../node/restore/restore-messages.ts';
-import { LabChildProcess } from './child.ts';
-import type { Reaper } from './reaper.ts';
+import { SupervisedChildProcess } from './child.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 import { RejectedError } from './refused.ts';
 
 /** The starting state of a forked run, whose disks have already been written. */
-export interface ForkedStart {
+export interface ForkedRunInitialState {
   readonly from: { readonly runId: string; readonly title: string; readonly atNs: number };
-  readonly restoration: Restoration;
+  readonly restoration: RestoredClusterState;
   /** The inherited log entries, for the new trace. */
   readonly inherited: readonly InheritedEntriesEvent[];
 }
@@ -25,12 +25,12 @@ const RESTORE_MS_MAX = 120_000;
  */
 export async function restoreDisks(
   request: Omit<RestoreRequest, 'kind'>,
-  reaper: Reaper,
-): Promise<Omit<ForkedStart, 'from'>> {
+  reaper: ChildProcessReaper,
+): Promise<Omit<ForkedRunInitialState, 'from'>> {
   const inherited: InheritedEntriesEvent[] = [];
-  let restoration: Restoration | undefined;
+  let restoration: RestoredClusterState | undefined;
   let refusal: string | undefined;
-  const child = new LabChildProcess<RestoreResponse, RestoreRequest>('restorer', reaper, (message) => {
+  const child = new SupervisedChildProcess<RestoreResponse, RestoreRequest>('restorer', reaper, (message) => {
     if (message.kind === 'inherited') inherited.push(...message.entries);
     else if (message.kind === 'restored') restoration = message.restoration;
     else refusal = message.error;

@@ -10,32 +10,32 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { PeerAddress } from '../node/node-messages.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
-import { SIDE_SUFFIXES } from '../trace/side-files.ts';
+import { SQLITE_SIDE_FILE_SUFFIXES } from '../trace/side-files.ts';
 import {
   NODES_MAX,
   NODES_MIN,
-  createLoadStartMessage,
+  createLoadGeneratorStartMessage,
   createNodeStartSettings,
   type ClusterConfig,
 } from './cluster-config.ts';
 import { ClusterNodes } from './cluster-nodes.ts';
 import { FaultManager } from './fault-manager.ts';
-import { FreezeOnFinding } from './freeze-on-finding.ts';
+import { FreezeOnViolationController } from './freeze-on-finding.ts';
 import {
   verifyCommittedEntries,
   recordForkOrigin,
   startForkedNodes,
   type ForkedCluster,
 } from './forked-start.ts';
-import { LabSpool } from './lab-spool.ts';
+import { SupervisorEventWriter } from './lab-spool.ts';
 import { CheckerSupervisor, type RunVerdict } from './checker-supervisor.ts';
-import { LoadSupervisor } from './load-supervisor.ts';
+import { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS } from './member.ts';
 import { NodeSupervisor } from './node-supervisor.ts';
 import { ClusterPorts } from './ports.ts';
-import { Reaper } from './reaper.ts';
+import { ChildProcessReaper } from './reaper.ts';
 import { RecorderSupervisor } from './recorder-supervisor.ts';
-import type { ForkedStart } from './restore-disks.ts';
+import type { ForkedRunInitialState } from './restore-disks.ts';
 import { StepMode } from './step-mode.ts';
 import { readQuorums } from '../trace/model/quorums.ts';
 
@@ -70,17 +70,17 @@ export interface ClusterRunResult {
 export class ClusterRun {
   readonly originNs: bigint;
   readonly config: ClusterConfig;
-  readonly spool: LabSpool;
+  readonly spool: SupervisorEventWriter;
   readonly recording: RecorderSupervisor | undefined;
   readonly checking: CheckerSupervisor | undefined;
-  readonly load: LoadSupervisor;
+  readonly load: LoadGeneratorSupervisor;
   readonly nodes: ClusterNodes;
   readonly faults: FaultManager;
   readonly stepping: StepMode;
-  readonly freeze: FreezeOnFinding;
+  readonly freeze: FreezeOnViolationController;
   readonly #events: ClusterEvents;
   readonly #ports: ClusterPorts;
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   #sameCommitted: readonly NodeId[] = [];
   #ending: Promise<ClusterRunResult> | undefined;
 
@@ -96,13 +96,13 @@ export class ClusterRun {
     const spoolFolder = path.join(config.folder, 'spool');
     mkdirSync(spoolFolder, { recursive: true });
     const { untraced = false } = config;
-    this.spool = new LabSpool(spoolFolder, this.originNs, untraced, (error) =>
+    this.spool = new SupervisorEventWriter(spoolFolder, this.originNs, untraced, (error) =>
       events.recordingFailed?.(error),
     );
     const record = this.spool.record.bind(this.spool);
     // Create the reaper process only after the steps that can fail, so that it is not left running if the
     // run's folder cannot be written.
-    this.#reaper = new Reaper();
+    this.#reaper = new ChildProcessReaper();
     this.recording = untraced ? undefined : this.#newRecording(spoolFolder);
     if (config.checked === true && !untraced) {
       const { clientSessions } = config.options;
@@ -121,7 +121,11 @@ export class ClusterRun {
       );
     }
     const common = { spoolFolder, originNs: this.originNs, secret };
-    this.load = new LoadSupervisor(createLoadStartMessage(config, common, members), this.#reaper, record);
+    this.load = new LoadGeneratorSupervisor(
+      createLoadGeneratorStartMessage(config, common, members),
+      this.#reaper,
+      record,
+    );
     this.nodes = new ClusterNodes(
       createNodeStartSettings(config, common),
       config.folder,
@@ -145,7 +149,7 @@ export class ClusterRun {
       this.faults,
       config.freezeClientsWhileStepping === true ? this.load : undefined,
     );
-    this.freeze = new FreezeOnFinding(this.stepping, this.spool);
+    this.freeze = new FreezeOnViolationController(this.stepping, this.spool);
   }
 
   #newRecording(spoolFolder: string): RecorderSupervisor {
@@ -180,7 +184,7 @@ export class ClusterRun {
     const forget = remover([
       config.folder,
       ...['nodes', 'spool', 'witness', 'copies'].map((name) => path.join(config.folder, name)),
-      ...['', ...SIDE_SUFFIXES].map((suffix) => config.traceFile + suffix),
+      ...['', ...SQLITE_SIDE_FILE_SUFFIXES].map((suffix) => config.traceFile + suffix),
     ]);
     let run: ClusterRun | undefined;
     try {
@@ -206,7 +210,7 @@ export class ClusterRun {
     await Promise.all([...this.nodes.present.map((node) => node.start()), this.load.start()]);
   }
 
-  async #startForked(fork: ForkedStart): Promise<void> {
+  async #startForked(fork: ForkedRunInitialState): Promise<void> {
     const forked: ForkedCluster = {
       node: (id) => this.nodes.get(id),
       pause: async (id, cause) => {

@@ -8,7 +8,7 @@ import type {
   CallResult,
   ClientCall,
   WorkloadMetrics,
-  ReleaseAction,
+  HeldMessageAction,
   HeldMessageSelector,
 } from '../node/node-messages.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
@@ -43,7 +43,7 @@ export interface ControllableCluster {
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId>;
   endFault(id: FaultId, cause?: EventId): Promise<void>;
   readonly faults: readonly InjectedFault[];
-  release(node: NodeId, which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number>;
+  release(node: NodeId, which: HeldMessageSelector, how: HeldMessageAction, cause: EventId): Promise<number>;
   /** Turns step mode on or off. In step mode, all clocks are frozen and all messages are held. */
   setStepping(on: boolean, cause?: EventId): Promise<void>;
   /** Delivers the oldest held message and returns its receiver. */

@@ -4,24 +4,28 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
-import { linksWithoutHold } from '../trace/model/faults/conflicts.ts';
+import { excludeLinksOnHold } from '../trace/model/faults/conflicts.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
-import { allLinks, linksBetween } from '../trace/model/faults/links.ts';
+import { listAllLinks, listLinksBetween } from '../trace/model/faults/links.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
-import { UNRESPONSIVE_REASON } from './acknowledgements.ts';
-import type { LoadSupervisor } from './load-supervisor.ts';
+import { UNRESPONSIVE_NODE_MESSAGE } from './acknowledgements.ts';
+import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { RejectedError } from './refused.ts';
 
 export class StepMode {
   readonly #nodes: ClusterNodes;
   readonly #faults: FaultManager;
-  readonly #clients: Pick<LoadSupervisor, 'setClockFrozen'> | undefined;
+  readonly #clients: Pick<LoadGeneratorSupervisor, 'setClockFrozen'> | undefined;
   /** The `clock-freeze` and `hold` faults that implement step mode. */
   #ids: FaultId[] = [];
 
   /** @param clients If given, the clients' clock is frozen too. */
-  constructor(nodes: ClusterNodes, faults: FaultManager, clients?: Pick<LoadSupervisor, 'setClockFrozen'>) {
+  constructor(
+    nodes: ClusterNodes,
+    faults: FaultManager,
+    clients?: Pick<LoadGeneratorSupervisor, 'setClockFrozen'>,
+  ) {
     this.#nodes = nodes;
     this.#faults = faults;
     this.#clients = clients;
@@ -39,7 +43,7 @@ export class StepMode {
   async begin(cause?: EventId): Promise<void> {
     if (this.on) throw new RejectedError('The cluster is already in step mode.');
     const nodes = this.#nodes.present.map(({ id }) => id);
-    this.#ids = await this.#faults.injectAll(this.#stopping(nodes, allLinks(nodes)), cause);
+    this.#ids = await this.#faults.injectAll(this.#stopping(nodes, listAllLinks(nodes)), cause);
     this.syncClientClock();
   }
 
@@ -69,7 +73,7 @@ export class StepMode {
   async include(id: NodeId, cause?: EventId): Promise<void> {
     if (!this.on) return;
     const others = this.#nodes.present.map((node) => node.id).filter((other) => other !== id);
-    const links = [...linksBetween([id], others), ...linksBetween(others, [id])];
+    const links = [...listLinksBetween([id], others), ...listLinksBetween(others, [id])];
     this.#ids.push(...(await this.#faults.injectAll(this.#stopping([id], links), cause)));
   }
 
@@ -83,7 +87,7 @@ export class StepMode {
         const sinceNs = await node.heldSinceNs();
         if (sinceNs === undefined)
           throw new RejectedError(
-            `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_REASON}.`,
+            `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_NODE_MESSAGE}.`,
           );
         return { node, sinceNs };
       }),
@@ -98,7 +102,7 @@ export class StepMode {
   #stopping(nodes: readonly NodeId[], links: readonly string[]): Fault[] {
     const { acting } = this.#faults;
     const frozen = acting.flatMap(({ fault }) => (fault.type === 'clock-freeze' ? [fault.node] : []));
-    const free = linksWithoutHold(links, acting);
+    const free = excludeLinksOnHold(links, acting);
     return [
       ...nodes.flatMap((node): Fault[] => (frozen.includes(node) ? [] : [{ type: 'clock-freeze', node }])),
       ...(free.length === 0 ? [] : [{ type: 'hold', links: free } as const]),

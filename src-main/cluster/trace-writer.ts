@@ -1,8 +1,8 @@
 /** Runs a writer process that changes the bookmarks or findings of a saved trace. */
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
-import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
-import { LabChildProcess } from './child.ts';
-import type { Reaper } from './reaper.ts';
+import type { MessageFromWriter, MessageToWriter } from '../trace/trace-messages.ts';
+import { SupervisedChildProcess } from './child.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 const WRITE_MS_MAX = 10_000;
 
@@ -14,7 +14,7 @@ export function writeBookmark(
   traceFile: string,
   runId: string,
   change: BookmarkChange,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
 ): Promise<void> {
   return write({ kind: 'bookmark', traceFile, runId, change }, 'The bookmark was', reaper);
 }
@@ -24,19 +24,21 @@ export async function writeFindings(
   traceFile: string,
   runId: string,
   findings: readonly NewFinding[],
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
 ): Promise<void> {
   if (findings.length === 0) return;
   await write({ kind: 'findings', traceFile, runId, findings }, 'The findings were', reaper);
 }
 
 async function write(
-  message: Exclude<ToWriter, { kind: 'migrate' }>,
+  message: Exclude<MessageToWriter, { kind: 'migrate' }>,
   what: string,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
 ): Promise<void> {
-  const answers: FromWriter[] = [];
-  const child = new LabChildProcess<FromWriter, ToWriter>('writer', reaper, (answer) => answers.push(answer));
+  const answers: MessageFromWriter[] = [];
+  const child = new SupervisedChildProcess<MessageFromWriter, MessageToWriter>('writer', reaper, (answer) =>
+    answers.push(answer),
+  );
   child.send(message);
   const exit = await child.waitForExit(WRITE_MS_MAX);
   const [answer] = answers;

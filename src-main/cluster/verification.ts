@@ -1,11 +1,11 @@
 /** Verifies the integrity of an external trace in background processes, while its reader answers queries. */
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
-import type { FromReader, ToReader, VerifiedPart } from '../trace/trace-messages.ts';
-import { LabChildProcess } from './child.ts';
+import type { MessageFromReader, MessageToReader, VerificationScope } from '../trace/trace-messages.ts';
+import { SupervisedChildProcess } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import { readProcessUsage } from './process-usage.ts';
-import type { Reaper } from './reaper.ts';
+import type { ChildProcessReaper } from './reaper.ts';
 
 export interface VerificationProgress {
   /** The fraction that is done, from 0 to 1. */
@@ -24,7 +24,7 @@ const MS_PER_MIB_MAX = 200;
 const MS_MAX_AT_LEAST = 10_000;
 const PROBLEMS_MAX = 8;
 /** The share of each verification step in the overall progress, based on how long the step takes. */
-const WEIGHTS: Readonly<Record<VerifiedPart, number>> = { pages: 0.4, forms: 0.6 };
+const WEIGHTS: Readonly<Record<VerificationScope, number>> = { pages: 0.4, forms: 0.6 };
 
 /**
  * Verifies a trace's SQLite pages and its row formats. The two checks run in parallel processes, because a
@@ -39,7 +39,7 @@ export class TraceVerifier {
   readonly #parts: readonly PartVerifier[];
   #stopped = false;
 
-  constructor(file: string, reaper: Reaper, progress: (progress: VerificationProgress) => void) {
+  constructor(file: string, reaper: ChildProcessReaper, progress: (progress: VerificationProgress) => void) {
     const ofBytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
     const pages = new PartVerifier('pages', file, ofBytes, reaper);
     const forms = new PartVerifier('forms', file, ofBytes, reaper);
@@ -64,18 +64,18 @@ export class TraceVerifier {
 
 class PartVerifier {
   readonly ended: Promise<readonly string[]>;
-  readonly #child: LabChildProcess<FromReader, ToReader>;
-  readonly #part: VerifiedPart;
+  readonly #child: SupervisedChildProcess<MessageFromReader, MessageToReader>;
+  readonly #part: VerificationScope;
   readonly #ofBytes: number;
   /** The progress that the process has reported. */
   #done = 0;
   #over = false;
 
-  constructor(part: VerifiedPart, file: string, ofBytes: number, reaper: Reaper) {
+  constructor(part: VerificationScope, file: string, ofBytes: number, reaper: ChildProcessReaper) {
     this.#part = part;
     this.#ofBytes = ofBytes;
     let problems: readonly string[] | undefined;
-    this.#child = new LabChildProcess<FromReader, ToReader>(
+    this.#child = new SupervisedChildProcess<MessageFromReader, MessageToReader>(
       'reader',
       reaper,
       (message) => {

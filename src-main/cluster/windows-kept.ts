@@ -5,7 +5,7 @@ import type { RetentionPolicy } from '../trace/trace-messages.ts';
  * set how much time is kept before and after a violation, and how long recent events are kept in case a
  * violation is reported late. For a busy cluster, this amounts to a few hundred megabytes.
  */
-export const DEFAULT_WINDOW_RETENTION: RetentionPolicy = {
+export const DEFAULT_TRACE_RETENTION_POLICY: RetentionPolicy = {
   beforeMs: 10_000,
   afterMs: 5_000,
   newestMs: 30_000,

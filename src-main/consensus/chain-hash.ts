@@ -20,7 +20,7 @@ const HIGH_MULTIPLIER = 0xc2b2ae35;
  * Returns the hash of a log after `entry` is appended, given the `previous` hash. The result is an integer
  * below 2^53.
  */
-export function chainHash(previous: ChainHash, entry: Omit<Entry, 'index'>): ChainHash {
+export function extendChainHash(previous: ChainHash, entry: Omit<Entry, 'index'>): ChainHash {
   let low = (previous % TWO_TO_32) ^ 0x9e3779b9;
   let high = Math.floor(previous / TWO_TO_32) ^ 0x7f4a7c15;
   const id = entry.id ?? '';

@@ -2,7 +2,7 @@
  * Cluster configurations and membership changes (Raft §6; Raft dissertation §4): validates a change and
  * computes the resulting configuration.
  */
-import { isJoint, membersOf } from './members.ts';
+import { isJointConfiguration, listMembers } from './members.ts';
 import type { Configuration, MembershipChange, NodeId, StorageId } from './replica.ts';
 
 const NONE: readonly never[] = [];
@@ -65,7 +65,7 @@ export function changeConfiguration(
   changes: readonly MembershipChange[],
   transition: 'auto' | 'simple' | 'joint' | 'joint-explicit',
 ): ConfigurationChangeResult {
-  if (isJoint(from))
+  if (isJointConfiguration(from))
     return {
       refusal: `the cluster is in a joint configuration (${describeConfiguration(from)}): leave it before making another change`,
     };
@@ -103,8 +103,8 @@ export function changeConfiguration(
 }
 
 /** Returns the configuration that ends the joint phase, which is the second step of a joint change. */
-export function leaveJoint(from: Configuration): ConfigurationChangeResult {
-  if (!isJoint(from)) return { refusal: 'the cluster is not in a joint configuration' };
+export function leaveJointConfiguration(from: Configuration): ConfigurationChangeResult {
+  if (!isJointConfiguration(from)) return { refusal: 'the cluster is not in a joint configuration' };
   const { voters, learners, learnersNext, storage } = from;
   const left = { ...EMPTY_CONFIGURATION, voters, learners: [...learners, ...learnersNext].sort() };
   return { configuration: { ...left, storage: storageOf(left, storage) } };
@@ -154,7 +154,7 @@ function storageOf(
   storage: Readonly<Record<NodeId, StorageId>>,
 ): Record<NodeId, StorageId> {
   const kept: Record<NodeId, StorageId> = {};
-  for (const node of membersOf(configuration)) {
+  for (const node of listMembers(configuration)) {
     const disk = storage[node];
     if (disk !== undefined) kept[node] = disk;
   }

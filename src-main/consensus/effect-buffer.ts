@@ -4,28 +4,28 @@
  */
 import type {
   ChainHash,
-  Effects,
+  ReplicaEffects,
   Entry,
   LogIndex,
   StateMachineRequest,
   Message,
   PersistRequest,
   ReadId,
-  Reply,
-  Row,
-  RowRange,
-  Transition,
+  ReplicaReply,
+  StorageRow,
+  StorageRowRange,
+  ReplicaTransition,
 } from './replica.ts';
 
 export interface EffectBuffer {
-  deletes: RowRange[];
-  puts: Row[];
+  deletes: StorageRowRange[];
+  puts: StorageRow[];
   send: Message[];
   sendAfterPersist: Message[];
   reads: { id: ReadId; atIndex: LogIndex }[];
   machine: StateMachineRequest[];
-  replies: Reply[];
-  transitions: Transition[];
+  replies: ReplicaReply[];
+  transitions: ReplicaTransition[];
 }
 
 export function createEffectBuffer(): EffectBuffer {
@@ -44,7 +44,7 @@ export function createEffectBuffer(): EffectBuffer {
 const NONE: readonly never[] = [];
 
 /**
- * Moves the buffered effects into an {@link Effects} object. The caller passes the disk write separately, as
+ * Moves the buffered effects into an {@link ReplicaEffects} object. The caller passes the disk write separately, as
  * `persist`. Lists that are still empty stay in the buffer for the next step: most steps fill only one or two
  * lists, and allocating all of them again would cost more than the rest of the step.
  */
@@ -53,7 +53,7 @@ export function takeEffects(
   persist: PersistRequest | undefined,
   apply: readonly Entry[],
   applyHash: ChainHash,
-): Effects {
+): ReplicaEffects {
   const send = filled(out.send);
   const sendAfterPersist = filled(out.sendAfterPersist);
   const reads = filled(out.reads);

@@ -1,7 +1,7 @@
 /**
  * Thrown when an invariant is violated. The replica that threw it is corrupt and must not take another step.
  */
-export class InvariantBroken extends Error {
+export class InvariantViolationError extends Error {
   override readonly name = 'InvariantBroken';
 }
 
@@ -12,5 +12,5 @@ export class InvariantBroken extends Error {
  * @throws InvariantBroken if `condition` is false.
  */
 export function invariant(condition: boolean, sentence: string): asserts condition {
-  if (!condition) throw new InvariantBroken(`Invariant violated: ${sentence}`);
+  if (!condition) throw new InvariantViolationError(`Invariant violated: ${sentence}`);
 }

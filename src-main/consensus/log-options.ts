@@ -3,10 +3,10 @@
  * each protocol, so the same settings work for all of them.
  */
 import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from './option-schema.ts';
-import type { Timers } from './protocol-definition.ts';
+import type { TimerSettings } from './protocol-definition.ts';
 import type { Milliseconds } from './replica.ts';
 
-export interface LogOptions extends Timers {
+export interface ReplicationOptions extends TimerSettings {
   /**
    * If true, a leader steps down when it has not heard from a quorum for `electionTimeoutMs.min`, and a node
    * that has recently heard from a leader does not vote for another candidate (leader stickiness; Raft
@@ -70,7 +70,7 @@ const TIMEOUT_MS_MAX = 600_000;
 const ENTRIES_MAX = 10_000_000;
 const MEBIBYTE = 1024 * 1024;
 
-export const LOG_DEFAULTS: Omit<LogOptions, keyof Timers> = {
+export const DEFAULT_REPLICATION_OPTIONS: Omit<ReplicationOptions, keyof TimerSettings> = {
   checkQuorum: false,
   reads: 'log',
   clockDriftBound: 0.05,
@@ -86,21 +86,21 @@ export const LOG_DEFAULTS: Omit<LogOptions, keyof Timers> = {
   clientSessions: true,
 };
 
-export const BOOLEAN_OPTION = { kind: 'on-off' } as const;
+export const BOOLEAN_OPTION_SCHEMA = { kind: 'on-off' } as const;
 
 function ms(min: number): NumberOptionSchema {
   return { kind: 'number', what: 'a number of milliseconds', unit: ' ms', min, max: TIMEOUT_MS_MAX };
 }
 
-export function integerOption(what: string, min: number, max: number): IntegerOptionSchema {
+export function createIntegerOptionSchema(what: string, min: number, max: number): IntegerOptionSchema {
   return { kind: 'whole', what, min, max };
 }
 
 /** The allowed values of each option. */
-export const LOG_OPTION_SCHEMAS = {
+export const REPLICATION_OPTION_SCHEMAS = {
   electionTimeoutMs: { kind: 'range', of: ms(10), example: '{ min: 150, max: 300 }' },
   heartbeatMs: ms(1),
-  checkQuorum: BOOLEAN_OPTION,
+  checkQuorum: BOOLEAN_OPTION_SCHEMA,
   reads: { kind: 'choice', of: ['log', 'read-index', 'lease'] },
   clockDriftBound: {
     kind: 'number',
@@ -109,33 +109,33 @@ export const LOG_OPTION_SCHEMAS = {
     max: 0.4,
     becauseMax: 'a lease would expire almost immediately',
   },
-  maxEntriesPerMessage: integerOption('a number of entries', 1, 100_000),
+  maxEntriesPerMessage: createIntegerOptionSchema('a number of entries', 1, 100_000),
   // A character takes up to three bytes in UTF-8, so the upper bound keeps a message within the transport's
   // maximum frame size.
-  maxBytesPerMessage: integerOption('a number of characters', 1_024, 2 * MEBIBYTE),
-  maxInflightMessages: integerOption('a number of messages', 1, 100_000),
-  maxInflightBytes: integerOption('a number of characters', 1_024, 1_024 * MEBIBYTE),
-  maxUncommittedBytes: integerOption('a number of characters', 1_024, 1_024 * MEBIBYTE),
-  overlapPersistence: BOOLEAN_OPTION,
-  snapshotEveryEntries: integerOption('a number of entries', 0, ENTRIES_MAX),
-  snapshotKeepEntries: integerOption('a number of entries', 0, ENTRIES_MAX),
-  snapshotChunkBytes: integerOption('a number of bytes', 1, 4 * MEBIBYTE),
-  clientSessions: BOOLEAN_OPTION,
-} as const satisfies Readonly<Record<keyof LogOptions, OptionSchema>>;
+  maxBytesPerMessage: createIntegerOptionSchema('a number of characters', 1_024, 2 * MEBIBYTE),
+  maxInflightMessages: createIntegerOptionSchema('a number of messages', 1, 100_000),
+  maxInflightBytes: createIntegerOptionSchema('a number of characters', 1_024, 1_024 * MEBIBYTE),
+  maxUncommittedBytes: createIntegerOptionSchema('a number of characters', 1_024, 1_024 * MEBIBYTE),
+  overlapPersistence: BOOLEAN_OPTION_SCHEMA,
+  snapshotEveryEntries: createIntegerOptionSchema('a number of entries', 0, ENTRIES_MAX),
+  snapshotKeepEntries: createIntegerOptionSchema('a number of entries', 0, ENTRIES_MAX),
+  snapshotChunkBytes: createIntegerOptionSchema('a number of bytes', 1, 4 * MEBIBYTE),
+  clientSessions: BOOLEAN_OPTION_SCHEMA,
+} as const satisfies Readonly<Record<keyof ReplicationOptions, OptionSchema>>;
 
 /**
  * Fills in defaults for the leader-related options, such as leases, which a leaderless protocol does not
  * define.
  */
-export function withLeaderDefaults(options: Timers & Partial<LogOptions>): LogOptions {
-  return { ...LOG_DEFAULTS, ...options };
+export function withLeaderDefaults(options: TimerSettings & Partial<ReplicationOptions>): ReplicationOptions {
+  return { ...DEFAULT_REPLICATION_OPTIONS, ...options };
 }
 
 /**
  * Returns an error message if the options are invalid or unsafe in combination, or undefined if they are
  * valid. The message starts with the option's name.
  */
-export function validateLogOptions(options: LogOptions): string | undefined {
+export function validateReplicationOptions(options: ReplicationOptions): string | undefined {
   return validateTimers(options) ?? validateReadOptions(options) ?? validateLimits(options);
 }
 
@@ -144,8 +144,11 @@ export function validateLogOptions(options: LogOptions): string | undefined {
  * it can. Options that affect the leader lease cannot change, because the leader and its followers would
  * disagree about the lease's duration until all of them had seen the change (Raft dissertation §6.4.1).
  */
-export function validateLogOptionChanges(options: LogOptions, changed: LogOptions): string | undefined {
-  const flaw = validateSessionChange(options, changed);
+export function validateReplicationOptionChanges(
+  options: ReplicationOptions,
+  changed: ReplicationOptions,
+): string | undefined {
+  const flaw = validateClientSessionsChange(options, changed);
   if (flaw !== undefined) return flaw;
   if (changed.reads !== options.reads)
     return `reads cannot be changed while the cluster is running: some nodes would still use ${options.reads} while others use the new mode`;
@@ -158,14 +161,17 @@ export function validateLogOptionChanges(options: LogOptions, changed: LogOption
   return undefined;
 }
 
-type Sessions = Pick<LogOptions, 'clientSessions'>;
+type Sessions = Pick<ReplicationOptions, 'clientSessions'>;
 
-export function validateSessionChange(options: Sessions, changed: Sessions): string | undefined {
+export function validateClientSessionsChange(options: Sessions, changed: Sessions): string | undefined {
   if (changed.clientSessions === options.clientSessions) return undefined;
   return 'clientSessions cannot be changed while the cluster is running: it is fixed when the state machine is created';
 }
 
-export function validateTimers({ electionTimeoutMs: { min, max }, heartbeatMs }: Timers): string | undefined {
+export function validateTimers({
+  electionTimeoutMs: { min, max },
+  heartbeatMs,
+}: TimerSettings): string | undefined {
   if (!isPositive(min))
     return `electionTimeoutMs.min must be a positive number of milliseconds, but it is ${min}`;
   if (!(max >= min && Number.isFinite(max)))
@@ -175,7 +181,11 @@ export function validateTimers({ electionTimeoutMs: { min, max }, heartbeatMs }:
   return undefined;
 }
 
-function validateReadOptions({ reads, checkQuorum, clockDriftBound }: LogOptions): string | undefined {
+function validateReadOptions({
+  reads,
+  checkQuorum,
+  clockDriftBound,
+}: ReplicationOptions): string | undefined {
   if (reads !== 'log' && reads !== 'read-index' && reads !== 'lease')
     return `reads must be log, read-index or lease, but it is ${String(reads)}`;
   if (reads === 'lease' && !checkQuorum)
@@ -194,12 +204,12 @@ const MINIMUMS = {
   snapshotChunkBytes: 1,
   snapshotEveryEntries: 0,
   snapshotKeepEntries: 0,
-} as const satisfies Partial<Record<keyof LogOptions, number>>;
+} as const satisfies Partial<Record<keyof ReplicationOptions, number>>;
 
 /**
  * Validates the size and count limits that are present in `options`. Returns the first error, or undefined.
  */
-export function validateLimits(options: Partial<LogOptions>): string | undefined {
+export function validateLimits(options: Partial<ReplicationOptions>): string | undefined {
   for (const [name, least] of Object.entries(MINIMUMS) as [keyof typeof MINIMUMS, number][]) {
     const value = options[name];
     if (value === undefined || (Number.isSafeInteger(value) && value >= least)) continue;
@@ -212,7 +222,10 @@ export function validateLimits(options: Partial<LogOptions>): string | undefined
  * Returns the lease duration on the leader's clock, measured from when the confirming heartbeat round was
  * sent. It is the minimum election timeout, reduced by the possible clock drift between leader and voter.
  */
-export function leaseDurationMs({ electionTimeoutMs, clockDriftBound }: LogOptions): Milliseconds {
+export function computeLeaseDurationMs({
+  electionTimeoutMs,
+  clockDriftBound,
+}: ReplicationOptions): Milliseconds {
   return (electionTimeoutMs.min * (1 - clockDriftBound)) / (1 + clockDriftBound);
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Configuration, NodeId } from './replica.ts';
 
-export function isJoint({ outgoing }: Configuration): boolean {
+export function isJointConfiguration({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
@@ -22,12 +22,12 @@ export function isMember(configuration: Configuration, node: NodeId): boolean {
 }
 
 /** Returns all voters, sorted and without duplicates. */
-export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
+export function listVoters({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : [...new Set([...voters, ...outgoing])].sort();
 }
 
 /** Returns all voters and learners, sorted and without duplicates. */
-export function membersOf({ voters, outgoing, learners }: Configuration): NodeId[] {
+export function listMembers({ voters, outgoing, learners }: Configuration): NodeId[] {
   return [...new Set([...voters, ...outgoing, ...learners])].sort();
 }
 

@@ -1,7 +1,7 @@
 /** A description of each option. The option tables in the manual are generated from these. */
 import type { AllProtocolOptions } from './protocols.ts';
 
-export interface OptionNote {
+export interface OptionDescription {
   readonly purpose: string;
   /**
    * Where the option comes from: a section of the Raft paper, Ongaro's dissertation (diss.) or another paper,
@@ -10,7 +10,7 @@ export interface OptionNote {
   readonly source?: string;
 }
 
-export const OPTION_NOTES: Readonly<Record<keyof AllProtocolOptions, OptionNote>> = {
+export const OPTION_DESCRIPTIONS: Readonly<Record<keyof AllProtocolOptions, OptionDescription>> = {
   electionTimeoutMs: {
     purpose:
       'a follower starts an election if it hears from no leader for a random time between `min` and `max`',

@@ -7,24 +7,24 @@ import type {
   Milliseconds,
   NodeId,
   OperatorInput,
-  Row,
+  StorageRow,
   StorageId,
 } from './replica.ts';
 import type { OptionSchema } from './option-schema.ts';
 import type { InspectableReplica } from './status.ts';
 
 /** The timer settings that every protocol has. A timing profile (a named preset) provides their values. */
-export interface Timers {
+export interface TimerSettings {
   readonly electionTimeoutMs: { readonly min: Milliseconds; readonly max: Milliseconds };
   readonly heartbeatMs: Milliseconds;
 }
 
 /** New option values for a running replica. Omitted options keep their values. */
-export type OptionUpdates<Options extends Timers> = Partial<Omit<Options, 'electionTimeoutMs'>> & {
-  readonly electionTimeoutMs?: Partial<Timers['electionTimeoutMs']>;
+export type OptionUpdates<Options extends TimerSettings> = Partial<Omit<Options, 'electionTimeoutMs'>> & {
+  readonly electionTimeoutMs?: Partial<TimerSettings['electionTimeoutMs']>;
 };
 
-export interface OptionRules<Options extends Timers> {
+export interface ProtocolOptionSpec<Options extends TimerSettings> {
   readonly forms: Readonly<Record<keyof Options, OptionSchema>>;
   /** The defaults, which follow the protocol's paper. */
   readonly defaults: Options;
@@ -33,7 +33,7 @@ export interface OptionRules<Options extends Timers> {
    *
    * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
    */
-  resolve(given: Timers & Partial<Options>): Options;
+  resolve(given: TimerSettings & Partial<Options>): Options;
   /**
    * Returns an error message if the options are invalid or unsafe, or undefined if they are valid. The
    * message starts with the option's name. Pass the number of `voters` if it is known.
@@ -68,7 +68,7 @@ export interface ReplicaConfig<Options, Bug> {
   readonly storageId?: StorageId;
   readonly options: Options;
   /** All records that this node persisted before it restarted. Empty on the first start. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly StorageRow[];
   /**
    * The last entry that the state machine on this disk has applied. Entries up to it are not applied again.
    * It must be at least the index of the snapshot in `rows`.
@@ -81,7 +81,7 @@ export interface ReplicaConfig<Options, Bug> {
   readonly bug?: Bug;
 }
 
-export interface Protocol<Options extends Timers, Bug extends string> {
+export interface Protocol<Options extends TimerSettings, Bug extends string> {
   /**
    * Creates a replica from its persisted state.
    *
@@ -89,7 +89,7 @@ export interface Protocol<Options extends Timers, Bug extends string> {
    * @throws Error that names the row if the persisted state is corrupt.
    */
   create(config: ReplicaConfig<Options, Bug>): InspectableReplica;
-  readonly options: OptionRules<Options>;
+  readonly options: ProtocolOptionSpec<Options>;
   readonly bugs: readonly Bug[];
   /** Operator commands that this protocol does not support, each with the reason. */
   readonly refuses?: Readonly<Partial<Record<OperatorInput['kind'], string>>>;
@@ -107,7 +107,7 @@ export function findProtocolBug<Bug extends string>(
  * Merges the changes into the options. Nested objects are merged field by field. Use `validateChanges` to
  * validate the changes.
  */
-export function mergeOptionChanges<Options extends Timers>(
+export function mergeOptionChanges<Options extends TimerSettings>(
   options: Options,
   changes: OptionUpdates<Options>,
 ): Options {

@@ -18,17 +18,17 @@ import { RAFT } from './raft/definition.ts';
  * The option and bug types of each protocol. Add a new protocol here first: the compiler then reports each
  * per-protocol table that lacks an entry for it.
  */
-export interface Protocols {
+export interface ProtocolTypeMap {
   readonly raft: { readonly options: RaftOptions; readonly bug: RaftBug };
   readonly paxos: { readonly options: PaxosOptions; readonly bug: PaxosBug };
   readonly 'basic-paxos': { readonly options: BasicPaxosOptions; readonly bug: BasicPaxosBug };
 }
-export type ProtocolId = keyof Protocols;
+export type ProtocolId = keyof ProtocolTypeMap;
 /** The timers and options of any one protocol. */
-export type ProtocolOptions = Protocols[ProtocolId]['options'];
+export type ProtocolOptions = ProtocolTypeMap[ProtocolId]['options'];
 /** The options of all protocols combined. An option name means the same in every protocol. */
 export type AllProtocolOptions = Intersection<ProtocolOptions>;
-export type ProtocolBug = Protocols[ProtocolId]['bug'];
+export type ProtocolBug = ProtocolTypeMap[ProtocolId]['bug'];
 export type OptionChanges = OptionUpdates<AllProtocolOptions>;
 export type AnyProtocol = Protocol<ProtocolOptions, ProtocolBug>;
 
@@ -39,14 +39,14 @@ type Intersection<Union> = (Union extends unknown ? (each: Union) => void : neve
   : never;
 
 export const PROTOCOLS: {
-  readonly [Id in ProtocolId]: Protocol<Protocols[Id]['options'], Protocols[Id]['bug']>;
+  readonly [Id in ProtocolId]: Protocol<ProtocolTypeMap[Id]['options'], ProtocolTypeMap[Id]['bug']>;
 } = {
   raft: RAFT,
   paxos: PAXOS,
   'basic-paxos': BASIC_PAXOS,
 };
 
-export function isProtocol(name: string): name is ProtocolId {
+export function isProtocolId(name: string): name is ProtocolId {
   return Object.hasOwn(PROTOCOLS, name);
 }
 
@@ -56,7 +56,7 @@ export function isProtocol(name: string): name is ProtocolId {
  * @throws Error if there is no such protocol.
  */
 export function parseProtocolId(name: string): ProtocolId {
-  if (isProtocol(name)) return name;
+  if (isProtocolId(name)) return name;
   throw new Error(`Unknown protocol "${name}". Valid protocols: ${Object.keys(PROTOCOLS).join(', ')}.`);
 }
 

@@ -11,7 +11,10 @@ export type VoteResult = 'won' | 'lost' | 'pending';
  * Returns whether an election is won, lost or pending. `votes` maps each voter to true if it granted its vote
  * and false if it rejected the request.
  */
-export function countVotes(configuration: Configuration, votes: ReadonlyMap<NodeId, boolean>): VoteResult {
+export function getElectionResult(
+  configuration: Configuration,
+  votes: ReadonlyMap<NodeId, boolean>,
+): VoteResult {
   const incoming = countHalf(configuration.voters, votes);
   if (configuration.outgoing.length === 0) return incoming;
   const outgoing = countHalf(configuration.outgoing, votes);
@@ -52,7 +55,10 @@ function countGranted(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, bool
  * indexes, this is the highest index that may commit. For contact times, it is the last time that a quorum
  * was heard from.
  */
-export function quorumValue(configuration: Configuration, value: (voter: NodeId) => number): number {
+export function getHighestValueReachedByQuorum(
+  configuration: Configuration,
+  value: (voter: NodeId) => number,
+): number {
   const incoming = halfValue(configuration.voters, value);
   if (configuration.outgoing.length === 0) return incoming;
   return Math.min(incoming, halfValue(configuration.outgoing, value));

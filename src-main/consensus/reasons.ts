@@ -24,24 +24,24 @@ export const REASON_CODES = [
 export type ReasonCode = (typeof REASON_CODES)[number];
 
 /** The last log entries of the candidate and of the voter, which the voter compared to decide its vote. */
-export interface ComparedLogs {
+export interface VoteLogComparison {
   readonly candidate: { readonly index: number; readonly term: number };
   readonly voter: { readonly index: number; readonly term: number };
 }
 
 /** The machine-readable fields that accompany the human-readable reason for a replica's action. */
-export interface ReasonFacts {
+export interface MachineReadableReason {
   readonly reasonCode?: ReasonCode;
   /** The log positions that the voter compared. Present only if `reasonCode` is `log-behind`. */
-  readonly logs?: ComparedLogs;
+  readonly logs?: VoteLogComparison;
 }
 
 /** The reason for a replica's action, as human-readable text plus optional machine-readable fields. */
-export interface Reason extends ReasonFacts {
+export interface TransitionReason extends MachineReadableReason {
   readonly reason: string;
 }
 
-/** Wraps a plain-text reason in a {@link Reason} object. An object is returned unchanged. */
-export function reasonFields(reason: string | Reason): Reason {
+/** Wraps a plain-text reason in a {@link TransitionReason} object. An object is returned unchanged. */
+export function normalizeReason(reason: string | TransitionReason): TransitionReason {
   return typeof reason === 'string' ? { reason } : reason;
 }

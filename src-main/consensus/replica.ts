@@ -6,7 +6,7 @@
  * Everything that the host must do is returned as data, and time and randomness are passed in. The interface
  * is the same for all protocols.
  */
-import type { ComparedLogs, ReasonCode } from './reasons.ts';
+import type { VoteLogComparison, ReasonCode } from './reasons.ts';
 
 export type NodeId = string;
 /** Fractional milliseconds on the node's own clock, which never goes backwards between two steps. */
@@ -17,7 +17,7 @@ export type Term = number;
 export type LogIndex = number;
 /** Identifies a client operation within a run, in the form `client/number`, such as `c3/17`. */
 export type OperationId = string;
-export type PersistId = number;
+export type PersistRequestId = number;
 export type ReadId = string;
 /** The chain hash of a log prefix, an integer below 2^53. Equal hashes mean equal prefixes. */
 export type ChainHash = number;
@@ -51,7 +51,7 @@ export interface Message {
  * A record on a replica's disk. `space` acts as a table name, such as `log` or `meta`, and `key` is the
  * record's integer key within that table.
  */
-export interface Row {
+export interface StorageRow {
   readonly space: string;
   readonly key: number;
   /** Plain JSON-like data. */
@@ -59,7 +59,7 @@ export interface Row {
 }
 
 /** A range of rows in one table (`space`): those with `from <= key <= to`. */
-export interface RowRange {
+export interface StorageRowRange {
   readonly space: string;
   readonly from: number;
   readonly to: number;
@@ -164,14 +164,14 @@ export type StateMachineResponse =
   | { readonly kind: 'snapshot-refused'; readonly index: LogIndex; readonly reason: string }
   | { readonly kind: 'snapshot-restored'; readonly index: LogIndex };
 
-export type Input =
+export type ReplicaInput =
   | { readonly kind: 'timeout' }
   | { readonly kind: 'receive'; readonly message: Message }
   /** All client proposals that arrived since the previous batch, in order of arrival. */
   | { readonly kind: 'propose'; readonly proposals: readonly Proposal[] }
   /** All client reads that arrived since the previous batch, except reads that go through the log. */
   | { readonly kind: 'read'; readonly reads: readonly ReadRequest[] }
-  | { readonly kind: 'persisted'; readonly id: PersistId }
+  | { readonly kind: 'persisted'; readonly id: PersistRequestId }
   /** The state machine has applied all entries up to and including `index`. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
   | { readonly kind: 'machine'; readonly answer: StateMachineResponse }
@@ -205,14 +205,14 @@ export type OperatorInput =
   | { readonly kind: 'set-options'; readonly options: object };
 
 export interface PersistRequest {
-  readonly id: PersistId;
+  readonly id: PersistRequestId;
   /** Deletes are executed before puts. */
-  readonly deletes: readonly RowRange[];
-  readonly puts: readonly Row[];
+  readonly deletes: readonly StorageRowRange[];
+  readonly puts: readonly StorageRow[];
 }
 
 /** The replica's reply to a proposal or read that did not, or might not, complete on this node. */
-export type Reply =
+export type ReplicaReply =
   | {
       readonly kind: 'redirect';
       readonly id: OperationId;
@@ -231,7 +231,7 @@ export type Reply =
    */
   | { readonly kind: 'uncertain'; readonly id: OperationId; readonly reason: string };
 
-export interface Effects {
+export interface ReplicaEffects {
   /**
    * An atomic, durable write. The caller must execute writes in id order and confirm each one to the replica
    * with a `persisted` input.
@@ -254,9 +254,9 @@ export interface Effects {
   /** Reads that may be served from the state machine once it has applied `atIndex`. */
   readonly reads: readonly { readonly id: ReadId; readonly atIndex: LogIndex }[];
   readonly machine: readonly StateMachineRequest[];
-  readonly replies: readonly Reply[];
+  readonly replies: readonly ReplicaReply[];
   /** The state changes and their reasons, in order, for the trace. */
-  readonly transitions: readonly Transition[];
+  readonly transitions: readonly ReplicaTransition[];
 }
 
 export interface Replica {
@@ -266,7 +266,7 @@ export interface Replica {
   readonly deadline: Milliseconds | undefined;
   /** The name of the armed timer, for protocols that do not report every timer in a `timer` transition. */
   readonly timer?: string;
-  step(input: Input, now: Milliseconds): Effects;
+  step(input: ReplicaInput, now: Milliseconds): ReplicaEffects;
 }
 
 /**
@@ -282,10 +282,10 @@ export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'lear
  * - `replicate`: many messages in flight.
  * - `snapshot`: with a snapshot, because the entries that the follower needs were compacted.
  */
-export type ProgressState = 'probe' | 'replicate' | 'snapshot';
+export type FollowerProgressState = 'probe' | 'replicate' | 'snapshot';
 
 /** A state change inside a replica. Every rejection and role change includes a human-readable reason. */
-export type Transition =
+export type ReplicaTransition =
   | {
       readonly kind: 'role';
       readonly from: Role;
@@ -388,7 +388,7 @@ export type Transition =
       readonly peer: NodeId;
       readonly match: LogIndex;
       readonly next: LogIndex;
-      readonly state: ProgressState;
+      readonly state: FollowerProgressState;
       /** The number of messages with entries that are in flight. */
       readonly inFlight: number;
     }
@@ -483,5 +483,5 @@ export type Transition =
       readonly peer: NodeId;
       readonly reason: string;
       readonly reasonCode?: ReasonCode;
-      readonly logs?: ComparedLogs;
+      readonly logs?: VoteLogComparison;
     };

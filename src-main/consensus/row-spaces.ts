@@ -4,7 +4,7 @@
  */
 import type { ProtocolId } from './protocols.ts';
 
-export interface RowSpace {
+export interface StorageTable {
   readonly name: string;
   /**
    * If true, the keys are consecutive from the log start recorded in row `snapshot/0`, and a gap means
@@ -14,14 +14,14 @@ export interface RowSpace {
 }
 
 /** The tables that Paxos stores on disk. `paxos/persistence.ts` documents their contents. */
-const PAXOS_SPACES: readonly RowSpace[] = [
+const PAXOS_SPACES: readonly StorageTable[] = [
   { name: 'meta', isContiguous: false },
   { name: 'log', isContiguous: false },
   { name: 'chosen', isContiguous: false },
   { name: 'snapshot', isContiguous: false },
 ];
 
-export const ROW_SPACES: Readonly<Record<ProtocolId, readonly RowSpace[]>> = {
+export const STORAGE_TABLES_BY_PROTOCOL: Readonly<Record<ProtocolId, readonly StorageTable[]>> = {
   raft: [
     { name: 'meta', isContiguous: false },
     { name: 'log', isContiguous: true },

@@ -66,7 +66,7 @@ export function requestNextChunk(
 }
 
 /** True if no chunk is pending, or if the pending chunk has timed out and should be sent again. */
-export function isChunkDue(
+export function shouldSendChunk(
   { busySince }: OutgoingSnapshot,
   now: Milliseconds,
   timeoutMs: Milliseconds,

@@ -15,7 +15,7 @@ import type {
 } from './replica.ts';
 
 /** A run of consecutive log entries (`first..last`) that have the same term. */
-export interface TermRun {
+export interface SameTermEntryRange {
   readonly first: LogIndex;
   readonly last: LogIndex;
   readonly term: Term;
@@ -30,12 +30,12 @@ export interface LogStart {
   readonly hash: ChainHash;
 }
 
-export interface LogView {
+export interface ReadonlyLog {
   /** The entry just before the first stored entry. */
   readonly start: LogStart;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  readonly runs: readonly TermRun[];
+  readonly runs: readonly SameTermEntryRange[];
   /** Returns the term of an entry, or 0 for index 0 or a gap in the log. */
   termAt(index: LogIndex): Term;
   hashAt(index: LogIndex): ChainHash;
@@ -65,7 +65,7 @@ export interface ReplicaStatus {
   readonly durableIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly lastHash: ChainHash;
-  readonly runs: readonly TermRun[];
+  readonly runs: readonly SameTermEntryRange[];
   readonly snapshot: SnapshotMetadata | null;
   /** The active configuration and the entry that introduced it. */
   readonly configuration: ConfigurationEntry;
@@ -75,5 +75,5 @@ export interface ReplicaStatus {
 
 export interface InspectableReplica extends Replica {
   readonly status: ReplicaStatus;
-  readonly log: LogView;
+  readonly log: ReadonlyLog;
 }

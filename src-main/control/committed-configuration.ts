@@ -1,12 +1,12 @@
 /** Finds the committed configuration in a live snapshot of the recording. */
-import { isJoint } from '../consensus/members.ts';
+import { isJointConfiguration } from '../consensus/members.ts';
 import type { Configuration, MembershipChange, OperatorInput } from '../consensus/replica.ts';
 import type { ObservedSnapshot } from './live-state.ts';
 
 export type MembershipTransition = Extract<OperatorInput, { kind: 'change-membership' }>['transition'];
 
 /** Returns the latest configuration that any node knows to be committed. */
-export function committedConfiguration(
+export function findCommittedConfiguration(
   snapshot: Pick<ObservedSnapshot, 'state'> | undefined,
 ): Configuration | undefined {
   let newest: { index: number; configuration: Configuration } | undefined;
@@ -28,7 +28,7 @@ export function includesChanges(
   changes: readonly MembershipChange[],
   transition: MembershipTransition,
 ): boolean {
-  if (isJoint(configuration) && transition !== 'joint-explicit') return false;
+  if (isJointConfiguration(configuration) && transition !== 'joint-explicit') return false;
   const { voters, learners, learnersNext } = configuration;
   return changes.every(({ kind, node }) => {
     if (kind === 'add-voter') return voters.includes(node);

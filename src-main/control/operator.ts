@@ -3,7 +3,7 @@
  * leader, commits and rejections from the recording. If the leader changes before a command completes, it
  * retries on the new leader.
  */
-import { isJoint, isMember, isVoter } from '../consensus/members.ts';
+import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
 import { RejectedError } from '../trace/model/rejected-error.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
 import { getProtocol, type OptionChanges } from '../consensus/protocols.ts';
@@ -12,7 +12,7 @@ import type { EventId } from '../trace/model/events.ts';
 import type { NodeState } from '../trace/model/state.ts';
 import { CommandDeadline, CommandTimeoutError, type CommandContext } from './command-deadline.ts';
 import {
-  committedConfiguration,
+  findCommittedConfiguration,
   includesChanges,
   type MembershipTransition,
 } from './committed-configuration.ts';
@@ -97,7 +97,7 @@ export class ClusterOperator {
     for (;;) {
       const leader = await this.#leader(deadline);
       const { latest } = this.#live;
-      const committed = committedConfiguration(latest);
+      const committed = findCommittedConfiguration(latest);
       if (asked && committed !== undefined && includesChanges(committed, changes, transition))
         return committed;
       const inForce = this.#live.node(leader)?.configuration;
@@ -113,7 +113,9 @@ export class ClusterOperator {
         // committed.
         const isThere = asked && includesChanges(configuration, changes, transition);
         const settling =
-          isThere || inForce.committed === false || (isJoint(configuration) && configuration.autoLeave);
+          isThere ||
+          inForce.committed === false ||
+          (isJointConfiguration(configuration) && configuration.autoLeave);
         if (!settling) throw new RejectedError(sentence(changed.refusal));
         await deadline.pause(changed.refusal);
         continue;
@@ -122,7 +124,7 @@ export class ClusterOperator {
       const command = { kind: 'change-membership', changes, transition } as const;
       if (!(await this.#ask(leader, command, deadline))) continue;
       await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
-        const now = committedConfiguration(snapshot);
+        const now = findCommittedConfiguration(snapshot);
         if (now !== undefined && includesChanges(now, changes, transition)) return true;
         return findLeader(snapshot) === leader ? undefined : true;
       });
@@ -136,8 +138,8 @@ export class ClusterOperator {
     let before: Configuration | undefined;
     for (;;) {
       const leader = await this.#leader(deadline);
-      const committed = committedConfiguration(this.#live.latest);
-      if (committed !== undefined && !isJoint(committed)) {
+      const committed = findCommittedConfiguration(this.#live.latest);
+      if (committed !== undefined && !isJointConfiguration(committed)) {
         if (before === undefined) throw new RejectedError('The cluster is not in a joint configuration.');
         const { voters, learners, learnersNext } = before;
         const gone = before.outgoing.filter(
@@ -149,8 +151,10 @@ export class ClusterOperator {
       before ??= committed;
       if (!(await this.#ask(leader, { kind: 'leave-joint' }, deadline))) continue;
       await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
-        const now = committedConfiguration(snapshot);
-        return (now !== undefined && !isJoint(now)) || findLeader(snapshot) !== leader ? true : undefined;
+        const now = findCommittedConfiguration(snapshot);
+        return (now !== undefined && !isJointConfiguration(now)) || findLeader(snapshot) !== leader
+          ? true
+          : undefined;
       });
     }
   }
@@ -161,7 +165,7 @@ export class ClusterOperator {
    * node stays in the configuration, but it cannot vote because its disk id no longer matches.
    */
   async replace(node: NodeId, order: CommandContext): Promise<void> {
-    const known = committedConfiguration(this.#live.latest);
+    const known = findCommittedConfiguration(this.#live.latest);
     this.#cluster.node(node);
     if (known === undefined || !isMember(known, node)) throw new RejectedError(`${node} is not a member.`);
     const isSettled = getProtocol(this.#cluster.protocol).refuses?.['change-membership'] !== undefined;

@@ -1,6 +1,6 @@
 /** The IPC channels between a window's preload script and the main process, with their arguments. */
 
-export const channels = {
+export const IPC_CHANNELS = {
   /** Request from the UI: a method and its parameters as JSON text. Returns an {@link IpcReply}. */
   call: 'lab:call',
   /**

@@ -2,10 +2,13 @@
 import path from 'node:path';
 import { dialog, type BrowserWindow, type FileFilter } from 'electron';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import type { LastFolders } from './last-folders.ts';
+import type { RecentFolderStore } from './last-folders.ts';
 
 /** Asks for a trace or several server logs. Returns their paths, or an empty list if the user cancelled. */
-export async function chooseTraces(window: BrowserWindow, folders: LastFolders): Promise<readonly string[]> {
+export async function chooseTraces(
+  window: BrowserWindow,
+  folders: RecentFolderStore,
+): Promise<readonly string[]> {
   const folder = folders.last('open');
   const { filePaths } = await dialog.showOpenDialog(window, {
     title: 'Open trace',
@@ -28,7 +31,7 @@ export async function chooseTraces(window: BrowserWindow, folders: LastFolders):
 /** Asks where to save an export. Returns undefined if the user cancelled. */
 export function chooseExportFile(
   window: BrowserWindow,
-  folders: LastFolders,
+  folders: RecentFolderStore,
   name: string,
 ): Promise<string | undefined> {
   return save(window, folders, 'Export trace', name);
@@ -37,7 +40,7 @@ export function chooseExportFile(
 /** Asks where to save a report. Returns undefined if the user cancelled. */
 export function chooseReportFile(
   window: BrowserWindow,
-  folders: LastFolders,
+  folders: RecentFolderStore,
   name: string,
   format: 'html' | 'pdf',
 ): Promise<string | undefined> {
@@ -49,7 +52,7 @@ export function chooseReportFile(
 /** Shows a save dialog, which asks for confirmation before overwriting a file. */
 async function save(
   window: BrowserWindow,
-  folders: LastFolders,
+  folders: RecentFolderStore,
   title: string,
   name: string,
   filters: FileFilter[] = [],

@@ -3,9 +3,9 @@
  * own page. The backend then validates their contents.
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
-import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/limits.ts';
+import { MAX_API_CALL_BYTES, REPORT_BYTES_MAX } from '../api/limits.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import { channels, type IpcReply, type SnapshotMessage } from './channels.ts';
+import { IPC_CHANNELS, type IpcReply, type SnapshotMessage } from './channels.ts';
 import { isAppUrl } from './app-scheme.ts';
 
 /** The UI shows one or two runs at a time, so more subscriptions than this indicate a bug in the page. */
@@ -84,14 +84,14 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
         if (contents.isDestroyed() || !subscriptions.has(number))
           return reject(new Error('The window was closed.'));
         taken = resolve;
-        contents.send(channels.snapshot, {
+        contents.send(IPC_CHANNELS.snapshot, {
           subscription: number,
           json: encode(snapshot),
         } satisfies SnapshotMessage);
       });
     const onEnd = (reason: string) => {
       if (subscriptions.delete(number) && !contents.isDestroyed())
-        contents.send(channels.end, number, reason);
+        contents.send(IPC_CHANNELS.end, number, reason);
     };
     // Register the subscription first, because the backend may push a snapshot or end the subscription
     // synchronously.
@@ -105,26 +105,26 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
     }
   }
 
-  answer(channels.call, (method, params) => served.call(method, decode(params)));
-  answer(channels.subscribe, (number, stream, params) => encode(subscribe(number, stream, params)));
-  hear(channels.unsubscribe, (number) => {
+  answer(IPC_CHANNELS.call, (method, params) => served.call(method, decode(params)));
+  answer(IPC_CHANNELS.subscribe, (number, stream, params) => encode(subscribe(number, stream, params)));
+  hear(IPC_CHANNELS.unsubscribe, (number) => {
     if (typeof number !== 'number') return;
     subscriptions.get(number)?.stop();
     subscriptions.delete(number);
   });
-  hear(channels.acknowledge, (number) => {
+  hear(IPC_CHANNELS.acknowledge, (number) => {
     if (typeof number === 'number') subscriptions.get(number)?.taken();
   });
-  answer(channels.openFile, async (file, ...more) => {
+  answer(IPC_CHANNELS.openFile, async (file, ...more) => {
     if (!isPath(file) || !more.every(isPath)) throw new Error('Only local files can be opened.');
     return encode({ runId: await served.openFile(file, ...more) });
   });
-  answer(channels.saveReport, async (report) =>
+  answer(IPC_CHANNELS.saveReport, async (report) =>
     encode(await served.saveReport(decode(report, 2 * REPORT_BYTES_MAX))),
   );
-  hear(channels.listening, () =>
+  hear(IPC_CHANNELS.listening, () =>
     served.listening((link) => {
-      if (!contents.isDestroyed()) contents.send(channels.link, link);
+      if (!contents.isDestroyed()) contents.send(IPC_CHANNELS.link, link);
     }),
   );
 
@@ -145,7 +145,7 @@ function encode(value: unknown): string {
   return JSON.stringify(value ?? null);
 }
 
-function decode(text: unknown, bytesMax = CALL_BYTES_MAX): unknown {
+function decode(text: unknown, bytesMax = MAX_API_CALL_BYTES): unknown {
   if (typeof text !== 'string') throw new Error('Parameters must be sent as JSON text.');
   if (text.length > bytesMax)
     throw new Error(`The request exceeds the size limit of ${bytesMax / 1024} KiB.`);

@@ -10,7 +10,7 @@ import { writeFileAtomically } from '../runtime/atomic-write.ts';
 const shape = z.object({ open: z.string().optional(), save: z.string().optional() });
 type Use = keyof z.infer<typeof shape>;
 
-export class LastFolders {
+export class RecentFolderStore {
   readonly #file: string;
 
   constructor(file: string) {

@@ -10,17 +10,17 @@ import { app, dialog, session, shell, type BrowserWindow } from 'electron';
 import { formatLink } from '../api/links.ts';
 import { recoverAfterCrash } from '../lab/crash-recovery.ts';
 import { openDataRoot, type DataRoot } from '../lab/data-root.ts';
-import { createLab, type Lab } from '../lab/lab.ts';
+import { createAppBackend, type AppBackend } from '../lab/lab.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { chooseExportFile, chooseTraces, showOpenError } from './dialogs.ts';
 import { serveApiOverIpc } from './ipc.ts';
-import { LastFolders } from './last-folders.ts';
+import { RecentFolderStore } from './last-folders.ts';
 import { openLog } from './log.ts';
 import { setMenu } from './menu.ts';
 import { OpenRequestQueue, parseOpenRequests, type OpenRequest } from './open-requests.ts';
 import { registerAppScheme, servePage } from './app-scheme.ts';
 import { saveReport } from './report.ts';
-import { lockDown, denyPermissions } from './security.ts';
+import { applySecurityRestrictions, denyPermissions } from './security.ts';
 import { openWindow, showWindow } from './window.ts';
 
 /** The time allowed for stopping clusters and closing traces. After that, the app exits anyway. */
@@ -48,7 +48,7 @@ function main(): void {
   // page would never load.
   if (process.platform === 'linux' && !existsSync('/dev/dri')) app.disableHardwareAcceleration();
   registerAppScheme();
-  lockDown();
+  applySecurityRestrictions();
   if (app.isPackaged) app.setAsDefaultProtocolClient('quorum-lab');
 
   app.on('second-instance', (_event, argv, cwd) => {
@@ -81,8 +81,8 @@ function start(dataRoot: DataRoot): void {
   void recoverAfterCrash((text) => log.info(text)).catch((error: unknown) =>
     log.error(error, 'crash recovery failed'),
   );
-  const folders = new LastFolders(path.join(dataRoot.folder, 'folders.json'));
-  const lab = createLab({
+  const folders = new RecentFolderStore(path.join(dataRoot.folder, 'folders.json'));
+  const lab = createAppBackend({
     kind: 'desktop',
     openDialog: async () => (window ? chooseTraces(window, folders) : []),
     saveDialog: async (name) => (window && (await chooseExportFile(window, folders, name))) ?? null,
@@ -102,7 +102,7 @@ function start(dataRoot: DataRoot): void {
   });
 }
 
-function openLabWindow(lab: Lab, dataRoot: DataRoot, folders: LastFolders): BrowserWindow {
+function openLabWindow(lab: AppBackend, dataRoot: DataRoot, folders: RecentFolderStore): BrowserWindow {
   const opened = openWindow(path.join(dataRoot.folder, 'window.json'));
   serveApiOverIpc(opened.webContents, {
     call: (method, params) => lab.callText(method, params),
@@ -117,7 +117,7 @@ function openLabWindow(lab: Lab, dataRoot: DataRoot, folders: LastFolders): Brow
 
 async function open(
   shownIn: BrowserWindow,
-  lab: Lab,
+  lab: AppBackend,
   request: OpenRequest,
   sendLink: (link: string) => void,
 ): Promise<void> {
@@ -132,13 +132,13 @@ async function open(
   }
 }
 
-async function openChosen(shownIn: BrowserWindow, folders: LastFolders): Promise<void> {
+async function openChosen(shownIn: BrowserWindow, folders: RecentFolderStore): Promise<void> {
   const [file, ...more] = await chooseTraces(shownIn, folders);
   if (file !== undefined) requests.add({ kind: 'trace', file, more });
 }
 
 /** Stops clusters and closes traces before the app exits. */
-function closeLabOnQuit(lab: Lab, onError: (error: unknown) => void): void {
+function closeLabOnQuit(lab: AppBackend, onError: (error: unknown) => void): void {
   let closing = false;
   app.on('will-quit', (event) => {
     event.preventDefault();

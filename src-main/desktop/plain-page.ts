@@ -4,7 +4,7 @@ import { BrowserWindow } from 'electron';
  * Opens a window with a read-only page that runs no scripts and has no access to the backend. It closes with
  * its parent window.
  */
-export function openPlainPage(url: string, parent: BrowserWindow | null): void {
+export function openStaticPageWindow(url: string, parent: BrowserWindow | null): void {
   const window = new BrowserWindow({
     ...(parent === null ? {} : { parent }),
     width: 900,

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { BrowserWindow, session, type Session } from 'electron';
 import { parseReport } from '../api/schemas.ts';
 import { chooseReportFile } from './dialogs.ts';
-import type { LastFolders } from './last-folders.ts';
+import type { RecentFolderStore } from './last-folders.ts';
 
 /** A separate in-memory session that serves only the report page. */
 const PARTITION = 'report';
@@ -24,7 +24,7 @@ const MARGIN_INCHES = 0.55;
  */
 export async function saveReport(
   window: BrowserWindow,
-  folders: LastFolders,
+  folders: RecentFolderStore,
   given: unknown,
 ): Promise<{ saved: boolean }> {
   const { name, format, html } = parseReport(given);

@@ -3,15 +3,15 @@
  * accessing devices.
  */
 import { app, BrowserWindow, shell, type Session } from 'electron';
-import { CHROMIUM_LICENCES } from '../lab/electron-licences.ts';
-import { openPlainPage } from './plain-page.ts';
+import { CHROMIUM_LICENCES_URL_PATH } from '../lab/electron-licences.ts';
+import { openStaticPageWindow } from './plain-page.ts';
 import { isAppUrl, APP_PAGE_URL } from './app-scheme.ts';
 
 /** The only permission that the UI needs: writing to the clipboard. */
 const GRANTED = new Set(['clipboard-sanitized-write']);
 
 /** Applies the restrictions to every page of this process. Call this before any page is created. */
-export function lockDown(): void {
+export function applySecurityRestrictions(): void {
   // `enableSandbox` would override the user's --no-sandbox, and as root Chromium's processes would then crash
   // in a loop.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
@@ -27,8 +27,8 @@ export function lockDown(): void {
     contents.setWindowOpenHandler(({ url }) => {
       // Links in the help pages open in the user's browser, never in the app.
       if (url.startsWith('https://')) void shell.openExternal(url);
-      if (url === new URL(CHROMIUM_LICENCES, APP_PAGE_URL).href)
-        openPlainPage(url, BrowserWindow.fromWebContents(contents));
+      if (url === new URL(CHROMIUM_LICENCES_URL_PATH, APP_PAGE_URL).href)
+        openStaticPageWindow(url, BrowserWindow.fromWebContents(contents));
       return { action: 'deny' };
     });
   });

@@ -41,7 +41,7 @@ export function writeWindowState(file: string, state: Omit<WindowState, 'format'
  * True if enough of a window with these bounds is on screen for the user to drag it. A display may have been
  * disconnected since the bounds were saved.
  */
-export function isReachable(bounds: Rectangle, displays: readonly Rectangle[]): boolean {
+export function isWindowOnScreen(bounds: Rectangle, displays: readonly Rectangle[]): boolean {
   const GRIP_PX = 80;
   return displays.some(
     (display) =>
@@ -55,7 +55,7 @@ export function isReachable(bounds: Rectangle, displays: readonly Rectangle[]): 
 /**
  * Converts a computed colour such as `rgb(15, 19, 24)` to `#0f1318`. Returns undefined for any other value.
  */
-export function hexColour(computed: unknown): string | undefined {
+export function toHexColour(computed: unknown): string | undefined {
   if (typeof computed !== 'string') return undefined;
   const match = /^rgb\((\d{1,3}), (\d{1,3}), (\d{1,3})\)$/.exec(computed);
   if (!match) return undefined;

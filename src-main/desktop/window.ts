@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import { APP_PAGE_URL } from './app-scheme.ts';
-import { hexColour, isReachable, readWindowState, writeWindowState } from './window-state.ts';
+import { toHexColour, isWindowOnScreen, readWindowState, writeWindowState } from './window-state.ts';
 
 const FIRST_SIZE = { width: 1280, height: 800 };
 const SMALLEST = { minWidth: 960, minHeight: 600 };
@@ -15,7 +15,7 @@ const FIRST_BACKGROUNDS = { dark: '#0f1318', light: '#f3f5f8' } as const;
 export function openWindow(stateFile: string): BrowserWindow {
   const state = readWindowState(stateFile);
   const displays = screen.getAllDisplays().map((display) => display.workArea);
-  const bounds = state && isReachable(state.bounds, displays) ? state.bounds : FIRST_SIZE;
+  const bounds = state && isWindowOnScreen(state.bounds, displays) ? state.bounds : FIRST_SIZE;
   let background = state?.background ?? FIRST_BACKGROUNDS[nativeTheme.shouldUseDarkColors ? 'dark' : 'light'];
   const window = new BrowserWindow({
     ...bounds,
@@ -55,7 +55,7 @@ export function openWindow(stateFile: string): BrowserWindow {
     const computed: unknown = await window.webContents.executeJavaScript(
       'getComputedStyle(document.body).backgroundColor',
     );
-    background = hexColour(computed) ?? background;
+    background = toHexColour(computed) ?? background;
     if (!window.isDestroyed()) window.setBackgroundColor(background);
   }
   window.on('close', () =>

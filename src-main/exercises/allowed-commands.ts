@@ -1,5 +1,5 @@
 /** Decides which commands a student may use in an exercise. */
-import { actionOfCommand, findMatchingOffer } from './recorded-actions.ts';
+import { getActionFromCommand, findMatchingButton } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExerciseAction } from './moments.ts';
 
@@ -25,7 +25,7 @@ function asksFirst({ questions }: Pick<Exercise, 'questions'>): boolean {
 }
 
 /** Returns a message if the opening question still has to be answered, and undefined otherwise. */
-export function pendingQuestionMessage(
+export function getPendingQuestionMessage(
   exercise: Pick<Exercise, 'questions'>,
   { isAnswered }: Pick<AttemptProgress, 'isAnswered'>,
 ): string | undefined {
@@ -45,7 +45,7 @@ export interface AttemptProgress {
 }
 
 /** Returns the buttons that are available at this stage of the attempt. */
-export function availableOffers(
+export function getAvailableButtons(
   { offers }: Pick<Exercise, 'offers'>,
   { isReady, objective }: Pick<AttemptProgress, 'isReady' | 'objective'>,
 ): Exercise['offers'] {
@@ -57,21 +57,21 @@ export function availableOffers(
 }
 
 /** Returns the reason why a command is not allowed, or undefined if it is allowed. */
-export function commandRejectionReason(
+export function getCommandRejectionReason(
   exercise: Exercise,
   command: object,
   progress: AttemptProgress,
 ): string | undefined {
   if (!progress.isReady) return 'The cluster is still being prepared.';
   const { tools } = exercise;
-  const offers = availableOffers(exercise, progress);
-  const unanswered = pendingQuestionMessage(exercise, progress);
+  const offers = getAvailableButtons(exercise, progress);
+  const unanswered = getPendingQuestionMessage(exercise, progress);
   if (unanswered !== undefined) return unanswered;
-  const act = actionOfCommand(command as Readonly<Record<string, unknown>>);
+  const act = getActionFromCommand(command as Readonly<Record<string, unknown>>);
   const isAllowed =
     (act !== undefined && tools.includes(act)) ||
     ALWAYS_ALLOWED.includes(String((command as { kind?: unknown }).kind)) ||
-    findMatchingOffer({ command }, offers) !== undefined;
+    findMatchingButton({ command }, offers) !== undefined;
   if (isAllowed) return undefined;
   const means = [
     ...tools.map((tool) => BUTTONS[tool] ?? tool),

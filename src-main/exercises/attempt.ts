@@ -5,27 +5,27 @@
 import { majoritySize } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
 import { findLeader, type ObservedSnapshot } from '../control/live-state.ts';
-import { CALL_SCHEMAS } from '../scenarios/language/calls.ts';
+import { CLIENT_CALL_SCHEMAS } from '../scenarios/language/calls.ts';
 import {
   ConditionEvaluator,
   type ConditionSource,
   type ConditionBaseline,
 } from '../scenarios/performing/conditions.ts';
-import { EventFoldCache } from '../scenarios/performing/event-fold-cache.ts';
+import { EventReductionCache } from '../scenarios/performing/event-fold-cache.ts';
 import {
-  eventId,
+  formatEventId,
   type EventId,
   type EventKind,
   type Nanoseconds,
   type TraceEvent,
 } from '../trace/model/events.ts';
-import { initialState, reduce } from '../trace/model/reducer.ts';
+import { createInitialClusterState, reduceClusterState } from '../trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../trace/model/state.ts';
-import { findMatchingOffer } from './recorded-actions.ts';
+import { findMatchingButton } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
-import { offerSteps } from './exercise-scenario.ts';
-import type { OfferAnswer } from './model/graded.ts';
-import type { ExerciseCondition, OfferStatus } from './moments.ts';
+import { getButtonSteps } from './exercise-scenario.ts';
+import type { ExerciseButtonResult } from './model/graded.ts';
+import type { ExerciseCondition, ButtonOperationStatus } from './moments.ts';
 
 /** The event kinds needed by conditions that wait for something to happen, such as an election. */
 const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -37,7 +37,7 @@ const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'process-exited',
 ]);
 
-const CALLS = Object.keys(CALL_SCHEMAS);
+const CALLS = Object.keys(CLIENT_CALL_SCHEMAS);
 
 /** The operations started by the most recent click on a button. */
 interface OfferOperations {
@@ -53,14 +53,14 @@ interface OfferOperations {
 }
 
 export class AttemptState {
-  readonly state: ClusterState = initialState([]);
+  readonly state: ClusterState = createInitialClusterState([]);
   /** Node aliases that the checkpoints of an objective have defined with their `as` field. */
   readonly named = new Map<string, NodeId>();
   /** The planted bug. Set when the student takes control. */
   bug: string | undefined;
   readonly #offers: Exercise['offers'];
   readonly #conditions: ConditionEvaluator;
-  readonly #happenings: EventFoldCache;
+  readonly #happenings: EventReductionCache;
   readonly #happened: TraceEvent[] = [];
   readonly #offered = new Map<string, OfferOperations>();
   /** The last time that each button issued a command, whether or not it was a client operation. */
@@ -83,7 +83,7 @@ export class AttemptState {
       },
       eventsSince: (position) => happened.slice(position),
     };
-    this.#happenings = new EventFoldCache(recording);
+    this.#happenings = new EventReductionCache(recording);
     this.#conditions = new ConditionEvaluator(
       recording,
       { now: (target) => this.#nodes(target) },
@@ -97,7 +97,7 @@ export class AttemptState {
    * @param offers The buttons, in the order in which they are matched against a command.
    */
   take(event: TraceEvent, offers: Exercise['offers']): void {
-    reduce(this.state, event);
+    reduceClusterState(this.state, event);
     this.#seen = { atNs: event.atNs, state: this.state, notable: [] };
     if (TRACKED_EVENT_KINDS.has(event.kind)) this.#happened.push(event);
     this.#isAcknowledged = event.kind === 'complete' && event.outcome === 'ok';
@@ -142,7 +142,7 @@ export class AttemptState {
    * Returns the reply to the client operation that an exercise button started, as a value or a short status.
    * Undefined if the button has not been clicked.
    */
-  answerTo(offer: string): OfferAnswer | undefined {
+  answerTo(offer: string): ExerciseButtonResult | undefined {
     const offered = this.#offered.get(offer);
     const standing = statusOf(offered);
     if (offered === undefined || standing === undefined) {
@@ -153,17 +153,17 @@ export class AttemptState {
     if (standing === 'open') return { text: 'no reply yet', atNs };
     if (standing === 'failed')
       return { text: offered.failure === 'fail' ? 'failed' : 'outcome unknown', atNs };
-    const isRead = offerSteps(this.#offers[offer]).some((step) => Object.hasOwn(step, 'get'));
+    const isRead = getButtonSteps(this.#offers[offer]).some((step) => Object.hasOwn(step, 'get'));
     return { text: value ?? (isRead ? 'nothing' : 'ok'), atNs };
   }
 
   #follow(event: TraceEvent, offers: Exercise['offers']): void {
     if (event.kind === 'operator') {
-      const offer = findMatchingOffer(event, offers);
+      const offer = findMatchingButton(event, offers);
       if (offer === undefined) return;
       this.#done.set(offer, event.atNs);
       if (!isCall(event.command)) return;
-      this.#pressed.set(eventId(event), offer);
+      this.#pressed.set(formatEventId(event), offer);
       const before = this.#offered.get(offer);
       if (before !== undefined && before.unasked > 0) before.unasked--;
       else this.#offered.set(offer, this.#newOperations(offer, event.atNs));
@@ -181,7 +181,7 @@ export class AttemptState {
   }
 
   #newOperations(offer: string, atNs: Nanoseconds): OfferOperations {
-    const calls = offerSteps(this.#offers[offer]).filter((step) =>
+    const calls = getButtonSteps(this.#offers[offer]).filter((step) =>
       CALLS.some((call) => Object.hasOwn(step, call)),
     ).length;
     return {
@@ -213,7 +213,7 @@ function whoWasBehind(event: TraceEvent): NodeId | undefined {
   return event.kind === 'refuse' && event.reasonCode === 'log-behind' ? event.peer : undefined;
 }
 
-function statusOf(offered: OfferOperations | undefined): OfferStatus | undefined {
+function statusOf(offered: OfferOperations | undefined): ButtonOperationStatus | undefined {
   if (offered === undefined) return undefined;
   if (offered.unanswered > 0) return 'open';
   return offered.failure === undefined ? 'acknowledged' : 'failed';

@@ -3,7 +3,7 @@
  * as single files.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../trace/model/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
@@ -13,7 +13,7 @@ import {
   exerciseSchema,
   toExerciseId,
   parseExercise,
-  shippedExercises,
+  listBuiltInExercises,
   type Exercise,
 } from './exercise.ts';
 
@@ -33,7 +33,7 @@ function buildPackSchema(exercise: z.ZodType) {
     format: z.literal('quorum-lab/pack', 'a pack must start with "format: quorum-lab/pack"'),
     version: z.literal(1, 'this version of Quorum Lab supports only version 1 packs'),
     title,
-    minutes: z.int(errorWithLimits('a whole number of minutes')).min(1).max(600).optional(),
+    minutes: z.int(createRangeErrorOptions('a whole number of minutes')).min(1).max(600).optional(),
     showAfter: durationSchema.optional(),
     exercises: z
       .array(
@@ -51,10 +51,10 @@ function buildPackSchema(exercise: z.ZodType) {
  * The schema for an exercise pack (a course in a single file), without transforms. Used to generate the JSON
  * Schema.
  */
-export const packFileSchema: z.ZodType = buildPackSchema(exerciseFileSchema);
+export const exercisePackFileSchema: z.ZodType = buildPackSchema(exerciseFileSchema);
 
 const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Course => {
-  const shipped = shippedExercises();
+  const shipped = listBuiltInExercises();
   const exercises: Exercise[] = [];
   for (const [at, given] of pack.exercises.entries()) {
     const report = (message: string): void => {
@@ -90,7 +90,7 @@ function withDistinctId(exercise: Exercise, shipped: readonly Exercise[]): Exerc
  */
 export function parseCourse(file: string, text: string): Course {
   if (readDeclaredFormat(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
-  const exercise = withDistinctId(parseExercise(file, text), shippedExercises());
+  const exercise = withDistinctId(parseExercise(file, text), listBuiltInExercises());
   return { title: exercise.title, minutes: null, showAfterMs: 0, exercises: [exercise] };
 }
 
@@ -103,6 +103,11 @@ export function readCourse(file: string): Course {
 }
 
 /** Returns the built-in course. */
-export function shippedCourse(): Course {
-  return { title: 'Consensus, step by step', minutes: null, showAfterMs: 0, exercises: shippedExercises() };
+export function loadBuiltInCourse(): Course {
+  return {
+    title: 'Consensus, step by step',
+    minutes: null,
+    showAfterMs: 0,
+    exercises: listBuiltInExercises(),
+  };
 }

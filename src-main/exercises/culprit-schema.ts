@@ -5,9 +5,9 @@
 import { z } from 'zod';
 import { EVENT_FIELD_SCHEMAS } from '../trace/exchange/event-field-schemas.ts';
 import type { FieldSchema } from '../trace/exchange/field-schema.ts';
-import { STATE_KINDS } from '../trace/model/reducer.ts';
+import { STATE_CHANGING_EVENT_KINDS } from '../trace/model/reducer.ts';
 
-const KINDS = [...STATE_KINDS].sort();
+const KINDS = [...STATE_CHANGING_EVENT_KINDS].sort();
 /**
  * Event fields that hold human-readable text. Patterns may not match on them, because their wording can
  * change between versions.
@@ -46,4 +46,4 @@ export type EventPattern = z.infer<typeof eventPattern>;
  * Identifies the first incorrect event, either by a pattern of its fields or, in older exercise files, by the
  * start of its description (see `released-sentences.ts`).
  */
-export const culpritSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);
+export const faultyEventSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);

@@ -2,11 +2,11 @@
  * Finds the first event that breaks a rule in a run with a planted bug, so that a student's submission can be
  * checked.
  */
-import { eventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
-import { releasedReasonFacts } from '../trace/model/released-reasons.ts';
+import { formatEventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
+import { parseLegacyReason } from '../trace/model/released-reasons.ts';
 import type { EventPattern } from './culprit-schema.ts';
 import type { Exercise } from './exercise.ts';
-import { releasedSentence } from './released-sentences.ts';
+import { getLegacyEventDescription } from './released-sentences.ts';
 
 interface Found {
   readonly event: EventId;
@@ -24,7 +24,7 @@ interface Found {
  */
 type Match = 'exact' | 'reworded' | undefined;
 
-export class CulpritFinder {
+export class FaultyEventFinder {
   /**
    * One search for each of the exercise's bugs. All run at once, because the trace records which bug was
    * selected only after the setup events in which the bug occurs.
@@ -63,24 +63,24 @@ function matchPattern({ node, event: kind, where = {} }: EventPattern, event: Tr
 }
 
 function matchPhrase(phrase: string, event: TraceEvent): Match {
-  const { head, tail } = releasedSentence(event);
+  const { head, tail } = getLegacyEventDescription(event);
   if (`${head}${tail ?? ''}`.startsWith(phrase)) return 'exact';
   if (tail === undefined || !phrase.startsWith(head)) return undefined;
   // The description in the exercise file includes a reason. If that text maps to a known reason code, the
   // event must have the same code.
-  const code = releasedReasonFacts(event.kind, event.source, phrase.slice(head.length))?.reasonCode;
+  const code = parseLegacyReason(event.kind, event.source, phrase.slice(head.length))?.reasonCode;
   return code === undefined || code === Reflect.get(event, 'reasonCode') ? 'reworded' : undefined;
 }
 
 function foundIn(event: TraceEvent): Found {
-  return { event: eventId(event), atNs: event.atNs, of: triggeringEventId(event) };
+  return { event: formatEventId(event), atNs: event.atNs, of: getTriggeringEventId(event) };
 }
 
 /**
  * Returns the local event that triggered this one, such as a message delivery, a timer or a command. Returns
  * the event's own id if there is none.
  */
-export function triggeringEventId(event: TraceEvent): EventId {
+export function getTriggeringEventId(event: TraceEvent): EventId {
   const own = `${event.source}/${event.incarnation}/`;
-  return event.cause?.startsWith(own) === true ? event.cause : eventId(event);
+  return event.cause?.startsWith(own) === true ? event.cause : formatEventId(event);
 }

@@ -3,7 +3,7 @@
  * runs.
  */
 import { parse } from 'yaml';
-import { scenarioSchema, shippedScenario, type Scenario } from '../scenarios/scenario.ts';
+import { scenarioSchema, loadBuiltInScenario, type Scenario } from '../scenarios/scenario.ts';
 import type { Exercise, ExerciseFields } from './exercise.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -11,31 +11,31 @@ type ExerciseVariant = ExerciseFields & Pick<Exercise, 'drawn'>;
 
 /** Returns the scenario that prepares the cluster and then leaves it running for the student. */
 export function buildSetupScenario(exercise: Exercise): Scenario {
-  const scenario = scenarioSchema.parse(scenarioFields(exercise, { exercise: exercise.id }, []));
+  const scenario = scenarioSchema.parse(buildScenarioFields(exercise, { exercise: exercise.id }, []));
   return { ...scenario, steps: scenario.steps.slice(0, -1) };
 }
 
 /** Returns a scenario that prepares the cluster and then runs `steps` in place of a student. */
 export function buildAttemptScenario(exercise: Exercise, played: string, steps: unknown): Scenario {
   const handOver = { exercise: exercise.id, played };
-  return scenarioSchema.parse(scenarioFields(exercise, handOver, expandSteps(exercise, steps)));
+  return scenarioSchema.parse(buildScenarioFields(exercise, handOver, expandScriptSteps(exercise, steps)));
 }
 
 /** Returns a scenario that runs a button's steps on a running cluster. */
-export function buildOfferScenario(exercise: Exercise, offer: string): Scenario {
+export function buildButtonScenario(exercise: Exercise, offer: string): Scenario {
   const scenario = buildSetupScenario(exercise);
-  const steps = scenarioSchema.shape.steps.parse(expandSteps(exercise, [{ offer }]));
+  const steps = scenarioSchema.shape.steps.parse(expandScriptSteps(exercise, [{ offer }]));
   return { ...scenario, workload: { ...scenario.workload, clients: 0 }, steps };
 }
 
 /** Returns the steps that a button runs. */
-export function offerSteps(offer: ExerciseFields['offers'][string] | undefined): readonly Fields[] {
+export function getButtonSteps(offer: ExerciseFields['offers'][string] | undefined): readonly Fields[] {
   const steps = offer?.do ?? [];
   return Array.isArray(steps) ? (steps as Fields[]) : [steps as Fields];
 }
 
 /** Returns the selected planted bug, or undefined if the exercise has none. */
-export function selectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
+export function getSelectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
   return bugs?.[drawn - 1]?.bug;
 }
 
@@ -43,12 +43,12 @@ export function selectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | unde
  * Expands the shorthand steps of a scripted attempt. An `offer` step (a button click) becomes the steps that
  * the button runs, and an `answer` step gets the correct choice.
  */
-export function expandSteps(exercise: ExerciseVariant, steps: unknown): Fields[] {
+export function expandScriptSteps(exercise: ExerciseVariant, steps: unknown): Fields[] {
   return (steps as readonly Fields[]).flatMap((step) => {
     const { offer, answer, ...rest } = step;
     if (typeof answer === 'string') return [{ ...rest, answer: rightAnswer(exercise, answer) }];
     if (offer === undefined) return [step];
-    const [first, ...others] = offerSteps(exercise.offers[String(offer)]);
+    const [first, ...others] = getButtonSteps(exercise.offers[String(offer)]);
     return [{ ...rest, ...first }, ...others];
   });
 }
@@ -56,12 +56,12 @@ export function expandSteps(exercise: ExerciseVariant, steps: unknown): Fields[]
 function rightAnswer(exercise: ExerciseVariant, question: string): Fields {
   const asked = exercise.questions.find(({ id }) => id === question);
   const at = asked?.choices.findIndex(
-    ({ when }) => when.kind === 'planted' && when.bug === selectedBug(exercise),
+    ({ when }) => when.kind === 'planted' && when.bug === getSelectedBug(exercise),
   );
   return { question, choice: (at ?? -1) + 1 };
 }
 
-export function scenarioFields(
+export function buildScenarioFields(
   exercise: ExerciseVariant,
   handOver: Fields,
   steps: readonly Fields[],
@@ -86,9 +86,9 @@ interface Setup extends Fields {
 
 /** Returns the exercise's own setup, or the setup of the scenario that triggers its planted bug. */
 function setupOf(exercise: ExerciseVariant): Setup {
-  const bug = selectedBug(exercise);
+  const bug = getSelectedBug(exercise);
   if (bug !== undefined) {
-    const { cluster, steps } = parse(shippedScenario(`bugs/${bug}`).text) as Setup;
+    const { cluster, steps } = parse(loadBuiltInScenario(`bugs/${bug}`).text) as Setup;
     return { cluster, bug, steps: steps.filter(({ end }) => end === undefined) };
   }
   const { cluster, workload, patience, steps = [] } = exercise.setup ?? {};

@@ -6,17 +6,22 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { errorWithLimits } from '../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../trace/model/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
-import { stepSchema, stepTiming } from '../scenarios/language/step.ts';
+import { stepSchema, stepTimingFields } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
 import { scenarioSchema } from '../scenarios/scenario.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
-import { resourceFolder } from '../runtime/resources.ts';
-import { culpritSchema } from './culprit-schema.ts';
-import { expandSteps, scenarioFields } from './exercise-scenario.ts';
-import { EXERCISE_ACTIONS, PANEL_ACTIONS, momentSchema, exerciseConditionSchema } from './moments.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
+import { faultyEventSchema } from './culprit-schema.ts';
+import { expandScriptSteps, buildScenarioFields } from './exercise-scenario.ts';
+import {
+  EXERCISE_ACTIONS,
+  EXERCISE_PANEL_ACTIONS,
+  checkpointSchema,
+  exerciseConditionSchema,
+} from './moments.ts';
 
 const id = z
   .string()
@@ -34,7 +39,7 @@ const asWritten: SchemaWrapper = (schema) =>
   });
 
 const { cluster, workload } = scenarioSchema.shape;
-const { at, after, when, within } = stepTiming;
+const { at, after, when, within } = stepTimingFields;
 
 function buildExerciseSchema(as: SchemaWrapper) {
   /** A step that clicks one of the exercise's buttons. */
@@ -52,7 +57,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
     group: z.string().trim().min(1).max(40).default('Exercises'),
     /** The exercise's position in the course. */
     order: z.int().min(1).max(999).default(999),
-    minutes: z.int(errorWithLimits('a whole number of minutes')).min(1).max(60),
+    minutes: z.int(createRangeErrorOptions('a whole number of minutes')).min(1).max(60),
     /**
      * The idea that the exercise teaches, in one sentence. Note that this text reveals the answers to the
      * exercise's questions.
@@ -82,7 +87,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
         z.strictObject({
           bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`),
           /** The first event that breaks a rule. */
-          culprit: culpritSchema,
+          culprit: faultyEventSchema,
           /** The final hint, which says where to look. */
           hint: line,
           explain: z.string().trim().min(1).max(1_000),
@@ -145,7 +150,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
         z.strictObject({
           id,
           text: line,
-          moments: z.array(momentSchema).min(1).max(10),
+          moments: z.array(checkpointSchema).min(1).max(10),
           /** Messages to show for common mistakes. */
           misses: z.array(z.strictObject({ when: exerciseConditionSchema, say: line })).default([]),
           /** Marks an optional objective for students who finish early. */
@@ -183,11 +188,11 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
     report(path, message);
   const lists = [
     ['solution', exercise.solution],
-    ['further', solutionWithBonus(exercise)],
+    ['further', getSolutionWithBonusSteps(exercise)],
     ...exercise.decoys.map((decoy, at) => [`decoys.${at}.steps`, decoy.steps] as const),
   ] as const;
   for (const [field, steps] of lists) {
-    const all = scenarioFields(exercise, { exercise: 'check' }, expandSteps(exercise, steps));
+    const all = buildScenarioFields(exercise, { exercise: 'check' }, expandScriptSteps(exercise, steps));
     const [issue] = scenarioSchema.safeParse(all).error?.issues ?? [];
     if (issue !== undefined) report(field.split('.'), `${issue.message} (${issue.path.join('.')})`);
   }
@@ -196,7 +201,7 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
 /**
  * Returns the steps of the solution, followed by the steps that meet the bonus objectives, if there are any.
  */
-export function solutionWithBonus({
+export function getSolutionWithBonusSteps({
   solution,
   further = [],
 }: Pick<ExerciseFields, 'solution' | 'further'>): unknown[] {
@@ -261,7 +266,7 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
   for (const [name, { during = [] }] of Object.entries(offers))
     for (const one of during)
       if (!ids.includes(one)) yield { path: ['offers', name, 'during'], message: noObjective(one) };
-  const acts: readonly string[] = [...EXERCISE_ACTIONS, ...PANEL_ACTIONS];
+  const acts: readonly string[] = [...EXERCISE_ACTIONS, ...EXERCISE_PANEL_ACTIONS];
   for (const [at, { moments }] of objectives.entries())
     for (const [place, { did, when: wanted }] of moments.entries()) {
       const names = [
@@ -292,7 +297,7 @@ export interface Exercise extends ExerciseFields {
  *
  * @param number The index of the bug. It wraps around if it exceeds the number of bugs.
  */
-export function withSelectedBug(exercise: Exercise, number: number): Exercise {
+export function selectPlantedBug(exercise: Exercise, number: number): Exercise {
   const { bugs, hints, explain } = exercise;
   const place = number % (bugs?.length ?? 1);
   const one = bugs?.[place];
@@ -326,8 +331,8 @@ export function toExerciseId(file: string): string {
 }
 
 /** Returns the built-in exercises in course order. */
-export function shippedExercises(): Exercise[] {
-  const folder = path.join(resourceFolder(), 'exercises');
+export function listBuiltInExercises(): Exercise[] {
+  const folder = path.join(getResourceFolder(), 'exercises');
   return readdirSync(folder)
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => readExercise(path.join(folder, file)))
@@ -335,8 +340,8 @@ export function shippedExercises(): Exercise[] {
 }
 
 /** Returns a built-in exercise. Throws {@link FileError} if the name is unknown. */
-export function shippedExercise(name: string): Exercise {
-  const all = shippedExercises();
+export function loadBuiltInExercise(name: string): Exercise {
+  const all = listBuiltInExercises();
   const found = all.find((one) => one.id === name);
   if (found !== undefined) return found;
   throw new FileError(

@@ -3,7 +3,7 @@ import type { EventId, Nanoseconds } from '../trace/model/events.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { Exercise } from './exercise.ts';
 import { Grader } from './grader.ts';
-import type { AttemptGrade, OfferAnswer } from './model/graded.ts';
+import type { AttemptGrade, ExerciseButtonResult } from './model/graded.ts';
 
 /** A function that queries one trace. */
 export type TraceQueryFunction = <Q extends QueryName>(
@@ -67,7 +67,7 @@ export class IncrementalGrader {
   }
 
   /** Returns the reply to the client operation that an exercise button started. */
-  answerTo(offer: string): OfferAnswer | undefined {
+  answerTo(offer: string): ExerciseButtonResult | undefined {
     return this.#grader.answerTo(offer);
   }
 

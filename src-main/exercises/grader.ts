@@ -4,23 +4,23 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { ConditionBaseline } from '../scenarios/performing/conditions.ts';
-import { eventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
+import { formatEventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { isStateChange } from '../trace/model/reducer.ts';
-import { actionOfEvent, type PerformedAction, type EventLocation } from './recorded-actions.ts';
+import { getActionFromEvent, type PerformedAction, type EventLocation } from './recorded-actions.ts';
 import { AttemptState } from './attempt.ts';
-import { CulpritFinder } from './culprit.ts';
+import { FaultyEventFinder } from './culprit.ts';
 import type { Exercise } from './exercise.ts';
-import { HelpTracker } from './help.ts';
-import type { PanelAction, ObjectiveMoment, ParsedExerciseCondition } from './moments.ts';
-import type { AttemptGrade, GradedObjective, OfferAnswer } from './model/graded.ts';
+import { HelpUsageTracker } from './help.ts';
+import type { ExercisePanelAction, ExerciseCheckpoint, ParsedExerciseCondition } from './moments.ts';
+import type { AttemptGrade, GradedObjective, ExerciseButtonResult } from './model/graded.ts';
 import { QuestionTracker } from './questions.ts';
 import {
   describeClusterStatus,
   describeExerciseCondition,
-  describeNextMoment,
+  describeNextCheckpoint,
   describePanelAction,
 } from './reasons.ts';
-import { availableOffers } from './allowed-commands.ts';
+import { getAvailableButtons } from './allowed-commands.ts';
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
 type Fields = Readonly<Record<string, unknown>>;
@@ -40,8 +40,8 @@ export class Grader {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
   readonly #questions: QuestionTracker;
-  readonly #help = new HelpTracker();
-  readonly #culprit: CulpritFinder;
+  readonly #help = new HelpUsageTracker();
+  readonly #culprit: FaultyEventFinder;
   /** The number of the selected bug, starting at 1. */
   #drawn: number | null = null;
   /** The time and event position at which the student took control. Undefined during setup. */
@@ -77,7 +77,7 @@ export class Grader {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#attempt = new AttemptState(exercise);
-    this.#culprit = new CulpritFinder(exercise);
+    this.#culprit = new FaultyEventFinder(exercise);
     this.#questions = new QuestionTracker(exercise, (objective) =>
       exercise.objectives.some(({ id }, place) => id === objective && place < this.#met.length),
     );
@@ -114,7 +114,7 @@ export class Grader {
       };
       return;
     }
-    const done = event.kind === 'operator' ? (inPanel ?? actionOfEvent(event, offers)) : undefined;
+    const done = event.kind === 'operator' ? (inPanel ?? getActionFromEvent(event, offers)) : undefined;
     if (event.kind === 'operator' && event.refused !== undefined) return this.#undoRejected(event);
     const { during, label } = this.#exercise.offers[done?.offer ?? ''] ?? {};
     if (during?.every((one) => one !== this.#exercise.objectives[this.#met.length]?.id) === true)
@@ -142,7 +142,7 @@ export class Grader {
       this.#restartObjective({ ...this.#begun, atNs }, `That took longer than ${within / 1000} s.`);
   }
 
-  answerTo(offer: string): OfferAnswer | undefined {
+  answerTo(offer: string): ExerciseButtonResult | undefined {
     return this.#attempt.answerTo(offer);
   }
 
@@ -179,7 +179,7 @@ export class Grader {
     const looksFor = describePanelAction(moment);
     if (looksFor !== undefined) return `${this.#setback} ${looksFor}`.trim();
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
-    const next = describeNextMoment(moment, this.#exercise, this.#attempt.named);
+    const next = describeNextCheckpoint(moment, this.#exercise, this.#attempt.named);
     const status = miss?.say ?? describeClusterStatus(this.#attempt.state, this.#exercise);
     return [this.#setback, next, status].filter((part) => part !== '').join(' ');
   }
@@ -201,7 +201,7 @@ export class Grader {
    */
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
-    return { ...availableOffers(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
+    return { ...getAvailableButtons(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
   }
 
   #describe(condition: ParsedExerciseCondition | undefined): string {
@@ -219,7 +219,7 @@ export class Grader {
     return `${this.#met.length} ${this.#at}`;
   }
 
-  get #moment(): ObjectiveMoment | undefined {
+  get #moment(): ExerciseCheckpoint | undefined {
     return this.#exercise.objectives[this.#met.length]?.moments[this.#at];
   }
 
@@ -370,7 +370,7 @@ export class Grader {
  * if they match, null if they match but there is no target node, and undefined if they do not match.
  */
 function nodeWanted(
-  did: NonNullable<ObjectiveMoment['did']>,
+  did: NonNullable<ExerciseCheckpoint['did']>,
   { act, nodes, offer }: PerformedAction,
   leaderBefore: NodeId | undefined,
 ): NodeId | null | undefined {
@@ -386,10 +386,10 @@ function nodeWanted(
   return undefined;
 }
 
-function doneInPanel(name: PanelAction): PerformedAction {
+function doneInPanel(name: ExercisePanelAction): PerformedAction {
   return { act: undefined, nodes: [], offer: name };
 }
 
 function placeOf(event: TraceEvent): EventLocation {
-  return { event: eventId(event), atNs: event.atNs };
+  return { event: formatEventId(event), atNs: event.atNs };
 }

@@ -1,8 +1,8 @@
 /** Tracks the help used in an attempt: hints, and time spent waiting for a teacher. */
 import type { Nanoseconds } from '../trace/model/events.ts';
-import type { HelpTaken } from './model/graded.ts';
+import type { HelpUsage } from './model/graded.ts';
 
-export class HelpTracker {
+export class HelpUsageTracker {
   #hints = 0;
   #stuckNs = 0;
   #stuckSinceNs: Nanoseconds | undefined;
@@ -25,7 +25,7 @@ export class HelpTracker {
     this.#nowNs = Math.max(this.#nowNs, atNs);
   }
 
-  get taken(): HelpTaken {
+  get taken(): HelpUsage {
     return {
       hints: this.#hints,
       stuckMs: Math.round((this.#stuckNs + this.#waitedNs) / 1e6),

@@ -3,11 +3,11 @@
  * validation.
  */
 import { toJsonSchema } from '../scenarios/language/json-schema.ts';
-import { packFileSchema } from './course.ts';
+import { exercisePackFileSchema } from './course.ts';
 import { exerciseFileSchema } from './exercise.ts';
 
 /** Returns the JSON Schema for exercise files. Rules that span steps are checked only by the parser. */
-export function exerciseJsonSchema(): object {
+export function buildExerciseJsonSchema(): object {
   return {
     ...toJsonSchema(exerciseFileSchema),
     title: 'Quorum Lab exercise',
@@ -16,9 +16,9 @@ export function exerciseJsonSchema(): object {
   };
 }
 
-export function packJsonSchema(): object {
+export function buildExercisePackJsonSchema(): object {
   return {
-    ...toJsonSchema(packFileSchema),
+    ...toJsonSchema(exercisePackFileSchema),
     title: 'Quorum Lab exercise pack',
     description: 'The ordered exercises of a workshop. See resources/docs/teaching.md for every field.',
   };

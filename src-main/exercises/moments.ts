@@ -3,9 +3,9 @@
  * files list them under the key `moments`.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../trace/model/limit-errors.ts';
 import {
-  conditionInput,
+  conditionInputSchema,
   CONDITION_EXAMPLES,
   parseCondition,
   type Condition,
@@ -14,10 +14,10 @@ import { durationSchema } from '../scenarios/language/durations.ts';
 import { nodeAliasSchema } from '../scenarios/language/names.ts';
 
 /** The status of a client operation that was started by an exercise button. */
-export type OfferStatus = 'open' | 'acknowledged' | 'failed';
+export type ButtonOperationStatus = 'open' | 'acknowledged' | 'failed';
 export type ExerciseCondition =
   | Condition
-  | { readonly kind: 'offer'; readonly offer: string; readonly standing: OfferStatus }
+  | { readonly kind: 'offer'; readonly offer: string; readonly standing: ButtonOperationStatus }
   /** The read operation started by this button returned this value. */
   | { readonly kind: 'offer-gives'; readonly offer: string; readonly value: string }
   /**
@@ -49,29 +49,32 @@ const NOT_STARTED = /^(n[1-9]|\$[a-z][a-z0-9-]*) refuses to start$/;
 const REFUSED = /^(n[1-9]|\$[a-z][a-z0-9-]*) is refused for its log$/;
 const OF_OFFER = new RegExp(`^([a-z][a-z0-9-]*) (${Object.keys(OFFER_STATUSES).join('|')})$`);
 
-export const exerciseConditionSchema = conditionInput.transform((given, context): ParsedExerciseCondition => {
-  const sentence = given.trim();
-  const [, offer, how] = OF_OFFER.exec(sentence) ?? [];
-  const known = parseCondition(sentence);
-  if (known !== undefined) return { ...known, sentence };
-  if (sentence === UNANSWERED) return { kind: 'unanswered', sentence };
-  if (sentence === SPLIT) return { kind: 'split-vote', sentence };
-  const [, bug] = PLANTED.exec(sentence) ?? [];
-  if (bug !== undefined) return { kind: 'planted', bug, sentence };
-  const [, unstarted] = NOT_STARTED.exec(sentence) ?? [];
-  if (unstarted !== undefined) return { kind: 'refuses-to-start', node: unstarted, sentence };
-  const [, node] = REFUSED.exec(sentence) ?? [];
-  if (node !== undefined) return { kind: 'refused-for-log', node, sentence };
-  if (offer !== undefined && how !== undefined)
-    return { kind: 'offer', offer, standing: OFFER_STATUSES[how as keyof typeof OFFER_STATUSES], sentence };
-  const [, read, value] = GIVES.exec(sentence) ?? [];
-  if (read !== undefined && value !== undefined) return { kind: 'offer-gives', offer: read, value, sentence };
-  context.addIssue({
-    code: 'custom',
-    message: `"${given}" is not a valid condition; examples: "${[...CONDITION_EXAMPLES, UNANSWERED, SPLIT, 'n7 is refused for its log'].join('", "')}", and for an offer "red is open", "red is acknowledged", "red has failed" and "ask gives blue"`,
-  });
-  return z.NEVER;
-});
+export const exerciseConditionSchema = conditionInputSchema.transform(
+  (given, context): ParsedExerciseCondition => {
+    const sentence = given.trim();
+    const [, offer, how] = OF_OFFER.exec(sentence) ?? [];
+    const known = parseCondition(sentence);
+    if (known !== undefined) return { ...known, sentence };
+    if (sentence === UNANSWERED) return { kind: 'unanswered', sentence };
+    if (sentence === SPLIT) return { kind: 'split-vote', sentence };
+    const [, bug] = PLANTED.exec(sentence) ?? [];
+    if (bug !== undefined) return { kind: 'planted', bug, sentence };
+    const [, unstarted] = NOT_STARTED.exec(sentence) ?? [];
+    if (unstarted !== undefined) return { kind: 'refuses-to-start', node: unstarted, sentence };
+    const [, node] = REFUSED.exec(sentence) ?? [];
+    if (node !== undefined) return { kind: 'refused-for-log', node, sentence };
+    if (offer !== undefined && how !== undefined)
+      return { kind: 'offer', offer, standing: OFFER_STATUSES[how as keyof typeof OFFER_STATUSES], sentence };
+    const [, read, value] = GIVES.exec(sentence) ?? [];
+    if (read !== undefined && value !== undefined)
+      return { kind: 'offer-gives', offer: read, value, sentence };
+    context.addIssue({
+      code: 'custom',
+      message: `"${given}" is not a valid condition; examples: "${[...CONDITION_EXAMPLES, UNANSWERED, SPLIT, 'n7 is refused for its log'].join('", "')}", and for an offer "red is open", "red is acknowledged", "red has failed" and "ask gives blue"`,
+    });
+    return z.NEVER;
+  },
+);
 
 /** The actions that a student can perform with the mouse. An exercise's `tools` use the same names. */
 export const EXERCISE_ACTIONS = [
@@ -97,8 +100,8 @@ export type ExerciseAction = (typeof EXERCISE_ACTIONS)[number];
  * Actions in the exercise panel: submitting an event and answering the question. They count only if they are
  * correct.
  */
-export const PANEL_ACTIONS = ['point', 'answer'] as const;
-export type PanelAction = (typeof PANEL_ACTIONS)[number];
+export const EXERCISE_PANEL_ACTIONS = ['point', 'answer'] as const;
+export type ExercisePanelAction = (typeof EXERCISE_PANEL_ACTIONS)[number];
 
 const actForm = z.enum(EXERCISE_ACTIONS, `the action must be one of ${EXERCISE_ACTIONS.join(', ')}`);
 const didForm = z.union(
@@ -115,7 +118,7 @@ const didForm = z.union(
   },
 );
 
-export const momentSchema = z
+export const checkpointSchema = z
   .strictObject({
     did: didForm.optional(),
     when: exerciseConditionSchema.optional(),
@@ -125,7 +128,7 @@ export const momentSchema = z
     for: durationSchema.optional(),
     /** The deadline, measured from the previous checkpoint. */
     within: durationSchema.optional(),
-    times: z.int(errorWithLimits('a number of times')).min(1).max(100).optional(),
+    times: z.int(createRangeErrorOptions('a number of times')).min(1).max(100).optional(),
     /** A condition that must hold from the previous checkpoint until this one. */
     while: exerciseConditionSchema.optional(),
     /** An alias for the node that the action targets. */
@@ -138,4 +141,4 @@ export const momentSchema = z
     path: ['for'],
     error: '"none" requires a duration in "for"',
   });
-export type ObjectiveMoment = z.infer<typeof momentSchema>;
+export type ExerciseCheckpoint = z.infer<typeof checkpointSchema>;

@@ -7,7 +7,7 @@ import { createScratchFolder } from '../runtime/scratch.ts';
 import { createRunHeader } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/evaluate-scenario.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
-import { recordSimulated } from '../scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../scenarios/run-simulated.ts';
 import { openTrace } from '../trace/reader/open.ts';
 import type { Exercise } from './exercise.ts';
 import { gradeWholeTrace, type IncrementalGrader } from './graded-trace.ts';
@@ -16,7 +16,7 @@ import {
   toScriptResult,
   type AttemptScript,
   type ScriptResult,
-  type Player,
+  type ScriptedAttemptRunner,
 } from './play.ts';
 
 /** Where a run's disks and its trace are stored. */
@@ -28,14 +28,14 @@ interface RunLocation {
   cleanUp(failure?: string): void;
 }
 
-export interface PlayOptions {
+export interface ScriptedAttemptOptions {
   readonly engine: Engine;
   readonly seed: number;
   readonly place: (runId: string) => RunLocation;
   readonly signal?: AbortSignal;
 }
 
-export interface PlayedRun extends ScriptResult {
+export interface RecordedAttemptResult extends ScriptResult {
   readonly runId: string;
   readonly seed: number;
   readonly trace: string;
@@ -44,11 +44,11 @@ export interface PlayedRun extends ScriptResult {
 /**
  * Records and grades one scripted attempt. Used by `exercise run`, and by `exercise check` for the solution.
  */
-export async function playRecorded(
+export async function runAndRecordAttempt(
   exercise: Exercise,
   part: AttemptScript,
-  how: PlayOptions,
-): Promise<PlayedRun> {
+  how: ScriptedAttemptOptions,
+): Promise<RecordedAttemptResult> {
   const { engine, seed, signal } = how;
   const plan = planScriptedAttempt(exercise, part, seed, engine);
   const { scenario, ...setup } = plan;
@@ -61,7 +61,7 @@ export async function playRecorded(
   try {
     let failure: string | null;
     if (engine === 'simulation') {
-      ({ failure } = (await recordSimulated(run)).performed);
+      ({ failure } = (await recordSimulatedScenario(run)).performed);
       place.started();
     } else ({ failure } = await recordScenario({ ...run, onStarted: () => place.started() }));
     const played = toScriptResult(await readOwnTrace(exercise, traceFile), part, failure);
@@ -78,13 +78,13 @@ export async function playRecorded(
  * Returns a function that runs scripted attempts, recording each in a scratch folder that is deleted
  * afterwards.
  */
-export function recordingPlayer(engine: Engine): Player {
+export function createRecordingAttemptRunner(engine: Engine): ScriptedAttemptRunner {
   const place = (): RunLocation => {
     const { folder, remove } = createScratchFolder('exercise');
     const traceFile = path.join(folder, 'run.qlab');
     return { folder: path.join(folder, 'run'), traceFile, started: () => undefined, cleanUp: remove };
   };
-  return (exercise, part, seed) => playRecorded(exercise, part, { engine, seed, place });
+  return (exercise, part, seed) => runAndRecordAttempt(exercise, part, { engine, seed, place });
 }
 
 /**

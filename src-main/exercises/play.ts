@@ -1,14 +1,14 @@
 /** Runs scripted attempts at an exercise in virtual time and grades them. */
 import { invariant } from '../consensus/invariant.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
-import { assertRunsHere, resolveClusterSetup } from '../scenarios/cluster-setup.ts';
-import { initialNodeIds } from '../scenarios/header.ts';
+import { assertPlatformSupportsScenario, resolveClusterSetup } from '../scenarios/cluster-setup.ts';
+import { createInitialNodeIds } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/evaluate-scenario.ts';
 import { VirtualRun, type VirtualRunPlan } from '../scenarios/virtual-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { compareEvents } from '../trace/recorder/spool-folder.ts';
-import { withSelectedBug, solutionWithBonus, type Exercise } from './exercise.ts';
+import { selectPlantedBug, getSolutionWithBonusSteps, type Exercise } from './exercise.ts';
 import { buildAttemptScenario } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
 import type { AttemptGrade } from './model/graded.ts';
@@ -19,10 +19,10 @@ export interface AttemptScript {
   readonly steps: readonly unknown[];
 }
 
-export const SOLUTION_SCRIPT = 'solution';
-export const IDLE_SCRIPT = 'nothing';
+export const SOLUTION_SCRIPT_NAME = 'solution';
+export const IDLE_SCRIPT_NAME = 'nothing';
 /** The name of the script that runs the solution and then the bonus steps. */
-export const BONUS_SCRIPT = 'bonus';
+export const BONUS_SCRIPT_NAME = 'bonus';
 
 /**
  * How long the do-nothing script waits on real processes. It is short because the user waits in real time.
@@ -33,24 +33,24 @@ const IDLE_ON_PROCESSES = '10s';
  * Returns the script that solves the exercise and its bonus objectives, or undefined if the exercise has
  * none.
  */
-export function bonusScript(exercise: Exercise): AttemptScript | undefined {
+export function getBonusScript(exercise: Exercise): AttemptScript | undefined {
   return exercise.further === undefined
     ? undefined
-    : { name: BONUS_SCRIPT, steps: solutionWithBonus(exercise) };
+    : { name: BONUS_SCRIPT_NAME, steps: getSolutionWithBonusSteps(exercise) };
 }
 
 /**
  * Returns the scripts to test: the solution, a script that only waits, and every deliberately wrong solution
  * (`decoys`). In the simulation, the waiting script lasts twice as long as the exercise.
  */
-export function listScripts(
+export function listAttemptScripts(
   { minutes, solution, decoys }: Exercise,
   engine: Engine,
 ): [AttemptScript, AttemptScript, ...AttemptScript[]] {
   const idle = engine === 'process' ? IDLE_ON_PROCESSES : `${minutes * 2}m`;
   return [
-    { name: SOLUTION_SCRIPT, steps: solution as unknown[] },
-    { name: IDLE_SCRIPT, steps: [{ after: idle, say: 'Nothing was done' }] },
+    { name: SOLUTION_SCRIPT_NAME, steps: solution as unknown[] },
+    { name: IDLE_SCRIPT_NAME, steps: [{ after: idle, say: 'Nothing was done' }] },
     ...decoys.map(({ name, steps }) => ({ name, steps: steps as unknown[] })),
   ];
 }
@@ -61,10 +61,14 @@ export interface ScriptResult extends AttemptGrade {
 }
 
 /** Runs a script on a new cluster with the given seed, and grades it. */
-export type Player = (exercise: Exercise, part: AttemptScript, seed: number) => Promise<ScriptResult>;
+export type ScriptedAttemptRunner = (
+  exercise: Exercise,
+  part: AttemptScript,
+  seed: number,
+) => Promise<ScriptResult>;
 
 /** The inputs for running a script, with or without recording. */
-export type PlayPlan = Pick<VirtualRunPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
+export type ScriptedAttemptPlan = Pick<VirtualRunPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
   readonly protocol: ProtocolId;
 };
 
@@ -78,13 +82,13 @@ export function planScriptedAttempt(
   { name, steps }: AttemptScript,
   seed: number,
   engine: Engine,
-): PlayPlan {
+): ScriptedAttemptPlan {
   if (engine === 'simulation' && !exercise.engines.includes(engine))
     throw new FileError(
       `The exercise ${exercise.id} cannot run in the simulation: its file says "engines: [${exercise.engines.join(', ')}]". Use --engine process.`,
     );
-  const scenario = buildAttemptScenario(withSelectedBug(exercise, seed), name, steps);
-  if (engine === 'process') assertRunsHere(scenario);
+  const scenario = buildAttemptScenario(selectPlantedBug(exercise, seed), name, steps);
+  if (engine === 'process') assertPlatformSupportsScenario(scenario);
   const { protocol, options } = resolveClusterSetup(scenario);
   return { scenario, protocol, options, seed, ...(scenario.bug === undefined ? {} : { bug: scenario.bug }) };
 }
@@ -100,21 +104,21 @@ export function toScriptResult(
   failure: string | null,
 ): ScriptResult {
   const tooEarly =
-    [SOLUTION_SCRIPT, BONUS_SCRIPT].includes(name) && untimely !== undefined
+    [SOLUTION_SCRIPT_NAME, BONUS_SCRIPT_NAME].includes(name) && untimely !== undefined
       ? `“${untimely}” is used at a time when the window does not offer it.`
       : null;
   return { ...graded, failure: failure ?? tooEarly };
 }
 
 /**
- * Runs a script in the simulation without writing a trace, which is several times faster than `playRecorded`.
+ * Runs a script in the simulation without writing a trace, which is several times faster than `runAndRecordAttempt`.
  * Both give the same grade, because they run the same plan and the grader sees the same state-changing events
  * in the same order.
  */
-export const playSimulated: Player = async (exercise, part, seed) => {
+export const runSimulatedAttempt: ScriptedAttemptRunner = async (exercise, part, seed) => {
   const plan = planScriptedAttempt(exercise, part, seed, 'simulation');
   const grader = new Grader(exercise);
-  const nodes = initialNodeIds(plan.scenario.cluster.nodes);
+  const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
   let last: TraceEvent | undefined;
   let isInOrder = true;
   const run = new VirtualRun({ ...plan, nodes }, (event) => {

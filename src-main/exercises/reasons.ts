@@ -1,16 +1,20 @@
 /** Builds the status text of an unmet objective: what comes next, and the current state of the cluster. */
 import type { NodeId } from '../consensus/replica.ts';
-import { describeCondition, describeTarget, describeWait } from '../scenarios/language/describe-condition.ts';
+import {
+  describeCondition,
+  describeNodeTarget,
+  describeAwaitedCondition,
+} from '../scenarios/language/describe-condition.ts';
 import { countHeldMessages } from '../trace/model/held-messages.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import type { ClusterState } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';
 import {
-  PANEL_ACTIONS,
+  EXERCISE_PANEL_ACTIONS,
   type ExerciseAction,
-  type PanelAction,
-  type ObjectiveMoment,
-  type OfferStatus,
+  type ExercisePanelAction,
+  type ExerciseCheckpoint,
+  type ButtonOperationStatus,
   type ParsedExerciseCondition,
 } from './moments.ts';
 
@@ -47,7 +51,7 @@ const ACTION_INSTRUCTIONS: Readonly<
   'lying-disk': [(node) => `make the disk of ${node} lie about fsync`, 'make a disk lie about fsync'],
 };
 
-const PANEL_INSTRUCTIONS: Readonly<Record<PanelAction, string>> = {
+const PANEL_INSTRUCTIONS: Readonly<Record<ExercisePanelAction, string>> = {
   point: 'Next: select the event, then click Submit.',
   answer: 'Next: answer the question.',
 };
@@ -56,14 +60,14 @@ const PANEL_INSTRUCTIONS: Readonly<Record<PanelAction, string>> = {
  * Returns the instruction for a checkpoint that the student completes in the exercise panel (by submitting an
  * event or an answer), or undefined for any other checkpoint.
  */
-export function describePanelAction({ did }: ObjectiveMoment): string | undefined {
-  const action = PANEL_ACTIONS.find((one) => one === did);
+export function describePanelAction({ did }: ExerciseCheckpoint): string | undefined {
+  const action = EXERCISE_PANEL_ACTIONS.find((one) => one === did);
   return action && PANEL_INSTRUCTIONS[action];
 }
 
 /** Says what the student has to do or wait for: `Next: kill the leader.`, `Waiting for round 8.` */
-export function describeNextMoment(
-  { did, when, none, for: forMs }: ObjectiveMoment,
+export function describeNextCheckpoint(
+  { did, when, none, for: forMs }: ExerciseCheckpoint,
   exercise: Pick<Exercise, 'offers'>,
   named: ReadonlyMap<string, NodeId>,
 ): string {
@@ -71,7 +75,7 @@ export function describeNextMoment(
   if (when !== undefined) {
     const awaited =
       when.kind === 'term' && forMs === undefined
-        ? describeWait(when, (alias) => named.get(alias))
+        ? describeAwaitedCondition(when, (alias) => named.get(alias))
         : `until ${describeExerciseCondition(when, exercise, named)}${duration}`;
     return `Waiting ${awaited}.`;
   }
@@ -82,10 +86,10 @@ export function describeNextMoment(
     return `Next: ${offer === undefined ? ACTION_INSTRUCTIONS[did as ExerciseAction][1] : `click “${offer.label}”`}.`;
   }
   const [action, target = ''] = Object.entries(did ?? {})[0] ?? [];
-  return `Next: ${ACTION_INSTRUCTIONS[action as ExerciseAction][0](describeTarget(target))}.`;
+  return `Next: ${ACTION_INSTRUCTIONS[action as ExerciseAction][0](describeNodeTarget(target))}.`;
 }
 
-const OFFER_STATUS_TEXT: Readonly<Record<OfferStatus, string>> = {
+const OFFER_STATUS_TEXT: Readonly<Record<ButtonOperationStatus, string>> = {
   open: 'is in flight',
   acknowledged: 'is acknowledged',
   failed: 'fails',
@@ -111,11 +115,11 @@ export function describeExerciseCondition(
     case 'unanswered':
       return 'clients get no reply';
     case 'refused-for-log':
-      return `${describeTarget(condition.node, lookup)} is denied a vote because its log is behind`;
+      return `${describeNodeTarget(condition.node, lookup)} is denied a vote because its log is behind`;
     case 'split-vote':
       return 'the vote is split';
     case 'refuses-to-start':
-      return `${describeTarget(condition.node, lookup)} refuses to start`;
+      return `${describeNodeTarget(condition.node, lookup)} refuses to start`;
     case 'planted':
       return `the planted bug is ${condition.bug}`;
     default:

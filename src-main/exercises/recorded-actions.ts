@@ -2,7 +2,7 @@
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { Exercise } from './exercise.ts';
-import { offerSteps } from './exercise-scenario.ts';
+import { getButtonSteps } from './exercise-scenario.ts';
 import { EXERCISE_ACTIONS, type ExerciseAction } from './moments.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -39,11 +39,11 @@ const AUTOMATIC_ORIGINS: readonly string[] = ['lab', 'nemesis', 'fork'];
  * Returns the exercise action that a recorded command represents, or undefined if it matches neither an
  * action nor a button. The command may still turn out to be rejected, which is recorded as a later event.
  */
-export function actionOfEvent(event: OperatorEvent, offers: Offers): PerformedAction | undefined {
+export function getActionFromEvent(event: OperatorEvent, offers: Offers): PerformedAction | undefined {
   if (AUTOMATIC_ORIGINS.includes(event.origin)) return undefined;
   const command = event.command as Fields;
-  const act = actionOfCommand(command);
-  const offer = findMatchingOffer(event, offers);
+  const act = getActionFromCommand(command);
+  const offer = findMatchingButton(event, offers);
   if (act === undefined && offer === undefined) return undefined;
   const { node } = partIn(command);
   const nodes = typeof node === 'string' ? [node] : cutOff(faultIn(command)?.['links']);
@@ -51,7 +51,7 @@ export function actionOfEvent(event: OperatorEvent, offers: Offers): PerformedAc
 }
 
 /** Returns the exercise action for a command, or undefined if exercises have no name for it. */
-export function actionOfCommand(command: Fields): ExerciseAction | undefined {
+export function getActionFromCommand(command: Fields): ExerciseAction | undefined {
   const { type, kind } = partIn(command);
   const name = String(type ?? kind);
   return EXERCISE_ACTIONS.find((act) => act === (RENAMED[name] ?? name));
@@ -61,12 +61,12 @@ export function actionOfCommand(command: Fields): ExerciseAction | undefined {
  * Returns the button whose steps match the command, whether the student clicked the button or typed the
  * command.
  */
-export function findMatchingOffer(
+export function findMatchingButton(
   { command }: Pick<OperatorEvent, 'command'>,
   offers: Offers,
 ): string | undefined {
   return Object.entries(offers).find(([, offer]) =>
-    offerSteps(offer).some((step) => matchesCommand(step, command as Fields)),
+    getButtonSteps(offer).some((step) => matchesCommand(step, command as Fields)),
   )?.[0];
 }
 

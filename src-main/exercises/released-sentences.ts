@@ -3,13 +3,13 @@
  * exercise files identify an event by quoting the start of its description in their `culprit` field, so these
  * strings must never change.
  */
-import { isJoint } from '../consensus/members.ts';
+import { isJointConfiguration } from '../consensus/members.ts';
 import type { Configuration } from '../consensus/replica.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-export interface ReleasedSentence {
+export interface LegacyEventDescription {
   /** The part that is generated from the event's fields. */
   readonly head: string;
   /**
@@ -23,14 +23,14 @@ export interface ReleasedSentence {
  * Returns the description that earlier releases printed for an event. Covers only the event kinds that the
  * grader reads.
  */
-export function releasedSentence(event: TraceEvent): ReleasedSentence {
+export function getLegacyEventDescription(event: TraceEvent): LegacyEventDescription {
   const sentence = ofLog(event) ?? ofElection(event) ?? ofNode(event) ?? ofLab(event);
   return typeof sentence === 'string' ? { head: sentence } : sentence;
 }
 
-type Sentence = string | ReleasedSentence;
+type Sentence = string | LegacyEventDescription;
 
-function because(head: string, tail: string): ReleasedSentence {
+function because(head: string, tail: string): LegacyEventDescription {
   return { head: `${head}: `, tail };
 }
 
@@ -145,7 +145,7 @@ function ofSnapshot({ source, stage, index, peer, bytes, total, reason }: EventO
 }
 
 function ofConfiguration({ source, stage, index, configuration }: EventOf<'configuration'>): string {
-  const kind = isJoint(configuration) ? 'joint configuration' : 'configuration';
+  const kind = isJointConfiguration(configuration) ? 'joint configuration' : 'configuration';
   const which = index === 0 ? `the first ${kind}` : `the ${kind} of entry ${index}`;
   const stages = {
     adopted: `adopts ${which}`,

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import type { GradedRun } from './model/graded.ts';
-import type { Student } from './model/results.ts';
+import type { StudentSubmission } from './model/results.ts';
 
 const word = z.string().max(400);
 const place = z.number().int().min(0);
@@ -65,12 +65,12 @@ const resultsSchema = z.strictObject({
  * Parses a student's results file. `file` is used only in error messages. Throws a `FileError` with the line
  * and column.
  */
-export function readResults(file: string, text: string): Student {
+export function parseStudentResults(file: string, text: string): StudentSubmission {
   const { format: _, version: __, ...student } = readYaml(file, text, resultsSchema).value;
   return student;
 }
 
-export function serializeResults({ lab, seat, name, attempts }: Student): string {
+export function serializeStudentResults({ lab, seat, name, attempts }: StudentSubmission): string {
   const head = JSON.stringify({ format: FORMAT, version: 1, lab, seat, name });
   return `${head.slice(0, -1)},"attempts":[\n${attempts.map((one) => JSON.stringify(one)).join(',\n')}\n]}\n`;
 }

@@ -6,14 +6,14 @@ import type { Engine } from '../scenarios/evaluate-scenario.ts';
 import type { Exercise } from './exercise.ts';
 import type { GradedObjective } from './model/graded.ts';
 import {
-  bonusScript,
-  listScripts,
-  playSimulated,
+  getBonusScript,
+  listAttemptScripts,
+  runSimulatedAttempt,
   type AttemptScript,
   type ScriptResult,
-  type Player,
+  type ScriptedAttemptRunner,
 } from './play.ts';
-import { recordingPlayer } from './play-recorded.ts';
+import { createRecordingAttemptRunner } from './play-recorded.ts';
 
 export interface ExerciseVerification {
   readonly id: string;
@@ -52,17 +52,17 @@ export async function verifyExercise(
   /** Objectives that at least one attempt did not meet. */
   const left = new Set<string>();
   const gradeWith =
-    (player: Player): Grade =>
+    (player: ScriptedAttemptRunner): Grade =>
     async (part, seed) => {
       const graded = await player(exercise, part, seed);
       for (const { id, verdict } of allOf(graded)) if (verdict !== 'met') left.add(id);
       return graded;
     };
-  const gradeRecorded = gradeWith(recordingPlayer(engine));
+  const gradeRecorded = gradeWith(createRecordingAttemptRunner(engine));
   const isSimulated = exercise.engines.includes('simulation');
-  const gradeSimulated = isSimulated ? gradeWith(playSimulated) : gradeRecorded;
+  const gradeSimulated = isSimulated ? gradeWith(runSimulatedAttempt) : gradeRecorded;
   const grade = engine === 'simulation' ? gradeSimulated : gradeRecorded;
-  const [solution, nothing, ...others] = listScripts(exercise, isSimulated ? 'simulation' : 'process');
+  const [solution, nothing, ...others] = listAttemptScripts(exercise, isSimulated ? 'simulation' : 'process');
 
   let solved = 0;
   let longestMs = 0;
@@ -94,7 +94,7 @@ export async function verifyExercise(
   }
   if (decoys.length === 0)
     problems.push('The exercise has no decoy. Add a common mistake and the objectives that it leaves unmet.');
-  const further = bonusScript(exercise);
+  const further = getBonusScript(exercise);
   let bonusMet = 0;
   for (const seed of further === undefined ? [] : seeds) {
     const { bonus, failure } = await grade(further ?? solution, seed);

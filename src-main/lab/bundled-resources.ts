@@ -3,10 +3,10 @@ import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
 import type { PublishedCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
 import { listScenarioMetadata, type ScenarioMetadata } from '../scenarios/scenario.ts';
-import { readPublication, listPublications } from '../experiments/trials/published.ts';
+import { readPublishedCurveSet, listPublishedCurveSets } from '../experiments/trials/published.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
 
-export function profileSummaries(): ProfileSummary[] {
+export function listProfileSummaries(): ProfileSummary[] {
   return listProfiles().map(({ name, title, description, options }) => ({
     name,
     title,
@@ -26,7 +26,7 @@ let scenarios: ScenarioSummary[] | undefined;
  * Lists the bundled scenarios. A scenario with an injected bug gets a title that describes the symptom,
  * because its name would reveal the bug.
  */
-export function scenarioSummaries(): ScenarioSummary[] {
+export function listScenarioSummaries(): ScenarioSummary[] {
   scenarios ??= [
     ...listScenarioMetadata(''),
     ...listScenarioMetadata('bugs/').sort((a, b) => protocolRank(a) - protocolRank(b)),
@@ -46,9 +46,9 @@ function protocolRank({ cluster }: ScenarioMetadata): number {
 }
 
 /** Lists the measurement curves from published papers, for comparison with experiment results. */
-export function publishedCurves(): PublishedCurves[] {
-  return listPublications().map((name) => {
-    const { curves, ...about } = readPublication(name);
+export function listPublishedResultCurves(): PublishedCurves[] {
+  return listPublishedCurveSets().map((name) => {
+    const { curves, ...about } = readPublishedCurveSet(name);
     return { name, ...about, curves: [...curves].map(([curve, known]) => ({ name: curve, ...known })) };
   });
 }

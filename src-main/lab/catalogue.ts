@@ -86,7 +86,7 @@ export class RunCatalogue {
 
   /** Returns the run that was opened from this file, if the file has not changed since. */
   runFrom(file: string): RunId | undefined {
-    const now = fileFingerprint(file);
+    const now = readFileSizeAndMtime(file);
     if (now === undefined) return undefined;
     this.#refresh();
     for (const [runId, run] of this.#runs) if (run.file === file && isSame(run.original, now)) return runId;
@@ -95,7 +95,7 @@ export class RunCatalogue {
 
   /** True if the file is unchanged since its private copy was made. */
   isUnchanged(runId: RunId, file: string): boolean {
-    return isSame(this.#known(runId)?.original, fileFingerprint(file));
+    return isSame(this.#known(runId)?.original, readFileSizeAndMtime(file));
   }
 
   verified(runId: RunId): { problems: string[] } | undefined {
@@ -124,13 +124,13 @@ export class RunCatalogue {
   /** Returns the cached summary, or undefined if the file has changed. */
   summary(runId: RunId, file: string): RunSummary | undefined {
     const known = this.#known(runId)?.summary;
-    const now = fileFingerprint(file);
+    const now = readFileSizeAndMtime(file);
     if (!known || !isSame(known, now)) return undefined;
     return this.titled(known.value);
   }
 
   remember(summary: RunSummary, file: string): void {
-    const now = fileFingerprint(file);
+    const now = readFileSizeAndMtime(file);
     const value = summarySchema.safeParse(summary);
     if (now && value.success) this.#change(summary.runId, { summary: { ...now, value: value.data } });
   }
@@ -171,7 +171,7 @@ export class RunCatalogue {
   }
 
   #refresh(): void {
-    const now = fileFingerprint(this.#file);
+    const now = readFileSizeAndMtime(this.#file);
     if (now === undefined || isSame(this.#read, now)) return;
     const runs = read(this.#file);
     if (runs === 'of a later lab') {
@@ -191,7 +191,7 @@ export class RunCatalogue {
     const runs = Object.fromEntries([...this.#runs].slice(-RUNS_MAX));
     const text = JSON.stringify({ format: 'quorum-lab/catalogue', version: VERSION, runs });
     writeFileAtomically(this.#file, text);
-    this.#read = fileFingerprint(this.#file);
+    this.#read = readFileSizeAndMtime(this.#file);
   }
 }
 
@@ -232,7 +232,7 @@ function read(file: string): Runs | 'of a later lab' | undefined {
   }
 }
 
-export function fileFingerprint(file: string): FileFingerprint | undefined {
+export function readFileSizeAndMtime(file: string): FileFingerprint | undefined {
   try {
     const { size, mtimeMs } = statSync(file);
     return { fileBytes: size, changedMs: mtimeMs };

@@ -3,11 +3,11 @@
  * which is saved for the next start.
  */
 import { existsSync, rmSync } from 'node:fs';
-import { parseCourse, readCourse, shippedCourse, type Course } from '../exercises/course.ts';
+import { parseCourse, readCourse, loadBuiltInCourse, type Course } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 
-export class CourseStore {
+export class ExercisePackStore {
   readonly #file: string;
   #shipped: Course | undefined;
   #pack: Course | undefined;
@@ -63,6 +63,6 @@ export class CourseStore {
 
   /** The built-in set of exercises. It is cached, because its files do not change while the app runs. */
   get #own(): Course {
-    return (this.#shipped ??= shippedCourse());
+    return (this.#shipped ??= loadBuiltInCourse());
   }
 }

@@ -1,6 +1,6 @@
 /** Cleans up at startup after earlier instances of the app that were killed. */
 import { existsSync, readdirSync } from 'node:fs';
-import { removeAbandonedScratch } from '../runtime/scratch.ts';
+import { removeAbandonedScratchFiles } from '../runtime/scratch.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';
 
 /**
@@ -9,7 +9,7 @@ import { openDataRoot, type DataRoot } from './data-root.ts';
  * @param notify Receives messages for the user.
  */
 export async function recoverAfterCrash(notify: (text: string) => void): Promise<void> {
-  removeAbandonedScratch();
+  removeAbandonedScratchFiles();
   let root: DataRoot;
   try {
     root = openDataRoot();
@@ -18,11 +18,11 @@ export async function recoverAfterCrash(notify: (text: string) => void): Promise
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
   // Import these lazily, because most starts have nothing to recover.
-  const [{ RecordingRegistry }, { Reaper }] = await Promise.all([
+  const [{ RecordingRegistry }, { ChildProcessReaper }] = await Promise.all([
     import('./recording-registry.ts'),
     import('../cluster/reaper.ts'),
   ]);
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     await new RecordingRegistry(root.recordings).settle(root.runs, reaper, notify);
   } finally {

@@ -1,21 +1,26 @@
 /** Runs exercises for the UI: lists them, restricts the commands in an attempt, and grades its progress. */
 import { setTimeout } from 'node:timers/promises';
 import type { RunId } from '../api/contract.ts';
-import type { CourseSummary, ExerciseAttempt, ExerciseNote, ExerciseSummary } from '../api/exercise-types.ts';
-import { triggeringEventId } from '../exercises/culprit.ts';
-import { withSelectedBug, type Exercise } from '../exercises/exercise.ts';
-import { buildOfferScenario } from '../exercises/exercise-scenario.ts';
+import type {
+  CourseSummary,
+  ExerciseAttempt,
+  StudentActionRecord,
+  ExerciseSummary,
+} from '../api/exercise-types.ts';
+import { getTriggeringEventId } from '../exercises/culprit.ts';
+import { selectPlantedBug, type Exercise } from '../exercises/exercise.ts';
+import { buildButtonScenario } from '../exercises/exercise-scenario.ts';
 import { findExerciseId, IncrementalGrader, gradeWholeTrace } from '../exercises/graded-trace.ts';
 import type { AttemptGrade, GradedObjective } from '../exercises/model/graded.ts';
 import {
-  availableOffers,
-  commandRejectionReason,
-  pendingQuestionMessage,
+  getAvailableButtons,
+  getCommandRejectionReason,
+  getPendingQuestionMessage,
   type AttemptProgress,
 } from '../exercises/allowed-commands.ts';
-import { serializeResults } from '../exercises/results-file.ts';
+import { serializeStudentResults } from '../exercises/results-file.ts';
 import type { Command } from '../trace/model/commands.ts';
-import type { CourseStore } from './courses.ts';
+import type { ExercisePackStore } from './courses.ts';
 import type { LiveRun } from './live-run.ts';
 import type { StudentResultsStore } from './student-results.ts';
 import type { RunManager } from './runs.ts';
@@ -39,13 +44,13 @@ interface LiveAttempt {
 
 export class ExerciseService {
   readonly #runs: RunManager;
-  readonly #courses: CourseStore;
+  readonly #courses: ExercisePackStore;
   readonly #results: StudentResultsStore;
   readonly #live = new WeakMap<LiveRun, LiveAttempt>();
   /** The cached attempt for the most recently requested saved run. */
   #saved: { readonly runId: RunId; readonly attempt: ExerciseAttempt | null } | undefined;
 
-  constructor(runs: RunManager, courses: CourseStore, results: StudentResultsStore) {
+  constructor(runs: RunManager, courses: ExercisePackStore, results: StudentResultsStore) {
     this.#runs = runs;
     this.#courses = courses;
     this.#results = results;
@@ -65,7 +70,7 @@ export class ExerciseService {
    */
   begin(name: string): Exercise {
     const exercise = this.#courses.find(name);
-    if (exercise !== undefined) return withSelectedBug(exercise, this.#results.variantFor(name));
+    if (exercise !== undefined) return selectPlantedBug(exercise, this.#results.variantFor(name));
     throw new Error(`The exercise "${name}" is no longer in this course.`);
   }
 
@@ -75,7 +80,7 @@ export class ExerciseService {
       if (nextObjective(graded) !== undefined && !this.#runs.live.has(runId)) await this.settle(runId);
     this.#results.name(name);
     const { student } = this.#results;
-    return { file: `results-${student.seat}.json`, text: serializeResults(student) };
+    return { file: `results-${student.seat}.json`, text: serializeStudentResults(student) };
   }
 
   /** Records the final result of a finished attempt. */
@@ -112,7 +117,7 @@ export class ExerciseService {
     return attempt;
   }
 
-  async note(runId: RunId, note: ExerciseNote): Promise<void> {
+  async note(runId: RunId, note: StudentActionRecord): Promise<void> {
     const { live, attempting } = this.#ofRun(runId);
     if (note.kind === 'point')
       live.note({ ...note, of: await this.#stimulusOf(runId, note.event) }, 'window');
@@ -136,9 +141,9 @@ export class ExerciseService {
     const found = await ask('event', { id });
     if (found === null) throw new Error('There is no such event in this run.');
     const { cause, kind } = found.event;
-    if (kind !== 'persist-completed' || cause === undefined) return triggeringEventId(found.event);
+    if (kind !== 'persist-completed' || cause === undefined) return getTriggeringEventId(found.event);
     const begun = await ask('event', { id: cause });
-    return begun === null ? id : triggeringEventId(begun.event);
+    return begun === null ? id : getTriggeringEventId(begun.event);
   }
 
   /** Performs the action of an exercise button. Rejects with a user-facing message if it is not possible. */
@@ -146,11 +151,11 @@ export class ExerciseService {
     const { live, attempting } = this.#ofRun(runId);
     const { exercise } = attempting;
     const standing = standingOf(attempting);
-    if (availableOffers(exercise, standing)[offer] === undefined)
+    if (getAvailableButtons(exercise, standing)[offer] === undefined)
       throw new Error(`The button "${offer}" is not available at this point in the exercise.`);
-    const reason = pendingQuestionMessage(exercise, standing);
+    const reason = getPendingQuestionMessage(exercise, standing);
     if (reason !== undefined) throw new Error(reason);
-    const pressed = live.perform(buildOfferScenario(exercise, offer));
+    const pressed = live.perform(buildButtonScenario(exercise, offer));
     await Promise.race([pressed, setTimeout(PRESSED_MS, undefined, { ref: false })]);
     // Ignore the error here, because the action's outcome is recorded in the trace.
     pressed.catch(() => undefined);
@@ -162,7 +167,7 @@ export class ExerciseService {
    */
   reasonAgainst(live: LiveRun, command: Command): string | undefined {
     const attempting = this.#attemptingIn(live);
-    return attempting && commandRejectionReason(attempting.exercise, command, standingOf(attempting));
+    return attempting && getCommandRejectionReason(attempting.exercise, command, standingOf(attempting));
   }
 
   async #attemptLive(live: LiveRun): Promise<ExerciseAttempt | null> {
@@ -204,9 +209,9 @@ export class ExerciseService {
   #toAttempt(begun: Exercise, reading: IncrementalGrader, nowNs?: number): ExerciseAttempt {
     const { graded } = reading;
     const isDrawn = begun.drawn !== undefined || graded.drawn === null;
-    const exercise = isDrawn ? begun : withSelectedBug(begun, graded.drawn - 1);
+    const exercise = isDrawn ? begun : selectPlantedBug(begun, graded.drawn - 1);
     const { questions, offers, hints, explain, source } = exercise;
-    const now = availableOffers(exercise, progressOf(graded));
+    const now = getAvailableButtons(exercise, progressOf(graded));
     const early = exercise.objectives.flatMap(({ id, bonus }) => (bonus ? [id] : []));
     const [asked] = questions;
     const question =

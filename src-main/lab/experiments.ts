@@ -1,10 +1,10 @@
 /** Lists, runs and reads experiments for the UI. All the work happens in child processes. */
 import type {
-  FromExperimentProcess,
+  MessageFromExperimentProcess,
   ResultsQueryName,
   ResultsQueries,
   ExperimentRequest,
-  ToExperimentProcess,
+  MessageToExperimentProcess,
 } from '../experiments/results/result-messages.ts';
 import type {
   ResultsId,
@@ -13,13 +13,13 @@ import type {
   TrialEngine,
 } from '../experiments/model/results.ts';
 import type { StreamSnapshot } from '../api/contract.ts';
-import { LabChildProcess } from '../cluster/child.ts';
-import type { Reaper } from '../cluster/reaper.ts';
+import { SupervisedChildProcess } from '../cluster/child.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
 
 type Snapshot = StreamSnapshot<'experiments'>;
 
 interface Running {
-  readonly child: LabChildProcess<FromExperimentProcess, ToExperimentProcess>;
+  readonly child: SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess>;
   readonly engine: TrialEngine;
   at: RunningExperiment | undefined;
 }
@@ -43,12 +43,12 @@ const STOP_MS_MAX = 20_000;
 
 export class ExperimentService {
   readonly #root: string;
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   /** Throws if a cluster is running. */
   readonly #assertNoCluster: () => void;
   readonly #watchers = new Set<(snapshot: Snapshot) => void>();
   readonly #waiting = new Map<number, Waiting>();
-  #reader: LabChildProcess<FromExperimentProcess, ToExperimentProcess> | undefined;
+  #reader: SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess> | undefined;
   #idle: NodeJS.Timeout | undefined;
   #questions = 0;
   #running: Running | undefined;
@@ -62,7 +62,7 @@ export class ExperimentService {
   /** The error from the last attempt to read the results, or null. */
   #lookError: string | null = null;
 
-  constructor(root: string, reaper: Reaper, assertNoCluster: () => void) {
+  constructor(root: string, reaper: ChildProcessReaper, assertNoCluster: () => void) {
     this.#root = root;
     this.#reaper = reaper;
     this.#assertNoCluster = assertNoCluster;
@@ -100,7 +100,7 @@ export class ExperimentService {
     this.#failure = null;
     return new Promise((resolve, reject) => {
       let failure: string | undefined;
-      const child = new LabChildProcess<FromExperimentProcess, ToExperimentProcess>(
+      const child = new SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess>(
         'experimenter',
         this.#reaper,
         (message) => {
@@ -184,8 +184,8 @@ export class ExperimentService {
     await Promise.all([this.#reader?.exited, this.stop()]);
   }
 
-  #openReader(): LabChildProcess<FromExperimentProcess, ToExperimentProcess> {
-    const reader = new LabChildProcess<FromExperimentProcess, ToExperimentProcess>(
+  #openReader(): SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess> {
+    const reader = new SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess>(
       'experimenter',
       this.#reaper,
       (message) => {

@@ -6,7 +6,12 @@ import type { RunId } from '../api/contract.ts';
 import type { DataRoot } from './data-root.ts';
 import type { SavedRuns } from './saved-runs.ts';
 import { UnrelatedFilesError } from '../trace/exchange/output-file.ts';
-import { needsImport, headNeedsImport, type NamedFile, type TransferManager } from './transfers.ts';
+import {
+  needsImport,
+  needsImportBasedOnHeader,
+  type NamedFile,
+  type ImportExportManager,
+} from './transfers.ts';
 import { saveUpload, saveUploads, peekUpload, type UploadedFile } from './upload.ts';
 
 export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
@@ -14,11 +19,11 @@ export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
 export class FileOpener {
   readonly #dataRoot: DataRoot;
   readonly #saved: SavedRuns;
-  readonly #transfers: TransferManager;
+  readonly #transfers: ImportExportManager;
   readonly #changed: () => void;
 
   /** @param changed Called when a run has been added. */
-  constructor(dataRoot: DataRoot, saved: SavedRuns, transfers: TransferManager, changed: () => void) {
+  constructor(dataRoot: DataRoot, saved: SavedRuns, transfers: ImportExportManager, changed: () => void) {
     this.#dataRoot = dataRoot;
     this.#saved = saved;
     this.#transfers = transfers;
@@ -43,7 +48,7 @@ export class FileOpener {
   /** Streams an upload and opens it. Rejects with `UploadTooLargeError` if it exceeds the size limit. */
   async receive(name: string, chunks: AsyncIterable<Uint8Array>, ofBytes?: number): Promise<RunId> {
     const upload = await peekUpload(chunks);
-    if (headNeedsImport(upload.head, name))
+    if (needsImportBasedOnHeader(upload.head, name))
       return this.#uploaded([{ name }], async (files) => {
         for (const { file } of files) await saveUpload(file, upload.chunks, UPLOAD_BYTES_MAX, 'file');
         return this.#import(files);

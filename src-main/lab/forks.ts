@@ -1,14 +1,14 @@
 /** Forks runs: starts a new run from the state that another run had at a given time. */
 import { existsSync, rmSync } from 'node:fs';
 import type { ForkResponse, ForkRequest, RunId } from '../api/contract.ts';
-import type { Reaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import {
-  describeCommitted,
-  describeReplayed,
+  describeCommittedEntries,
+  describeReplayedEvents,
   forkSimulatedScenario,
   forkSimulation,
-  idleScenario,
+  createWorkloadOnlyScenario,
   prepareFork,
   readReplaySource,
   replayOrRestore,
@@ -18,14 +18,18 @@ import {
 import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import type { LiveRunPlan } from './live-run.ts';
-import { withRunFolder, traceFilePath } from './run-folder.ts';
+import { withRunFolder, getTraceFilePath } from './run-folder.ts';
 import { toTraceLimits } from './run-plans.ts';
 import type { RunManager } from './runs.ts';
 
 const REST_MS_MIN = 2_000;
 
 /** Forks a run. On failure, rejects with a user-facing message and removes the new run's files. */
-export async function forkRun(runs: RunManager, reaper: Reaper, asked: ForkRequest): Promise<ForkResponse> {
+export async function forkRun(
+  runs: RunManager,
+  reaper: ChildProcessReaper,
+  asked: ForkRequest,
+): Promise<ForkResponse> {
   const { traceFile, info } = await traceOf(runs, asked.runId);
   const title = runs.saved.title(asked.runId) ?? info.title;
   // Clamp the time to the end of the trace, because the live view can be slightly ahead of what has been
@@ -65,7 +69,7 @@ async function traceOf(runs: RunManager, runId: RunId): Promise<{ traceFile: str
 
 async function inSimulation(
   runs: RunManager,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   moment: ForkPoint,
   replay: ReplaySource,
   asked: ForkRequest,
@@ -95,12 +99,12 @@ async function inSimulation(
           ),
   );
   runs.changed();
-  return { runId: header.runId, live: false, same: describeReplayed(sameEvents), notRestored: [] };
+  return { runId: header.runId, live: false, same: describeReplayedEvents(sameEvents), notRestored: [] };
 }
 
 /** Returns a scenario that stays idle for the rest of the original run's duration. */
 function restOf({ info, atNs }: ForkPoint): string {
-  return idleScenario(
+  return createWorkloadOnlyScenario(
     info.title,
     { clients: 0 },
     Math.max(REST_MS_MIN, Math.round((info.durationNs - atNs) / 1e6)),
@@ -109,7 +113,7 @@ function restOf({ info, atNs }: ForkPoint): string {
 
 async function onProcesses(
   runs: RunManager,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   moment: ForkPoint,
   asked: ForkRequest,
 ): Promise<ForkResponse> {
@@ -140,13 +144,13 @@ async function onProcesses(
     return {
       runId: header.runId,
       live: true,
-      same: describeCommitted({ header, fork }, run.sameCommitted),
+      same: describeCommittedEntries({ header, fork }, run.sameCommitted),
       notRestored: fork.restoration.notRestored,
     };
   } catch (error) {
     // The fork failed. If it wrote no trace, delete its folder, because the restored disks are of no use on
     // their own.
-    if (folder !== undefined && !existsSync(traceFilePath(folder)))
+    if (folder !== undefined && !existsSync(getTraceFilePath(folder)))
       rmSync(folder, { recursive: true, force: true });
     throw error;
   }

@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { HelpPageSummary } from '../api/contract.ts';
-import { resourceFolder } from '../runtime/resources.ts';
-import { rewriteCommandsForThisCopy } from '../runtime/command-text.ts';
-import { CHROMIUM_LICENCES, electronLicence } from './electron-licences.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
+import { adaptCliCommandsToInstallation } from '../runtime/command-text.ts';
+import { CHROMIUM_LICENCES_URL_PATH, readElectronLicence } from './electron-licences.ts';
 
 interface HelpPage extends HelpPageSummary {
   readonly markdown: string;
@@ -34,12 +34,12 @@ const LICENCES = ['main/licences.md', 'renderer/licences.md', 'renderer/font-lic
  * Returns the help pages, with the introductory ones first and the licences last. A page's title is its first
  * heading.
  */
-export function helpPages(): HelpPage[] {
-  const folder = path.join(resourceFolder(), 'docs');
+export function loadHelpPages(): HelpPage[] {
+  const folder = path.join(getResourceFolder(), 'docs');
   const pages = readdirSync(folder)
     .filter((file) => file.endsWith('.md'))
     .map((file) => {
-      const text = rewriteCommandsForThisCopy(readFileSync(path.join(folder, file), 'utf8')).replaceAll(
+      const text = adaptCliCommandsToInstallation(readFileSync(path.join(folder, file), 'utf8')).replaceAll(
         MARKS,
         '',
       );
@@ -76,19 +76,19 @@ function withPictures(markdown: string, folder: string): string {
 
 /** Builds the licences page. Returns undefined if there is no build, in which case nothing is bundled. */
 function licencesPage(): HelpPage | undefined {
-  const folder = path.join(resourceFolder(), '..');
+  const folder = path.join(getResourceFolder(), '..');
   const built = LICENCES.map((file) => path.join(folder, 'out', file)).filter((file) => existsSync(file));
   if (built.length === 0) return undefined;
   const own = readFileSync(path.join(folder, 'LICENSE'), 'utf8');
   const parts = built.map((file) => readFileSync(file, 'utf8').replace(/^# .*\n+[^#]*/, ''));
-  const electron = electronLicence();
+  const electron = readElectronLicence();
   const runtime =
     electron === undefined
       ? []
       : [
           'Quorum Lab runs on Electron:',
           electron,
-          `Electron includes [Chromium and its components](${CHROMIUM_LICENCES}).`,
+          `Electron includes [Chromium and its components](${CHROMIUM_LICENCES_URL_PATH}).`,
         ];
   const markdown = [
     ...['# Licences', 'Quorum Lab:', own, ...runtime],

@@ -3,7 +3,7 @@
  * capabilities.
  */
 import { explainPauseUnsupported } from '../runtime/platform.ts';
-import { labVersion } from '../runtime/version.ts';
+import { getAppVersion } from '../runtime/version.ts';
 import type { Capabilities } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { UPLOAD_BYTES_MAX } from './file-opener.ts';
@@ -11,7 +11,7 @@ import { UPLOAD_BYTES_MAX } from './file-opener.ts';
 const CLIENTS_MAX = 256;
 
 /** The services that the desktop app or the browser server provides to the backend. */
-export interface LabHost {
+export interface HostEnvironment {
   kind: 'desktop' | 'browser';
   /** Shows the native open dialog. Resolves with the chosen paths, or none if the user cancelled. */
   openDialog?: () => Promise<readonly string[]>;
@@ -25,12 +25,12 @@ export interface LabHost {
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 
-export function getHostCapabilities(host: LabHost, dataFolder: string): Capabilities {
+export function getHostCapabilities(host: HostEnvironment, dataFolder: string): Capabilities {
   const noPause = explainPauseUnsupported();
   return {
     host: host.kind,
     platform: process.platform,
-    version: labVersion(),
+    version: getAppVersion(),
     pause: noPause === undefined ? { available: true } : { available: false, reason: `${noPause}.` },
     openDialog:
       host.openDialog !== undefined

@@ -3,26 +3,26 @@
  * browser server both use it.
  */
 import { v7 as uuid } from 'uuid';
-import type { LabMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
+import type { ApiMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
-import { Reaper } from '../cluster/reaper.ts';
-import { readResults } from '../exercises/results-file.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { parseStudentResults } from '../exercises/results-file.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
 import { SettingsFile } from './settings-file.ts';
-import { CourseStore } from './courses.ts';
+import { ExercisePackStore } from './courses.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';
 import { ExerciseService } from './exercises.ts';
 import { ExperimentService } from './experiments.ts';
 import { forkRun } from './forks.ts';
-import { helpPages } from './help-pages.ts';
-import { getHostCapabilities, type LabHost } from './host.ts';
+import { loadHelpPages } from './help-pages.ts';
+import { getHostCapabilities, type HostEnvironment } from './host.ts';
 import { FileOpener } from './file-opener.ts';
-import { scenarioFromRecording, scenarioFileName } from './recorded-scenario.ts';
+import { createScenarioFromRecording, toScenarioFileName } from './recorded-scenario.ts';
 import {
   toTraceLimits,
   planExercise,
-  planOwnScenario,
+  planUserScenario,
   planRun,
   planScenario,
   type RunPlan,
@@ -31,14 +31,18 @@ import { StudentResultsStore } from './student-results.ts';
 import { prepareRerun } from './prepare-rerun.ts';
 import { RunManager } from './runs.ts';
 import { SampleRun } from './sample.ts';
-import { profileSummaries, publishedCurves, scenarioSummaries } from './bundled-resources.ts';
-import { Reruns } from './reruns.ts';
+import {
+  listProfileSummaries,
+  listPublishedResultCurves,
+  listScenarioSummaries,
+} from './bundled-resources.ts';
+import { RerunManager } from './reruns.ts';
 import { subscribe } from './subscriptions.ts';
-import { TraceChecks } from './trace-checks.ts';
-import { TransferManager } from './transfers.ts';
+import { TraceCheckManager } from './trace-checks.ts';
+import { ImportExportManager } from './transfers.ts';
 import type { UploadedFile } from './upload.ts';
 
-export interface Lab {
+export interface AppBackend {
   /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
   call(method: unknown, params: unknown, origin?: string): Promise<unknown>;
   /** Like `call`, but returns the result as JSON text, for callers that only forward it to the UI. */
@@ -72,33 +76,33 @@ export interface Lab {
   close(): Promise<void>;
 }
 
-export function createLab(host: LabHost): Lab {
+export function createAppBackend(host: HostEnvironment): AppBackend {
   return new DesktopLab(host);
 }
 
 type Handlers = {
   [M in MethodName]: (
-    params: LabMethods[M]['params'],
+    params: ApiMethods[M]['params'],
     origin: string,
-  ) => LabMethods[M]['answer'] | Promise<LabMethods[M]['answer']>;
+  ) => ApiMethods[M]['answer'] | Promise<ApiMethods[M]['answer']>;
 };
 
-class DesktopLab implements Lab {
+class DesktopLab implements AppBackend {
   readonly dataRoot: DataRoot;
-  readonly #host: LabHost;
-  readonly #reaper = new Reaper();
+  readonly #host: HostEnvironment;
+  readonly #reaper = new ChildProcessReaper();
   readonly #runs: RunManager;
-  readonly #reruns: Reruns;
-  readonly #transfers: TransferManager;
-  readonly #checks: TraceChecks;
+  readonly #reruns: RerunManager;
+  readonly #transfers: ImportExportManager;
+  readonly #checks: TraceCheckManager;
   readonly #incoming: FileOpener;
   readonly #sample: SampleRun;
   readonly #experiments: ExperimentService;
-  readonly #courses: CourseStore;
+  readonly #courses: ExercisePackStore;
   readonly #exercises: ExerciseService;
   readonly #settings: SettingsFile;
 
-  constructor(host: LabHost) {
+  constructor(host: HostEnvironment) {
     this.#host = host;
     this.dataRoot = openDataRoot();
     this.#settings = new SettingsFile(this.dataRoot.settingsFile);
@@ -109,12 +113,12 @@ class DesktopLab implements Lab {
     this.#experiments = new ExperimentService(this.dataRoot.experiments, this.#reaper, () =>
       this.#runs.live.assertNoLiveRun(),
     );
-    this.#courses = new CourseStore(this.dataRoot.courseFile);
+    this.#courses = new ExercisePackStore(this.dataRoot.courseFile);
     const results = new StudentResultsStore(this.dataRoot.resultsFile, this.dataRoot.trash);
     this.#exercises = new ExerciseService(this.#runs, this.#courses, results);
-    this.#reruns = new Reruns(this.#runs, this.#reaper);
-    this.#transfers = new TransferManager(this.dataRoot, this.#reaper);
-    this.#checks = new TraceChecks(this.#reaper);
+    this.#reruns = new RerunManager(this.#runs, this.#reaper);
+    this.#transfers = new ImportExportManager(this.dataRoot, this.#reaper);
+    this.#checks = new TraceCheckManager(this.#reaper);
     this.#incoming = new FileOpener(this.dataRoot, this.#runs.saved, this.#transfers, () =>
       this.#runs.changed(),
     );
@@ -166,13 +170,13 @@ class DesktopLab implements Lab {
   readonly #handlers: Handlers = {
     capabilities: () => getHostCapabilities(this.#host, this.dataRoot.folder),
     listRuns: () => this.#runs.list(),
-    listProfiles: () => ({ profiles: profileSummaries() }),
-    listScenarios: () => ({ scenarios: scenarioSummaries() }),
+    listProfiles: () => ({ profiles: listProfileSummaries() }),
+    listScenarios: () => ({ scenarios: listScenarioSummaries() }),
     startRun: (wanted) => this.#start(planRun(wanted), wanted.clients),
     startScenario: ({ name, stopAtFinding = false, ...recording }) =>
       this.#start({ ...planScenario(name), stopAtFinding, ...toTraceLimits(recording) }),
     startOwnScenario: ({ file, text, stopAtFinding = false, ...recording }) =>
-      this.#start({ ...planOwnScenario(file, text), stopAtFinding, ...toTraceLimits(recording) }),
+      this.#start({ ...planUserScenario(file, text), stopAtFinding, ...toTraceLimits(recording) }),
     listExercises: () => this.#exercises.course,
     openCourse: ({ file, text }) => {
       this.#courses.open(file, text);
@@ -183,7 +187,7 @@ class DesktopLab implements Lab {
       return this.#exercises.course;
     },
     handInResults: ({ name }) => this.#exercises.handIn(name),
-    readResults: ({ file, text }) => ({ student: readResults(file, text) }),
+    readResults: ({ file, text }) => ({ student: parseStudentResults(file, text) }),
     nextGroup: async () => {
       await this.#exercises.resetForNextStudent();
       return this.#exercises.course;
@@ -218,8 +222,8 @@ class DesktopLab implements Lab {
       await this.#exercises.assertFound(runId);
       const title = this.#runs.title(runId);
       return {
-        text: await scenarioFromRecording(this.#runs.queryFunctionFor(runId), title),
-        name: scenarioFileName(title),
+        text: await createScenarioFromRecording(this.#runs.queryFunctionFor(runId), title),
+        name: toScenarioFileName(title),
       };
     },
     stopRun: async ({ runId }) => {
@@ -301,7 +305,7 @@ class DesktopLab implements Lab {
       experiment: await this.#experiments.ask('compareTimeouts', asked),
     }),
     removeExperiment: ({ name }) => this.#experiments.ask('remove', { name }),
-    listPublished: () => ({ published: publishedCurves() }),
+    listPublished: () => ({ published: listPublishedResultCurves() }),
     startExperiment: async (order) => ({ resultsId: await this.#experiments.run(order, order.engine) }),
     resumeExperiment: async ({ resultsId: id }) => {
       await this.#experiments.resume(id);
@@ -335,9 +339,9 @@ class DesktopLab implements Lab {
       this.#settings.write(text);
       return {};
     },
-    listHelp: () => ({ pages: helpPages().map(({ name, title, group }) => ({ name, title, group })) }),
+    listHelp: () => ({ pages: loadHelpPages().map(({ name, title, group }) => ({ name, title, group })) }),
     help: ({ name }) => {
-      const page = helpPages().find((candidate) => candidate.name === name);
+      const page = loadHelpPages().find((candidate) => candidate.name === name);
       if (!page) throw new Error(`There is no help page "${name}".`);
       return { markdown: page.markdown };
     },

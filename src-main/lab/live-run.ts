@@ -4,25 +4,25 @@ import type { Exercise } from '../exercises/exercise.ts';
 import type { Command, CommandResult, RunAnnotation, RecordedCommand } from '../trace/model/commands.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
-import { MemoryLog } from '../cluster/memory-log.ts';
-import type { ForkedStart } from '../cluster/restore-disks.ts';
+import { MemoryUsageTracker } from '../cluster/memory-log.ts';
+import type { ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import type { ForkedFrom } from '../trace/model/queries.ts';
+import type { ForkSourceRun } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { LiveState } from '../control/live-state.ts';
-import { isOpenEnded } from '../scenarios/language/step.ts';
+import { leavesClusterRunning } from '../scenarios/language/step.ts';
 import type { ExpectationResult } from '../scenarios/performing/expectation-result.ts';
 import { CommandExecutor } from '../control/command-executor.ts';
 import { runSteps, type StepsOutcome } from '../scenarios/performing/run-steps.ts';
-import { listUnevaluated } from '../scenarios/performing/unevaluated-expectations.ts';
-import { evaluateProcessRun, operationTimeoutMs, type ScenarioResult } from '../scenarios/run-scenario.ts';
+import { listUnevaluatedExpectations } from '../scenarios/performing/unevaluated-expectations.ts';
+import { evaluateProcessRun, getOperationTimeoutMs, type ScenarioResult } from '../scenarios/run-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { RunHeader, TraceLimits } from '../trace/trace-messages.ts';
-import { traceFilePath } from './run-folder.ts';
+import { getTraceFilePath } from './run-folder.ts';
 
 const SNAPSHOTS_PER_SECOND = 30;
 /**
@@ -45,7 +45,7 @@ export interface LiveRunPlan {
   /** The exercise that the scenario sets up or demonstrates. */
   exercise?: Exercise;
   /** Set if the run starts from a point in time of another run. */
-  fork?: ForkedStart;
+  fork?: ForkedRunInitialState;
   bug?: PlantedBug;
   /** Whether to freeze the cluster at the first rule violation. */
   stopAtFinding?: boolean;
@@ -67,7 +67,7 @@ export class LiveRun {
   readonly header: RunHeader;
   readonly traceFile: string;
   readonly folder: string;
-  readonly forkedFrom: ForkedFrom | undefined;
+  readonly forkedFrom: ForkSourceRun | undefined;
   readonly exercise: Exercise | undefined;
   title: string;
   readonly #cluster: RunningCluster;
@@ -78,7 +78,7 @@ export class LiveRun {
   readonly #frozen: AbortSignal;
   readonly #scenario: Scenario | undefined;
   readonly #options: ProtocolOptions;
-  readonly #memory: MemoryLog | undefined;
+  readonly #memory: MemoryUsageTracker | undefined;
   #performing: Promise<StepsOutcome | undefined> = Promise.resolve(undefined);
   readonly #performer: CommandExecutor;
   #commandsInFlight = 0;
@@ -96,7 +96,7 @@ export class LiveRun {
     this.title = plan.header.title;
     this.folder = plan.folder;
     this.forkedFrom = plan.fork?.from;
-    this.traceFile = traceFilePath(plan.folder);
+    this.traceFile = getTraceFilePath(plan.folder);
     this.#cluster = cluster;
     this.#live = live;
     this.#watchers = watchers;
@@ -104,7 +104,7 @@ export class LiveRun {
     this.exercise = plan.exercise;
     this.#options = plan.options;
     this.visibleBug = plan.exercise === undefined ? plan.bug : undefined;
-    if (plan.scenario !== undefined) this.#memory = new MemoryLog(() => cluster.processes);
+    if (plan.scenario !== undefined) this.#memory = new MemoryUsageTracker(() => cluster.processes);
     this.#performer = new CommandExecutor(cluster, live);
   }
 
@@ -118,8 +118,8 @@ export class LiveRun {
         header: plan.header,
         options: plan.options,
         folder: plan.folder,
-        traceFile: traceFilePath(plan.folder),
-        operationTimeoutMs: operationTimeoutMs(plan.options, plan.scenario),
+        traceFile: getTraceFilePath(plan.folder),
+        operationTimeoutMs: getOperationTimeoutMs(plan.options, plan.scenario),
         checked: true,
         freezeClientsWhileStepping: plan.scenario === undefined,
         ...(plan.fork === undefined ? {} : { fork: plan.fork }),
@@ -154,7 +154,7 @@ export class LiveRun {
     const signal = AbortSignal.any([this.#aborted.signal, this.#frozen]);
     const ended = (error?: string): void => {
       // An open-ended scenario leaves the cluster running for the user.
-      if (error === undefined && isOpenEnded(scenario.steps)) return;
+      if (error === undefined && leavesClusterRunning(scenario.steps)) return;
       if (!this.#frozen.aborted) events.scenarioEnded(error);
     };
     const performing = runSteps({ scenario, options, seed: header.seed, signal }, this.#cluster, this.#live);
@@ -264,7 +264,7 @@ export class LiveRun {
    */
   async stop(reason: string): Promise<(() => Promise<ScenarioResult>) | undefined> {
     this.#aborted.abort();
-    const isLeft = this.#scenario !== undefined && isOpenEnded(this.#scenario.steps);
+    const isLeft = this.#scenario !== undefined && leavesClusterRunning(this.#scenario.steps);
     // Record an end marker, so that the shutdown events after it are not mistaken for the user's actions.
     if (isLeft) this.note({ kind: 'end' }, 'lab');
     // Give the scenario time to record its own end in the trace.
@@ -276,7 +276,7 @@ export class LiveRun {
     const { traceFile, folder } = this;
     const [scenario, memory] = [this.#scenario, this.#memory];
     if (scenario === undefined || memory === undefined || isLeft) return undefined;
-    const met = listUnevaluated(scenario, new Set(), this.#cluster.protocol);
+    const met = listUnevaluatedExpectations(scenario, new Set(), this.#cluster.protocol);
     const seen = performed ?? { failure: null, interrupted: true, met, faults: {} };
     return () => evaluateProcessRun({ scenario, traceFile, folder }, seen, verdict, memory);
   }

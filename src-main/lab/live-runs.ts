@@ -2,7 +2,7 @@
 import type { RunId, RunSummary } from '../api/contract.ts';
 import type { WorkloadRequest } from '../trace/model/workload.ts';
 import { LiveRun, type LiveRunPlan } from './live-run.ts';
-import { traceFilePath } from './run-folder.ts';
+import { getTraceFilePath } from './run-folder.ts';
 import { saveScenarioVerdict } from './scenario-verdict.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
@@ -131,7 +131,7 @@ export class LiveRuns {
     const { runId } = plan.header;
     const recorded = this.#saved.recordings.begin({
       runId,
-      traceFile: traceFilePath(plan.folder),
+      traceFile: getTraceFilePath(plan.folder),
       folder: plan.folder,
       temporary: false,
     });

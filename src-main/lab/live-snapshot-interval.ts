@@ -10,7 +10,7 @@ const SERVING_MS = 100;
 const IDLE_MS = 250;
 
 /** Returns the minimum delay between two snapshots. */
-export function liveSnapshotIntervalMs(before: LiveSnapshot, after: LiveSnapshot): number {
+export function getLiveSnapshotIntervalMs(before: LiveSnapshot, after: LiveSnapshot): number {
   if (hasNotableChange(before, after) || isFrozen(after)) return 0;
   return isServing(after) ? SERVING_MS : IDLE_MS;
 }

@@ -3,20 +3,24 @@
  * same.
  */
 import type { RerunPlan, RerunRequest } from '../api/contract.ts';
-import { isProtocol, getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
-import { plantedBugsOf } from '../node/planted-bugs.ts';
-import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/cluster-setup.ts';
+import { isProtocolId, getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
+import { listPlantedBugs } from '../node/planted-bugs.ts';
+import {
+  assertPlatformSupportsScenario,
+  resolveClusterSetup,
+  describeIgnoredOptions,
+} from '../scenarios/cluster-setup.ts';
 import { readReplaySource, type ReplaySource } from '../scenarios/fork.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import { findUnsupportedByProtocol } from '../scenarios/language/unsupported-features.ts';
-import { convertOptions, findOptionsProblem, partitionOptions } from '../scenarios/options.ts';
+import { findStepUnsupportedByProtocol } from '../scenarios/language/unsupported-features.ts';
+import { convertOptions, findOptionsProblem, splitOptionsByProtocolSupport } from '../scenarios/options.ts';
 import { readProfile } from '../scenarios/profile.ts';
 import { readStoredScenario, type Scenario } from '../scenarios/scenario.ts';
 import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
-import { PROTOCOL_IDS, protocolName } from '../trace/model/protocols.ts';
+import { PROTOCOL_IDS, getProtocolName } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
-import { scenarioFromRecording, type RunQuery } from './recorded-scenario.ts';
+import { createScenarioFromRecording, type RunQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 
 /** A rerun that is ready to start, with the preview to show first. */
@@ -45,14 +49,14 @@ interface RerunSettings {
  * of the run's commands.
  */
 export async function prepareRerun(
-  ask: RunQuery,
+  ask: RunQueryFunction,
   asked: RerunRequest,
   title?: string,
 ): Promise<PreparedRerun> {
   const recorded = await ask('info', {});
   const info = title === undefined ? recorded : { ...recorded, title };
   const from = info.protocol;
-  if (!isProtocol(from)) throw new Error(`This lab cannot run ${protocolName(from)}.`);
+  if (!isProtocolId(from)) throw new Error(`This lab cannot run ${getProtocolName(from)}.`);
   if (info.forkedFrom !== null)
     throw new Error(
       `This run is a fork of “${info.forkedFrom.title}” and cannot be run again by itself. Run the original again instead.`,
@@ -69,7 +73,7 @@ export async function prepareRerun(
 }
 
 async function ofScenario(
-  ask: RunQuery,
+  ask: RunQueryFunction,
   info: TraceInfo,
   replay: Extract<ReplaySource, { kind: 'scenario' }> | undefined,
   from: ProtocolId,
@@ -77,18 +81,18 @@ async function ofScenario(
 ): Promise<PreparedRerun> {
   const { protocol, profile, seed } = other;
   const isByHand = info.scenario === null;
-  const text = info.scenario ?? (await scenarioFromRecording(ask, info.title, protocol));
+  const text = info.scenario ?? (await createScenarioFromRecording(ask, info.title, protocol));
   const scenario = isByHand ? doneByHand(info, text, protocol) : readStoredScenario(info.title, text);
   const { bug, options: given } = optionsIn(info);
-  const planted = plantedBugsOf(protocol).find((known) => known === bug);
+  const planted = listPlantedBugs(protocol).find((known) => known === bug);
   if (bug !== undefined && planted === undefined)
-    throw new Error(`“${info.title}” cannot be run with ${protocolName(protocol)}: ${lacksBug(bug)}.`);
+    throw new Error(`“${info.title}” cannot be run with ${getProtocolName(protocol)}: ${lacksBug(bug)}.`);
   const beginning = resolveClusterSetup(scenario, { protocol, profile });
   const { options, leftOut } =
     profile === info.profile ? takenOver(given, from, protocol, profile) : beginning;
   const flaw = findOptionsProblem(protocol, options, info.nodes.length);
   if (flaw !== undefined)
-    throw new Error(`This run cannot be repeated with ${protocolName(protocol)}: ${flaw.text}.`);
+    throw new Error(`This run cannot be repeated with ${getProtocolName(protocol)}: ${flaw.text}.`);
   const header = createRunHeader({
     ...{ title: againTitle(info, protocol), protocol, profile, options, seed, scenario: text },
     nodes: scenario.cluster.nodes,
@@ -108,7 +112,7 @@ async function ofScenario(
       run: { kind: 'simulation', header, ...(forMs === undefined ? {} : { forMs }) },
     };
   }
-  assertRunsHere(scenario);
+  assertPlatformSupportsScenario(scenario);
   const run: RunPlan = { header, options, scenario, ...(planted === undefined ? {} : { bug: planted }) };
   return { ...plan, simulated: false, run: { kind: 'processes', plan: run } };
 }
@@ -122,7 +126,7 @@ function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): S
     return readStoredScenario(BY_HAND, text);
   } catch (error) {
     const why = (error as Error).message.replace(/^by-hand(?::\d+)*: /, '');
-    throw new Error(`“${title}” cannot be run with ${protocolName(protocol)}: ${why}`, { cause: error });
+    throw new Error(`“${title}” cannot be run with ${getProtocolName(protocol)}: ${why}`, { cause: error });
   }
 }
 
@@ -140,7 +144,10 @@ function takenOver(
   const { leftOut } = convertOptions(given, from, to);
   const { resolve } = getProtocol(to).options;
   return {
-    options: resolve({ ...readProfile(profile, to).options, ...partitionOptions(given, to).known }),
+    options: resolve({
+      ...readProfile(profile, to).options,
+      ...splitOptionsByProtocolSupport(given, to).known,
+    }),
     leftOut,
   };
 }
@@ -159,7 +166,7 @@ function ofSchedule(
 ): PreparedRerun {
   if (profile !== info.profile)
     throw new Error(`“${info.title}” is a random schedule. It has its own options and cannot use a profile.`);
-  const name = protocolName(protocol);
+  const name = getProtocolName(protocol);
   const flaw = flawOfSchedule(schedule, protocol);
   if (flaw !== undefined) throw new Error(`“${info.title}” cannot be run with ${name}: ${flaw}.`);
   const { options, leftOut } = convertOptions(schedule.options, schedule.protocol, protocol);
@@ -185,7 +192,7 @@ function lacksBug(bug: string): string {
 
 /** Describes the first part of a schedule that the protocol does not support. */
 function flawOfSchedule({ bug, actions }: Schedule, protocol: ProtocolId): string | undefined {
-  if (bug !== null && !plantedBugsOf(protocol).some((known) => known === bug)) return lacksBug(bug);
+  if (bug !== null && !listPlantedBugs(protocol).some((known) => known === bug)) return lacksBug(bug);
   for (const action of actions) {
     const flaw = flawOfAction(action, protocol);
     if (flaw !== undefined) return flaw;
@@ -201,15 +208,15 @@ function flawOfAction(action: ScheduleAction, protocol: ProtocolId): string | un
     action.kind === 'fault' ? { fault: action.fault } : action.kind === 'options' ? action : undefined;
   return step === undefined
     ? undefined
-    : findUnsupportedByProtocol(protocol, { steps: [step as Scenario['steps'][number]], expect: [] })
+    : findStepUnsupportedByProtocol(protocol, { steps: [step as Scenario['steps'][number]], expect: [] })
         ?.message;
 }
 
-const SUFFIX = new RegExp(`, (?:again|with (?:${PROTOCOL_IDS.map(protocolName).join('|')}))$`);
+const SUFFIX = new RegExp(`, (?:again|with (?:${PROTOCOL_IDS.map(getProtocolName).join('|')}))$`);
 
 function againTitle({ title, protocol: from }: TraceInfo, protocol: ProtocolId): string {
   const first = title.replace(SUFFIX, '').slice(0, 100);
   if (from === protocol) return `${first}, again`;
   // Drop the old protocol from a default title such as "3 Paxos nodes".
-  return `${first.replace(`${protocolName(from)} node`, 'node')}, with ${protocolName(protocol)}`;
+  return `${first.replace(`${getProtocolName(from)} node`, 'node')}, with ${getProtocolName(protocol)}`;
 }

@@ -1,14 +1,17 @@
 /** Converts the commands of a recorded run to a scenario. */
-import { isProtocol, type ProtocolId } from '../consensus/protocols.ts';
-import { partitionOptions, withoutDefaults } from '../scenarios/options.ts';
-import { profileNames, readProfile } from '../scenarios/profile.ts';
-import { RECORDED_KINDS, generateScenarioFromRun } from '../scenarios/generate-scenario.ts';
+import { isProtocolId, type ProtocolId } from '../consensus/protocols.ts';
+import { splitOptionsByProtocolSupport, omitDefaultOptions } from '../scenarios/options.ts';
+import { listProfileNames, readProfile } from '../scenarios/profile.ts';
+import { REQUIRED_EVENT_KINDS, generateScenarioFromRun } from '../scenarios/generate-scenario.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
-import { eventId } from '../trace/model/events.ts';
+import { formatEventId } from '../trace/model/events.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 
 /** Runs a query on one trace. */
-export type RunQuery = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
+export type RunQueryFunction = <Q extends QueryName>(
+  query: Q,
+  params: QueryParams<Q>,
+) => Promise<QueryResult<Q>>;
 
 const EVENTS_AT_ONCE = 5_000;
 
@@ -17,26 +20,30 @@ const EVENTS_AT_ONCE = 5_000;
  *
  * @param by The protocol to use instead of the run's own.
  */
-export async function scenarioFromRecording(ask: RunQuery, title?: string, by?: ProtocolId): Promise<string> {
+export async function createScenarioFromRecording(
+  ask: RunQueryFunction,
+  title?: string,
+  by?: ProtocolId,
+): Promise<string> {
   const info = await ask('info', {});
-  if (!profileNames().includes(info.profile))
+  if (!listProfileNames().includes(info.profile))
     throw new Error(
       `Cannot create a scenario from this run, because its profile "${info.profile}" is not available.`,
     );
   const { bug } = info.options as { readonly bug?: string };
-  const profile = readProfile(info.profile, by ?? (isProtocol(info.protocol) ? info.protocol : undefined));
-  const options = by === undefined ? info.options : partitionOptions(info.options, by).known;
+  const profile = readProfile(info.profile, by ?? (isProtocolId(info.protocol) ? info.protocol : undefined));
+  const options = by === undefined ? info.options : splitOptionsByProtocolSupport(info.options, by).known;
   return generateScenarioFromRun({
     ...(bug === undefined ? {} : { bug }),
     info: title === undefined ? info : { ...info, title },
-    options: withoutDefaults(options, profile.options),
+    options: omitDefaultOptions(options, profile.options),
     ...(profile.protocol === readProfile(info.profile).protocol ? {} : { protocol: profile.protocol }),
     events: await eventsOf(ask),
   });
 }
 
 /** Builds a scenario file name from a title, using lower-case letters, digits and hyphens. */
-export function scenarioFileName(title: string | undefined): string {
+export function toScenarioFileName(title: string | undefined): string {
   const name = (title ?? 'run')
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
@@ -45,17 +52,17 @@ export function scenarioFileName(title: string | undefined): string {
   return `${name || 'run'}.yaml`;
 }
 
-async function eventsOf(ask: RunQuery): Promise<TraceEvent[]> {
+async function eventsOf(ask: RunQueryFunction): Promise<TraceEvent[]> {
   const found = new Map<string, TraceEvent>();
   for (let fromNs = 0; ;) {
     const { events } = await ask('events', {
       fromNs,
       toNs: Number.MAX_SAFE_INTEGER,
       limit: EVENTS_AT_ONCE,
-      filter: { kinds: [...RECORDED_KINDS] },
+      filter: { kinds: [...REQUIRED_EVENT_KINDS] },
     });
     const before = found.size;
-    for (const { event } of events) found.set(eventId(event), event);
+    for (const { event } of events) found.set(formatEventId(event), event);
     const last = events.at(-1)?.event.atNs;
     if (events.length < EVENTS_AT_ONCE || last === undefined || found.size === before) break;
     fromNs = last;

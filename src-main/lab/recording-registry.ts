@@ -9,8 +9,13 @@ import path from 'node:path';
 import { z } from 'zod';
 import type { RunId } from '../api/contract.ts';
 import { recoverInterruptedTrace, type RecoveryProgress } from '../cluster/recover-trace.ts';
-import type { Reaper } from '../cluster/reaper.ts';
-import { mayBeRunning, uniqueProcessName, isRecorderAlive, recorderToken } from '../runtime/liveness.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import {
+  isProcessPossiblyRunning,
+  getUniqueProcessId,
+  isRecorderAlive,
+  getProcessIdentityToken,
+} from '../runtime/liveness.ts';
 import { removeTrace } from '../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
 
@@ -70,9 +75,9 @@ export class RecordingRegistry {
       traceFile: path.resolve(run.traceFile),
       folder: path.resolve(run.folder),
       pid: process.pid,
-      token: recorderToken(),
+      token: getProcessIdentityToken(),
       host: hostname(),
-      owner: uniqueProcessName(),
+      owner: getUniqueProcessId(),
     };
     mkdirSync(this.#folder, { recursive: true });
     const file = this.#fileOf(run.runId);
@@ -110,7 +115,7 @@ export class RecordingRegistry {
    * files. If the trace is still being recorded or recovery fails, it is left unchanged and can still be
    * opened.
    */
-  async finish(traceFile: string, reaper: Reaper, progress?: RecoveryProgress): Promise<void> {
+  async finish(traceFile: string, reaper: ChildProcessReaper, progress?: RecoveryProgress): Promise<void> {
     const absolute = path.resolve(traceFile);
     for (const dead of this.#dead())
       if (dead.note.traceFile === absolute) await this.#finish(dead, reaper, progress);
@@ -124,13 +129,13 @@ export class RecordingRegistry {
    * @param runs The folder that contains the data folder's runs.
    * @param notify Receives messages for the user.
    */
-  async settle(runs: string, reaper: Reaper, notify: (text: string) => void): Promise<void> {
+  async settle(runs: string, reaper: ChildProcessReaper, notify: (text: string) => void): Promise<void> {
     this.#takeBack();
     for (const dead of this.#dead()) {
       if (mayLiveElsewhere(dead.note)) continue;
       // Take ownership of the marker file by renaming it. Otherwise, two instances of the app that start
       // together could both restore the replaced trace.
-      const file = `${dead.file}.${uniqueProcessName()}`;
+      const file = `${dead.file}.${getUniqueProcessId()}`;
       if (!isRenamed(dead.file, file)) continue;
       try {
         await this.#settleOne({ file, note: dead.note }, runs, reaper, notify);
@@ -143,7 +148,7 @@ export class RecordingRegistry {
   async #settleOne(
     dead: MarkerFile,
     runs: string,
-    reaper: Reaper,
+    reaper: ChildProcessReaper,
     notify: (text: string) => void,
   ): Promise<void> {
     const { file, note } = dead;
@@ -174,12 +179,16 @@ export class RecordingRegistry {
   #takeBack(): void {
     for (const name of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {
       const [, note, owner] = /^(.+\.json)\.([\d.]+)$/.exec(name) ?? [];
-      if (note !== undefined && owner !== undefined && !mayBeRunning(owner))
+      if (note !== undefined && owner !== undefined && !isProcessPossiblyRunning(owner))
         isRenamed(path.join(this.#folder, name), path.join(this.#folder, note));
     }
   }
 
-  async #finish({ file, note }: MarkerFile, reaper: Reaper, progress?: RecoveryProgress): Promise<void> {
+  async #finish(
+    { file, note }: MarkerFile,
+    reaper: ChildProcessReaper,
+    progress?: RecoveryProgress,
+  ): Promise<void> {
     const spools = path.join(note.folder, 'spool');
     if (await hasTrace(note))
       await recoverInterruptedTrace(note.traceFile, spools, reaper, progress, note.reason);
@@ -241,7 +250,7 @@ function isAlive({ pid, token }: RecordingMarker): boolean {
 }
 
 function mayLiveElsewhere({ host = hostname(), owner }: RecordingMarker): boolean {
-  return host !== hostname() || (owner !== undefined && mayBeRunning(owner));
+  return host !== hostname() || (owner !== undefined && isProcessPossiblyRunning(owner));
 }
 
 /**

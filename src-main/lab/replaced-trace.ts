@@ -3,7 +3,7 @@
  * run fails to start. Every step is crash-safe: after a crash, the app can still tell which file is which.
  */
 import { existsSync, renameSync } from 'node:fs';
-import { removeTrace, SIDE_SUFFIXES } from '../trace/side-files.ts';
+import { removeTrace, SQLITE_SIDE_FILE_SUFFIXES } from '../trace/side-files.ts';
 
 /** Returns an unused backup path for an existing trace, or undefined if there is no trace. */
 export function findBackupPath(traceFile: string): string | undefined {
@@ -19,7 +19,7 @@ export function findBackupPath(traceFile: string): string | undefined {
  * older trace.
  */
 export function moveTraceToBackup(traceFile: string, older: string): void {
-  for (const side of [...SIDE_SUFFIXES, ''])
+  for (const side of [...SQLITE_SIDE_FILE_SUFFIXES, ''])
     if (existsSync(traceFile + side)) renameSync(traceFile + side, older + side);
 }
 
@@ -29,5 +29,6 @@ export function restoreTraceBackup(traceFile: string, older: string): void {
     removeTrace(traceFile);
     renameSync(older, traceFile);
   }
-  for (const side of SIDE_SUFFIXES) if (existsSync(older + side)) renameSync(older + side, traceFile + side);
+  for (const side of SQLITE_SIDE_FILE_SUFFIXES)
+    if (existsSync(older + side)) renameSync(older + side, traceFile + side);
 }

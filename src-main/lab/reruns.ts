@@ -1,6 +1,6 @@
 /** Repeats a recorded run, either live on real processes or as a simulation that runs to completion. */
 import type { RerunResponse, RerunRequest, RunId } from '../api/contract.ts';
-import type { Reaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import { simulateInChildProcess } from '../scenarios/fork.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import { prepareRerun, type PreparedRerun } from './prepare-rerun.ts';
@@ -9,13 +9,13 @@ import { toTraceLimits } from './run-plans.ts';
 import type { RunManager } from './runs.ts';
 import { saveScenarioVerdict } from './scenario-verdict.ts';
 
-export class Reruns {
+export class RerunManager {
   readonly #runs: RunManager;
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   /** The abort controller of each rerun in progress, with the id of its original run. */
   readonly #inProgress = new Map<AbortController, RunId>();
 
-  constructor(runs: RunManager, reaper: Reaper) {
+  constructor(runs: RunManager, reaper: ChildProcessReaper) {
     this.#runs = runs;
     this.#reaper = reaper;
   }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 
-export function traceFilePath(folder: string): string {
+export function getTraceFilePath(folder: string): string {
   return path.join(folder, 'run.qlab');
 }
 
@@ -21,7 +21,7 @@ export async function withRunFolder<T>(
     return await work(({ runId }) => {
       folder = folderOf(runId);
       mkdirSync(folder, { recursive: true });
-      return traceFilePath(folder);
+      return getTraceFilePath(folder);
     });
   } catch (error) {
     if (folder !== undefined) rmSync(folder, { recursive: true, force: true });

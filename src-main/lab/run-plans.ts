@@ -1,19 +1,19 @@
 /** Turns a request from the UI into a run plan with a profile, options, title and seed. */
-import { commandText } from '../runtime/command-text.ts';
-import type { NewRun, RecordingRequest } from '../api/contract.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
+import type { NewRunRequest, RecordingLimitOptions } from '../api/contract.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { buildAttemptScenario, buildSetupScenario } from '../exercises/exercise-scenario.ts';
-import { SOLUTION_SCRIPT } from '../exercises/play.ts';
+import { SOLUTION_SCRIPT_NAME } from '../exercises/play.ts';
 import {
-  assertRunsHere,
+  assertPlatformSupportsScenario,
   resolveClusterSetup,
   describeIgnoredOptions,
   type ClusterSetup,
 } from '../scenarios/cluster-setup.ts';
-import { randomSeed, createRunHeader } from '../scenarios/header.ts';
+import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
 import { readProfile, resolveOptions } from '../scenarios/profile.ts';
-import { readScenarioText, shippedScenario, type Scenario } from '../scenarios/scenario.ts';
-import { protocolName } from '../trace/model/protocols.ts';
+import { readScenarioText, loadBuiltInScenario, type Scenario } from '../scenarios/scenario.ts';
+import { getProtocolName } from '../trace/model/protocols.ts';
 import type { LiveRunPlan } from './live-run.ts';
 
 /** A live run plan without its folder, which the UI does not choose. */
@@ -25,7 +25,7 @@ export type RunPlan = Omit<LiveRunPlan, 'folder'> & {
 };
 
 /** Converts a requested trace size limit to the plan's `limits` field. */
-export function toTraceLimits({ traceBytesMax }: RecordingRequest): Pick<RunPlan, 'limits'> {
+export function toTraceLimits({ traceBytesMax }: RecordingLimitOptions): Pick<RunPlan, 'limits'> {
   return traceBytesMax === undefined ? {} : { limits: { traceBytesMax } };
 }
 
@@ -35,27 +35,27 @@ function ignoredOptionsNote(beginning: Omit<ClusterSetup, 'options'>): Pick<RunP
 }
 
 /** Plans a run without a scenario. Throws if the profile does not exist. */
-export function planRun(wanted: NewRun): RunPlan {
+export function planRun(wanted: NewRunRequest): RunPlan {
   const { nodes } = wanted;
   const profile = readProfile(wanted.profile, wanted.protocol);
   const { protocol } = profile;
   const options = resolveOptions(profile, wanted.options);
-  const kind = protocol === 'raft' ? '' : `${protocolName(protocol)} `;
+  const kind = protocol === 'raft' ? '' : `${getProtocolName(protocol)} `;
   const header = createRunHeader({
     title: wanted.title ?? `${nodes} ${kind}node${nodes === 1 ? '' : 's'}, ${profile.title.toLowerCase()}`,
     protocol,
     profile: profile.name,
     options,
     nodes,
-    seed: wanted.seed ?? randomSeed(),
+    seed: wanted.seed ?? generateRandomSeed(),
   });
   return { header, options, ...ignoredOptionsNote(profile), ...toTraceLimits(wanted) };
 }
 
 /** Plans a bundled scenario. Throws if it does not exist. */
 export function planScenario(name: string): RunPlan {
-  const { scenario, text } = shippedScenario(name);
-  assertRunsHere(scenario);
+  const { scenario, text } = loadBuiltInScenario(name);
+  assertPlatformSupportsScenario(scenario);
   return planOf(scenario, text);
 }
 
@@ -63,13 +63,13 @@ export function planScenario(name: string): RunPlan {
  * Plans a run of a user's scenario, given as text. `file` is used only in error messages, which give the line
  * and column.
  */
-export function planOwnScenario(file: string, given: string): RunPlan {
+export function planUserScenario(file: string, given: string): RunPlan {
   const { scenario, text } = readScenarioText(file, given);
   if (!scenario.engines.includes('process'))
     throw new Error(
-      `${file}: "${scenario.title}" runs only in the simulation. Use ${commandText(`run ${file} --engine simulation`)}.`,
+      `${file}: "${scenario.title}" runs only in the simulation. Use ${formatCliCommand(`run ${file} --engine simulation`)}.`,
     );
-  assertRunsHere(scenario, { file, text });
+  assertPlatformSupportsScenario(scenario, { file, text });
   return planOf(scenario, text);
 }
 
@@ -77,8 +77,8 @@ export function planOwnScenario(file: string, given: string): RunPlan {
 export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
   // Check that the solution, which includes the setup, can run on this machine. If it cannot, the student
   // cannot solve the exercise either.
-  const solved = buildAttemptScenario(exercise, SOLUTION_SCRIPT, exercise.solution);
-  assertRunsHere(solved);
+  const solved = buildAttemptScenario(exercise, SOLUTION_SCRIPT_NAME, exercise.solution);
+  assertPlatformSupportsScenario(solved);
   if (!shown) return { ...planOf(buildSetupScenario(exercise)), exercise };
   const { header, ...plan } = planOf(solved);
   return { ...plan, header: { ...header, title: `${exercise.title} (demonstration)` }, exercise };
@@ -95,7 +95,7 @@ function planOf(scenario: Scenario, text?: string): RunPlan {
     profile: scenario.cluster.profile,
     options,
     nodes: scenario.cluster.nodes,
-    seed: randomSeed(),
+    seed: generateRandomSeed(),
     ...(text === undefined ? {} : { scenario: text }),
     ...bug,
   });

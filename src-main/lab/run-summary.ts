@@ -23,7 +23,7 @@ export function summarizeRun(info: TraceInfo): RunSummary {
 }
 
 /** Returns a placeholder summary for a trace that cannot be opened. */
-export function unreadableRunSummary(runId: RunId, error: string): RunSummary {
+export function createUnreadableRunSummary(runId: RunId, error: string): RunSummary {
   return {
     runId,
     title: runId,

@@ -1,11 +1,11 @@
 /** Provides access to all runs, so that callers do not need to know whether a run is live or saved. */
 import type { RunId, RunSummary, StreamSnapshot } from '../api/contract.ts';
-import type { Reaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { DataRoot } from './data-root.ts';
 import { LiveRuns, type LiveRunsEvents } from './live-runs.ts';
-import type { RunQuery } from './recorded-scenario.ts';
+import type { RunQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 import { SavedRuns } from './saved-runs.ts';
 import type { CheckableTrace } from './trace-checks.ts';
@@ -20,7 +20,7 @@ export class RunManager {
   #listing: Promise<void> | undefined;
   #listAgain = false;
 
-  constructor(root: DataRoot, reaper: Reaper, events: Omit<LiveRunsEvents, 'changed'>) {
+  constructor(root: DataRoot, reaper: ChildProcessReaper, events: Omit<LiveRunsEvents, 'changed'>) {
     this.#events = events;
     this.saved = new SavedRuns(root, reaper, () => this.changed());
     this.live = new LiveRuns(this.saved, { ...events, changed: () => this.changed() });
@@ -75,7 +75,7 @@ export class RunManager {
   }
 
   /** Returns a function that queries the run's trace. */
-  queryFunctionFor(runId: RunId): RunQuery {
+  queryFunctionFor(runId: RunId): RunQueryFunction {
     const live = this.live.get(runId);
     return (query, params) =>
       live

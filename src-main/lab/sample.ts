@@ -4,7 +4,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompressSync, brotliDecompress, constants } from 'node:zlib';
 import type { RunId } from '../api/contract.ts';
-import { resourceFolder } from '../runtime/resources.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
 /**
@@ -16,8 +16,8 @@ const CALLED = 'the sample';
 
 const unpack = promisify(brotliDecompress);
 
-export function samplesFolder(): string {
-  return path.join(resourceFolder(), 'samples');
+export function getSamplesFolder(): string {
+  return path.join(getResourceFolder(), 'samples');
 }
 
 /** Finds the compressed sample. Throws if it is missing. */
@@ -30,7 +30,7 @@ function packedSample(folder: string): { file: string; runId: RunId } {
 }
 
 /** Compresses a sample trace at the highest setting, which is slow. */
-export function packSample(trace: Uint8Array): Buffer {
+export function compressSampleTrace(trace: Uint8Array): Buffer {
   return brotliCompressSync(trace, {
     params: {
       [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
@@ -45,7 +45,7 @@ export class SampleRun {
   readonly #folder: string;
   #opening: Promise<RunId> | undefined;
 
-  constructor(saved: SavedRuns, folder = samplesFolder()) {
+  constructor(saved: SavedRuns, folder = getSamplesFolder()) {
     this.#saved = saved;
     this.#folder = folder;
   }

@@ -1,26 +1,26 @@
 /** Manages the traces on disk, both those in the data folder and external ones. */
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { IncomingTrace, RunId, RunSummary, Verification } from '../api/contract.ts';
+import type { IncomingTrace, RunId, RunSummary, TraceVerificationStatus } from '../api/contract.ts';
 import { migrateTrace } from '../cluster/migration.ts';
 import { writeBookmark } from '../cluster/trace-writer.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import type { Reaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import { recoverInterruptedTrace } from '../cluster/recover-trace.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
-import { RunCatalogue, fileFingerprint } from './catalogue.ts';
+import { RunCatalogue, readFileSizeAndMtime } from './catalogue.ts';
 import { CopyTracker, withCopyProgress } from './copy-tracker.ts';
 import type { DataRoot } from './data-root.ts';
 import { ExternalTraceStore, type StagedTrace } from './external-traces.ts';
 import { RecordingRegistry } from './recording-registry.ts';
-import { unreadableRunSummary, summarizeRun } from './run-summary.ts';
+import { createUnreadableRunSummary, summarizeRun } from './run-summary.ts';
 import type { CheckableTrace } from './trace-checks.ts';
 import { TraceReaderPool, type TraceOpenMode } from './trace-readers.ts';
 import { readScenarioVerdict } from './scenario-verdict.ts';
 import { VerificationQueue } from './verifications.ts';
-import { traceFilePath } from './run-folder.ts';
+import { getTraceFilePath } from './run-folder.ts';
 
 const EXCESSES_MAX = 2;
 const STILL_RECORDED =
@@ -28,7 +28,7 @@ const STILL_RECORDED =
 
 export class SavedRuns {
   readonly #root: DataRoot;
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   readonly #readers: TraceReaderPool;
   readonly #catalogue: RunCatalogue;
   readonly #foreign: ExternalTraceStore;
@@ -37,7 +37,7 @@ export class SavedRuns {
   readonly recordings: RecordingRegistry;
 
   /** @param changed Called when the list of runs changes, or a copy or verification advances. */
-  constructor(root: DataRoot, reaper: Reaper, changed: () => void = () => undefined) {
+  constructor(root: DataRoot, reaper: ChildProcessReaper, changed: () => void = () => undefined) {
     this.#root = root;
     this.#reaper = reaper;
     this.#copies = new CopyTracker(changed);
@@ -64,11 +64,11 @@ export class SavedRuns {
   }
 
   has(runId: RunId): boolean {
-    return existsSync(traceFilePath(this.folderOf(runId))) || this.#foreign.has(runId);
+    return existsSync(getTraceFilePath(this.folderOf(runId))) || this.#foreign.has(runId);
   }
 
   fileOf(runId: RunId): string {
-    const own = traceFilePath(this.folderOf(runId));
+    const own = getTraceFilePath(this.folderOf(runId));
     if (existsSync(own)) return own;
     if (this.#foreign.has(runId)) return this.#foreign.fileOf(runId);
     throw new Error(`The run ${runId} was not found. It may have been deleted; open its trace file again.`);
@@ -103,7 +103,7 @@ export class SavedRuns {
    */
   async list(except: ReadonlySet<RunId>): Promise<RunSummary[]> {
     const own = readdirSync(this.#root.runs).filter((runId) =>
-      existsSync(traceFilePath(this.folderOf(runId))),
+      existsSync(getTraceFilePath(this.folderOf(runId))),
     );
     const runs = [...new Set([...own, ...this.#foreign.runs()])].filter((runId) => !except.has(runId));
     const summaries: RunSummary[] = [];
@@ -121,7 +121,7 @@ export class SavedRuns {
       if (summary.status !== 'recording') this.#catalogue.remember(summary, file);
       return this.#withStatus(this.#catalogue.titled(summary));
     } catch (error) {
-      return unreadableRunSummary(runId, (error as Error).message);
+      return createUnreadableRunSummary(runId, (error as Error).message);
     }
   }
 
@@ -174,7 +174,7 @@ export class SavedRuns {
     const known = this.#catalogue.runFrom(absolute);
     if (known !== undefined) this.#readers.resetLimitViolations(known);
     if (known !== undefined && this.#foreign.has(known)) return this.summary(known);
-    const original = fileFingerprint(absolute);
+    const original = readFileSizeAndMtime(absolute);
     const incoming = await this.#copies.show(path.basename(absolute), (progress) =>
       this.#foreign.take(absolute, progress),
     );
@@ -290,7 +290,7 @@ export class SavedRuns {
     incoming: StagedTrace,
     name: string,
     file: string | undefined,
-    original: ReturnType<typeof fileFingerprint>,
+    original: ReturnType<typeof readFileSizeAndMtime>,
   ): Promise<RunSummary> {
     try {
       await this.#migrateIfNeeded(incoming.file, name);
@@ -303,7 +303,7 @@ export class SavedRuns {
       }
       const { runId } = summary;
       // This is a copy of a local run, so use the local one, which has more information.
-      if (existsSync(traceFilePath(this.folderOf(runId)))) return await this.summary(runId);
+      if (existsSync(getTraceFilePath(this.folderOf(runId)))) return await this.summary(runId);
       return await this.#whileClosed(runId, () => {
         this.#readers.resetLimitViolations(runId);
         const settled = this.#foreign.settle(incoming, runId, this.#root.trash);
@@ -327,7 +327,7 @@ export class SavedRuns {
     return { ...noted, verification: this.#verification(runId) };
   }
 
-  #verification(runId: RunId): Verification {
+  #verification(runId: RunId): TraceVerificationStatus {
     const known = this.#catalogue.verified(runId);
     if (known === undefined) return this.#verifications.state(runId) ?? { state: 'waiting' };
     if (known.problems.length === 0) return { state: 'sound' };
@@ -343,12 +343,12 @@ export class SavedRuns {
   }
 
   #isForeign(runId: RunId): boolean {
-    return !existsSync(traceFilePath(this.folderOf(runId))) && this.#foreign.has(runId);
+    return !existsSync(getTraceFilePath(this.folderOf(runId))) && this.#foreign.has(runId);
   }
 
   #isOurs(file: string): boolean {
     const folder = path.dirname(file);
-    return file === traceFilePath(folder) && path.dirname(folder) === path.resolve(this.#root.runs);
+    return file === getTraceFilePath(folder) && path.dirname(folder) === path.resolve(this.#root.runs);
   }
 }
 

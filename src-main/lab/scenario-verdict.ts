@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { ScenarioVerdict } from '../api/contract.ts';
-import { BUG_NOTES } from '../node/bug-notes.ts';
+import { BUG_DESCRIPTIONS } from '../node/bug-notes.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 
@@ -19,7 +19,7 @@ function noteIn(folder: string): string {
 }
 
 export function saveScenarioVerdict(folder: string, result: ScenarioResult, bug?: PlantedBug): void {
-  const planted = bug && BUG_NOTES[bug].mistake;
+  const planted = bug && BUG_DESCRIPTIONS[bug].mistake;
   writeFileSync(noteIn(folder), JSON.stringify({ ...toScenarioVerdict(result), planted }));
 }
 

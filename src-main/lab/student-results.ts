@@ -7,9 +7,9 @@ import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
 import type { AttemptGrade } from '../exercises/model/graded.ts';
-import type { Student } from '../exercises/model/results.ts';
-import { readResults, serializeResults } from '../exercises/results-file.ts';
-import { labVersion } from '../runtime/version.ts';
+import type { StudentSubmission } from '../exercises/model/results.ts';
+import { parseStudentResults, serializeStudentResults } from '../exercises/results-file.ts';
+import { getAppVersion } from '../runtime/version.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { readText } from '../scenarios/text-file.ts';
 
@@ -23,14 +23,14 @@ const SEAT_LENGTH = 4;
 export class StudentResultsStore {
   readonly #file: string;
   readonly #trash: string;
-  #student: Student | undefined;
+  #student: StudentSubmission | undefined;
 
   constructor(file: string, trash: string) {
     this.#file = file;
     this.#trash = trash;
   }
 
-  get student(): Student {
+  get student(): StudentSubmission {
     return (this.#student ??= this.#read());
   }
 
@@ -59,7 +59,7 @@ export class StudentResultsStore {
     const before = this.student.attempts.find((attempt) => attempt.runId === runId);
     if (before !== undefined && gist(before) === gist(graded)) return;
     const others = this.student.attempts.filter((attempt) => attempt !== before);
-    this.#write({ ...this.student, lab: labVersion(), attempts: [...others, { runId, ...graded }] });
+    this.#write({ ...this.student, lab: getAppVersion(), attempts: [...others, { runId, ...graded }] });
   }
 
   name(name: string): void {
@@ -73,10 +73,10 @@ export class StudentResultsStore {
     this.#student = undefined;
   }
 
-  #read(): Student {
+  #read(): StudentSubmission {
     if (existsSync(this.#file))
       try {
-        return readResults(this.#file, readText(this.#file));
+        return parseStudentResults(this.#file, readText(this.#file));
       } catch {
         // The file is from a later version or was edited by hand. Keep it and start a new one.
         renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
@@ -84,14 +84,14 @@ export class StudentResultsStore {
     const seat = Array.from({ length: SEAT_LENGTH }, () => SEAT_LETTERS[randomInt(SEAT_LETTERS.length)]).join(
       '',
     );
-    const student = { seat, name: '', lab: labVersion(), attempts: [] };
+    const student = { seat, name: '', lab: getAppVersion(), attempts: [] };
     this.#write(student);
     return student;
   }
 
-  #write(student: Student): void {
+  #write(student: StudentSubmission): void {
     this.#student = student;
-    writeFileAtomically(this.#file, serializeResults(student));
+    writeFileAtomically(this.#file, serializeStudentResults(student));
   }
 }
 

@@ -3,15 +3,15 @@ import type { StreamName, StreamSnapshot } from '../api/contract.ts';
 import type { ParsedSubscription } from '../api/schemas.ts';
 import type { ExperimentService } from './experiments.ts';
 import type { RunManager } from './runs.ts';
-import { liveSnapshotIntervalMs } from './live-snapshot-interval.ts';
+import { getLiveSnapshotIntervalMs } from './live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotInterval } from './stream.ts';
-import type { TraceChecks } from './trace-checks.ts';
-import type { TransferManager } from './transfers.ts';
+import type { TraceCheckManager } from './trace-checks.ts';
+import type { ImportExportManager } from './transfers.ts';
 
 export interface StreamSources {
   readonly runs: RunManager;
-  readonly checks: TraceChecks;
-  readonly transfers: TransferManager;
+  readonly checks: TraceCheckManager;
+  readonly transfers: ImportExportManager;
   readonly experiments: ExperimentService;
 }
 
@@ -60,7 +60,7 @@ export function subscribe(
           unwatch();
         };
       };
-      return follow<'live'>(subscriber, watch, liveSnapshotIntervalMs);
+      return follow<'live'>(subscriber, watch, getLiveSnapshotIntervalMs);
     }
   }
 }

@@ -2,12 +2,12 @@
  * Checks traces for the UI, with one process per run. The process stops when its last subscriber leaves, and
  * results are cached.
  */
-import type { CheckSnapshot, RunId } from '../api/contract.ts';
+import type { TraceCheckStatus, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
-import type { TraceCheck } from '../checks/model/verdict.ts';
+import type { TraceCheckResult } from '../checks/model/verdict.ts';
 import { checkTraceFile, type CheckTraceOptions } from '../cluster/check-trace-file.ts';
-import type { Reaper } from '../cluster/reaper.ts';
-import { fileFingerprint } from './catalogue.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import { readFileSizeAndMtime } from './catalogue.ts';
 
 /** A trace to check. */
 export interface CheckableTrace {
@@ -19,7 +19,7 @@ export interface CheckableTrace {
 }
 
 export interface CheckWatcher {
-  update(snapshot: CheckSnapshot): void;
+  update(snapshot: TraceCheckStatus): void;
   /** Called with the reason if the check fails. */
   failed(reason: string): void;
 }
@@ -30,28 +30,28 @@ interface Checking {
   readonly initial: string | undefined;
   readonly watchers: Set<CheckWatcher>;
   readonly aborted: AbortController;
-  latest: CheckSnapshot;
+  latest: TraceCheckStatus;
 }
 
 interface Known {
   readonly print: string;
-  readonly check: TraceCheck;
+  readonly check: TraceCheckResult;
 }
 
 const KNOWN_MAX = 16;
 
-export class TraceChecks {
-  readonly #reaper: Reaper;
+export class TraceCheckManager {
+  readonly #reaper: ChildProcessReaper;
   readonly #running = new Set<Checking>();
   /** Checker processes that have not exited yet, including aborted ones. Each promise settles when its process exits. */
-  readonly #processes = new Map<Promise<TraceCheck>, RunId>();
+  readonly #processes = new Map<Promise<TraceCheckResult>, RunId>();
   /**
    * Cached results, least recently used first. Each has the size and modification time of the file that was
    * checked.
    */
   readonly #known = new Map<RunId, Known>();
 
-  constructor(reaper: Reaper) {
+  constructor(reaper: ChildProcessReaper) {
     this.#reaper = reaper;
   }
 
@@ -111,7 +111,7 @@ export class TraceChecks {
     return checking;
   }
 
-  async #check(find: () => Promise<CheckableTrace>, checking: Checking): Promise<TraceCheck> {
+  async #check(find: () => Promise<CheckableTrace>, checking: Checking): Promise<TraceCheckResult> {
     const { runId, initial } = checking;
     const { file, name, foreign } = await find();
     const print = `${traceFingerprint(file)} ${initial ?? ''}`;
@@ -133,13 +133,13 @@ export class TraceChecks {
     return check;
   }
 
-  #checkFile(runId: RunId, file: string, options: CheckTraceOptions): Promise<TraceCheck> {
+  #checkFile(runId: RunId, file: string, options: CheckTraceOptions): Promise<TraceCheckResult> {
     const check = checkTraceFile(file, this.#reaper, options);
     this.#processes.set(check, runId);
     return check.finally(() => this.#processes.delete(check));
   }
 
-  #publish(checking: Checking, snapshot: CheckSnapshot): void {
+  #publish(checking: Checking, snapshot: TraceCheckStatus): void {
     checking.latest = snapshot;
     for (const watcher of checking.watchers) watcher.update(snapshot);
   }
@@ -167,5 +167,5 @@ export class TraceChecks {
  * Returns a fingerprint that changes with any write to the trace, including writes to its write-ahead log.
  */
 function traceFingerprint(file: string): string {
-  return JSON.stringify([fileFingerprint(file), fileFingerprint(`${file}-wal`)]);
+  return JSON.stringify([readFileSizeAndMtime(file), readFileSizeAndMtime(`${file}-wal`)]);
 }

@@ -4,15 +4,15 @@ import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
-import { labVersion } from '../runtime/version.ts';
+import { getAppVersion } from '../runtime/version.ts';
 import type { ExportResponse, MethodParams, FileTransfer } from '../api/contract.ts';
 import { EXPORT_LIMITS, startExport, startImport } from '../cluster/exchange-process.ts';
-import type { ExchangeTask } from '../cluster/exchange-process.ts';
-import type { Reaper } from '../cluster/reaper.ts';
-import type { ImportOutcome, ExchangeProgress } from '../trace/exchange/exchange-messages.ts';
-import { exportFileName } from '../trace/model/exchange-formats.ts';
+import type { ImportExportTask } from '../cluster/exchange-process.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import type { ImportOutcome, ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
+import { buildExportFileName } from '../trace/model/exchange-formats.ts';
 import type { DataRoot } from './data-root.ts';
-import type { LabHost } from './host.ts';
+import type { HostEnvironment } from './host.ts';
 import type { CheckableTrace } from './trace-checks.ts';
 
 /** The maximum number of exports and imports at a time. More would only slow each other down. */
@@ -44,7 +44,7 @@ export function needsImport(file: string, name = file): boolean {
     if (!stats.isFile()) return false;
     const fd = openSync(file, 'r');
     try {
-      return headNeedsImport(head.subarray(0, readSync(fd, head)), name);
+      return needsImportBasedOnHeader(head.subarray(0, readSync(fd, head)), name);
     } finally {
       closeSync(fd);
     }
@@ -54,21 +54,21 @@ export function needsImport(file: string, name = file): boolean {
 }
 
 /** Like {@link needsImport}, given the file's first bytes. */
-export function headNeedsImport(head: Buffer, name: string): boolean {
+export function needsImportBasedOnHeader(head: Buffer, name: string): boolean {
   return !/\.qlab$/i.test(name) && head.length > 0 && head.toString('latin1') !== SQLITE_MAGIC;
 }
 
-export class TransferManager {
+export class ImportExportManager {
   readonly #root: DataRoot;
-  readonly #reaper: Reaper;
-  readonly #running = new Map<number, { transfer: FileTransfer; errand: ExchangeTask<unknown> }>();
+  readonly #reaper: ChildProcessReaper;
+  readonly #running = new Map<number, { transfer: FileTransfer; errand: ImportExportTask<unknown> }>();
   readonly #watchers = new Set<(transfers: FileTransfer[]) => void>();
   readonly #downloads = new Map<string, Download>();
   /** The paths of exported files, keyed by the handles given to the UI. */
   readonly #placed = new Map<string, string>();
   #count = 0;
 
-  constructor(root: DataRoot, reaper: Reaper) {
+  constructor(root: DataRoot, reaper: ChildProcessReaper) {
     this.#root = root;
     this.#reaper = reaper;
   }
@@ -81,9 +81,9 @@ export class TransferManager {
     { format, table, redact }: MethodParams<'exportTrace'>,
     { file: traceFile, foreign }: Pick<CheckableTrace, 'file' | 'foreign'>,
     title: string,
-    { saveDialog, showInFolder }: Pick<LabHost, 'saveDialog' | 'showInFolder'>,
+    { saveDialog, showInFolder }: Pick<HostEnvironment, 'saveDialog' | 'showInFolder'>,
   ): Promise<ExportResponse | null> {
-    const name = exportFileName(redact ? 'redacted trace' : title, format, table);
+    const name = buildExportFileName(redact ? 'redacted trace' : title, format, table);
     const asked = {
       traceFile,
       foreign,
@@ -128,7 +128,7 @@ export class TransferManager {
    *
    * @throws If the file no longer exists.
    */
-  show(shownAs: string, { showInFolder }: Pick<LabHost, 'showInFolder'>): void {
+  show(shownAs: string, { showInFolder }: Pick<HostEnvironment, 'showInFolder'>): void {
     const file = this.#placed.get(shownAs);
     if (file === undefined || !existsSync(file))
       throw new Error(`${file ?? 'The file'} no longer exists. Export the run again.`);
@@ -145,7 +145,7 @@ export class TransferManager {
     const now = new Date().toISOString();
     const asked = { file, name, more, format: 'auto', out, force: false, freshId: uuid(), now } as const;
     return this.#run('import', name, (onProgress) =>
-      startImport({ ...asked, labVersion: labVersion() }, this.#reaper, onProgress),
+      startImport({ ...asked, labVersion: getAppVersion() }, this.#reaper, onProgress),
     );
   }
 
@@ -181,7 +181,7 @@ export class TransferManager {
   async #run<T>(
     kind: FileTransfer['kind'],
     name: string,
-    begin: (onProgress: (at: ExchangeProgress) => void) => ExchangeTask<T>,
+    begin: (onProgress: (at: ImportExportProgress) => void) => ImportExportTask<T>,
   ): Promise<T> {
     if (this.#running.size >= TRANSFERS_MAX)
       throw new Error(

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { resourceFolder } from '../runtime/resources.ts';
-import { isCheckout } from '../runtime/command-text.ts';
-import { CHROMIUM_LICENCES, chromiumLicences } from './electron-licences.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
+import { isSourceCheckout } from '../runtime/command-text.ts';
+import { CHROMIUM_LICENCES_URL_PATH, readChromiumLicences } from './electron-licences.ts';
 
 /** The placeholder in the built `index.html` that is replaced with a new nonce on each load. */
 const NONCE_PLACEHOLDER = 'NONCE-OF-THIS-LOAD';
@@ -30,10 +30,10 @@ export interface UiFileResponse {
 
 /** Returns the absolute path of the built UI. Throws with instructions if it has not been built. */
 export function getUiFolder(): string {
-  const folder = path.join(resourceFolder(), '..', 'out', 'renderer');
+  const folder = path.join(getResourceFolder(), '..', 'out', 'renderer');
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new Error(
-      isCheckout()
+      isSourceCheckout()
         ? 'The UI has not been built yet. Run `npm run build`, or `npm start`, which builds it.'
         : `The UI files are missing from ${folder}. Reinstall Quorum Lab.`,
     );
@@ -73,8 +73,8 @@ export async function readUiFile(urlPath: string): Promise<UiFileResponse> {
     headers: { ...headers, 'content-type': 'text/plain' },
     body: Buffer.from('not found'),
   };
-  if (urlPath === CHROMIUM_LICENCES) {
-    const body = await chromiumLicences();
+  if (urlPath === CHROMIUM_LICENCES_URL_PATH) {
+    const body = await readChromiumLicences();
     const ofText = { ...headers, 'content-type': HTML, 'content-security-policy': TEXT_POLICY };
     return body === undefined ? notFound : { status: 200, headers: ofText, body };
   }

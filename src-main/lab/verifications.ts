@@ -1,6 +1,6 @@
 /** Verifies external traces in the background, one at a time, and reports the results. */
-import type { RunId, Verification as VerificationState } from '../api/contract.ts';
-import type { Reaper } from '../cluster/reaper.ts';
+import type { RunId, TraceVerificationStatus as VerificationState } from '../api/contract.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
 
 /** The delay before verification starts, so that the UI's first queries are served first. */
@@ -12,7 +12,7 @@ interface Wanted {
 }
 
 export class VerificationQueue {
-  readonly #reaper: Reaper;
+  readonly #reaper: ChildProcessReaper;
   readonly #ended: (runId: RunId, problems: readonly string[]) => void;
   readonly #changed: () => void;
   readonly #waiting: Wanted[] = [];
@@ -20,7 +20,7 @@ export class VerificationQueue {
   #current: { runId: RunId; verification: TraceVerifier; state: VerificationState } | undefined;
 
   constructor(
-    reaper: Reaper,
+    reaper: ChildProcessReaper,
     ended: (runId: RunId, problems: readonly string[]) => void,
     changed: () => void,
   ) {

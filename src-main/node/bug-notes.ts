@@ -5,7 +5,7 @@
 import type { RuleId } from '../checks/model/rule-book.ts';
 import type { PlantedBug } from './planted-bugs.ts';
 
-export interface BugNote {
+export interface BugDescription {
   readonly mistake: string;
   /** The real system that had this bug or a similar one. */
   readonly seen?: string;
@@ -16,7 +16,7 @@ export interface BugNote {
   readonly alsoBreaks?: readonly RuleId[];
 }
 
-export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
+export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   'accept-below-promise': { mistake: 'An acceptor does not check an Accept against its promise.' },
   'accept-keeps-promise': {
     mistake:

@@ -2,7 +2,7 @@
  * Shutdown and error handling for the node processes and the load generator process. Unlike other child
  * processes, these save their recorded trace events before they exit.
  */
-import { connectToLab } from '../runtime/forked.ts';
+import { connectToSupervisor } from '../runtime/forked.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 
 export interface ChildShutdownHooks {
@@ -33,7 +33,7 @@ export interface ParentChannel<Message> {
 export function connectToParent<Message extends { readonly kind: string }>(
   hooks: ChildShutdownHooks,
 ): ParentChannel<Message> {
-  const { say, leave } = connectToLab<Message | Failed>(() => hooks.end('the lab has exited'));
+  const { say, leave } = connectToSupervisor<Message | Failed>(() => hooks.end('the lab has exited'));
   let failing = false;
   const fail = (error: unknown): void => {
     if (failing) return;

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../consensus/replica.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
-import { FaultyTime } from './faults/faulty-time.ts';
+import { ClockWithFaults } from './faults/faulty-time.ts';
 import type { Clock } from './host/ports.ts';
 
 /** The longest delay that Node.js timers support. A longer wait re-arms the timer. */
@@ -14,7 +14,7 @@ const TIMER_MS_MAX = 2 ** 31 - 1;
 export class ProcessClock implements Clock {
   readonly #turn: () => void;
   readonly #read: () => Milliseconds;
-  readonly #time: FaultyTime;
+  readonly #time: ClockWithFaults;
   #deadline: Milliseconds | undefined;
   #timer: NodeJS.Timeout | undefined;
   #timerAt: Milliseconds = 0;
@@ -25,7 +25,7 @@ export class ProcessClock implements Clock {
   constructor(turn: () => void, read: () => Milliseconds = () => performance.now()) {
     this.#turn = turn;
     this.#read = read;
-    this.#time = new FaultyTime(read);
+    this.#time = new ClockWithFaults(read);
   }
 
   now(): Milliseconds {

@@ -14,7 +14,7 @@ const BUSY_SAMPLES = 2;
  * takes half a minute with one client and slows every operation until then. V8 ignores flags that it no
  * longer supports.
  */
-export function enableEarlyOptimization(): void {
+export function enableEarlyJitOptimization(): void {
   setFlagsFromString('--invocation-count-for-maglev=20');
   setFlagsFromString('--invocation-count-for-turbofan=150');
   setFlagsFromString('--minimum-invocations-after-ic-update=30');
@@ -26,7 +26,7 @@ export function enableEarlyOptimization(): void {
  *
  * @param operations Returns the number of operations that this process has handled so far.
  */
-export function whenBusy(operations: () => number, act: () => void): void {
+export function runOnceWhenBusy(operations: () => number, act: () => void): void {
   let before = operations();
   let busySamples = 0;
   const sampler = setInterval(() => {

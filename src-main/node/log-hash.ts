@@ -1,4 +1,4 @@
-import { chainHash } from '../consensus/chain-hash.ts';
+import { extendChainHash } from '../consensus/chain-hash.ts';
 import type { ChainHash, LogIndex } from '../consensus/replica.ts';
 import type { InspectableReplica } from '../consensus/status.ts';
 
@@ -16,7 +16,7 @@ export function computeLogHashAt(
   let hash = log.hashAt(settledTo);
   for (let at = settledTo + 1; at <= index; at++) {
     if (log.termAt(at) === 0) return undefined;
-    hash = chainHash(hash, log.entryAt(at));
+    hash = extendChainHash(hash, log.entryAt(at));
   }
   return hash;
 }

@@ -17,7 +17,7 @@ import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import type { PlantedBug } from './planted-bugs.ts';
 
 /** The name that the load generator process uses to identify itself to the nodes. */
-export const LOAD_PROCESS_NAME = 'load';
+export const LOAD_GENERATOR_NAME = 'load';
 
 export interface PeerAddress {
   id: NodeId;
@@ -87,14 +87,14 @@ export type HeldMessageSelector = readonly MessageId[] | 'next' | 'all';
  * What to do with a message that a fault is holding back. `twice` delivers it and keeps holding a copy, so
  * that it can be delivered again.
  */
-export type ReleaseAction = 'deliver' | 'drop' | 'twice';
+export type HeldMessageAction = 'deliver' | 'drop' | 'twice';
 
 export type MessageToNode =
   | NodeStartMessage
   /** Replaces the node's active faults. The node replies with `faults-set` once they are in effect. */
   | { kind: 'faults'; version: number; faults: readonly InjectedFault[] }
   /** Delivers or drops messages that a fault is holding back. The node replies with `released`. */
-  | { kind: 'release'; request: number; which: HeldMessageSelector; how: ReleaseAction; cause: EventId }
+  | { kind: 'release'; request: number; which: HeldMessageSelector; how: HeldMessageAction; cause: EventId }
   /**
    * Asks for the arrival time of the oldest message that a fault is holding back. The node replies with
    * `oldest-held`.
@@ -132,7 +132,7 @@ type KeyCall =
   | { call: 'cas'; key: string; expected?: string; value: string };
 
 /** The first message sent to the load generator process, which runs all the clients. */
-export interface LoadStartMessage {
+export interface LoadGeneratorStartMessage {
   kind: 'start';
   runId: string;
   incarnation: number;
@@ -157,8 +157,8 @@ export interface LoadStartMessage {
    */
   retries: boolean;
 }
-export type MessageToLoad =
-  | LoadStartMessage
+export type MessageToLoadGenerator =
+  | LoadGeneratorStartMessage
   /**
    * Sets the workload. Clients access `keys` keys, with `readRatio` (0..1) as the fraction of reads. They
    * issue `perSecond` operations per second, or run in a closed loop if that is absent. 0 clients stops the
@@ -208,7 +208,7 @@ export interface WorkloadMetrics {
   p50Ms: number | null;
   p99Ms: number | null;
 }
-export type MessageFromLoad =
+export type MessageFromLoadGenerator =
   | { kind: 'ready' }
   | { kind: 'result'; id: number; result: CallResult }
   | { kind: 'measured'; id: number; measured: WorkloadMetrics }

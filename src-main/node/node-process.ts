@@ -7,23 +7,28 @@ import { openSpool } from '../trace/spool/open-spool.ts';
 import type { Spool } from '../trace/spool/open-spool.ts';
 import { ProcessClock } from './clock.ts';
 import { InjectedDiskFaults } from './disk/disk-faults.ts';
-import { KeyValueMachine } from './disk/key-value-machine.ts';
+import { KeyValueStateMachine } from './disk/key-value-machine.ts';
 import { LogStore } from './disk/log-store.ts';
 import { ArmedCrashPoints } from './faults/armed-points.ts';
 import { CRASH_POINT_MATCHERS } from './faults/crash-points.ts';
-import { InboundFilters } from './faults/inbound-filters.ts';
+import { InboundFaultFilters } from './faults/inbound-filters.ts';
 import { TaskScheduler } from './faults/task-scheduler.ts';
 import { FaultChangeTracker } from './faults/fault-change-tracker.ts';
 import { SlowDisk } from './faults/slow-disk.ts';
-import { CpuStalls } from './faults/cpu-stalls.ts';
-import { WireFaults } from './faults/wire-faults.ts';
-import { Host } from './host/host.ts';
+import { CpuStallInjector } from './faults/cpu-stalls.ts';
+import { ConnectionFaultInjector } from './faults/wire-faults.ts';
+import { ReplicaRunner } from './host/host.ts';
 import { computeLogHashAt } from './log-hash.ts';
 import { createNodeStartedEvent } from './node-started.ts';
-import { LOAD_PROCESS_NAME } from './node-messages.ts';
-import type { NodeStartMessage, PeerAddress, ReleaseAction, HeldMessageSelector } from './node-messages.ts';
-import { randomStream } from './random.ts';
-import { deriveStreamSeed } from './stream-seed.ts';
+import { LOAD_GENERATOR_NAME } from './node-messages.ts';
+import type {
+  NodeStartMessage,
+  PeerAddress,
+  HeldMessageAction,
+  HeldMessageSelector,
+} from './node-messages.ts';
+import { createSeededRandom } from './random.ts';
+import { deriveProcessSeed } from './stream-seed.ts';
 import { TcpNetwork } from './transport/tcp-network.ts';
 import type { TcpPackedMessage } from './transport/wire.ts';
 
@@ -31,19 +36,19 @@ import type { TcpPackedMessage } from './transport/wire.ts';
 export class NodeProcess {
   readonly #recorder: Spool;
   readonly #log: LogStore;
-  readonly #machine: KeyValueMachine;
+  readonly #machine: KeyValueStateMachine;
   readonly #network: TcpNetwork;
   readonly #clock: ProcessClock;
-  readonly #host: Host<TcpPackedMessage>;
+  readonly #host: ReplicaRunner<TcpPackedMessage>;
   readonly #port: number;
   readonly #points: ArmedCrashPoints;
   readonly #diskFaults = new InjectedDiskFaults();
   readonly #disk: SlowDisk;
   readonly #dueTimes: TaskScheduler;
-  readonly #doors: InboundFilters;
-  readonly #wireFaults: WireFaults;
+  readonly #doors: InboundFaultFilters;
+  readonly #wireFaults: ConnectionFaultInjector;
   readonly #faultRecords = new FaultChangeTracker();
-  readonly #stalls = new CpuStalls();
+  readonly #stalls = new CpuStallInjector();
   readonly #hash: ChainHash | undefined;
 
   /**
@@ -82,8 +87,11 @@ export class NodeProcess {
     const disk = { folder, storageId: start.storageId, protocol, node: id, mayBeEmpty, anyDisk };
     const witness = start.witness === undefined || anyDisk ? undefined : { witness: start.witness };
     this.#log = new LogStore({ ...disk, ...witness, failpoints, faults: this.#diskFaults });
-    this.#disk = new SlowDisk(this.#log, randomStream(deriveStreamSeed(seed, 'slow disk', incarnation)));
-    this.#machine = new KeyValueMachine({
+    this.#disk = new SlowDisk(
+      this.#log,
+      createSeededRandom(deriveProcessSeed(seed, 'slow disk', incarnation)),
+    );
+    this.#machine = new KeyValueStateMachine({
       folder,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       storesApart: bug === 'applied-not-atomic',
@@ -95,9 +103,9 @@ export class NodeProcess {
     const world = {
       nowNs: () => this.#recorder.now(),
       at: (atNs: number, task: () => void) => this.#dueTimes.at(atNs, task),
-      random: (purpose: string) => randomStream(deriveStreamSeed(seed, purpose, incarnation)),
+      random: (purpose: string) => createSeededRandom(deriveProcessSeed(seed, purpose, incarnation)),
     };
-    this.#doors = new InboundFilters(id, {
+    this.#doors = new InboundFaultFilters(id, {
       ...world,
       record: (payload, cause) => {
         this.#recorder.record(payload, 0, cause);
@@ -106,8 +114,13 @@ export class NodeProcess {
       },
     });
     const self = { runId, secret, id, incarnation };
-    this.#network = new TcpNetwork({ self, members, clients: [LOAD_PROCESS_NAME], recorder: this.#recorder });
-    this.#wireFaults = new WireFaults(id, this.#network, world);
+    this.#network = new TcpNetwork({
+      self,
+      members,
+      clients: [LOAD_GENERATOR_NAME],
+      recorder: this.#recorder,
+    });
+    this.#wireFaults = new ConnectionFaultInjector(id, this.#network, world);
     this.#applyFaults(start.faults ?? []);
     const { applied } = this.#machine;
     const { storageId } = this.#log;
@@ -119,11 +132,11 @@ export class NodeProcess {
       options,
       rows: this.#log.rows,
       applied,
-      random: randomStream(seed),
+      random: createSeededRandom(seed),
       now: this.#clock.now(),
       ...(protocolBug === undefined ? undefined : { bug: protocolBug }),
     });
-    this.#host = new Host({
+    this.#host = new ReplicaRunner({
       replica,
       clock: this.#clock,
       disk: this.#disk,
@@ -191,7 +204,7 @@ export class NodeProcess {
   }
 
   /** Delivers or drops messages that a fault is holding back, and returns their number. */
-  release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): number {
+  release(which: HeldMessageSelector, how: HeldMessageAction, cause: EventId): number {
     return this.#doors.release(which, how, cause);
   }
 

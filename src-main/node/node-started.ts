@@ -1,13 +1,13 @@
 import type { LogIndex, StorageId } from '../consensus/replica.ts';
 import type { InspectableReplica } from '../consensus/status.ts';
 import type { EventPayload } from '../trace/model/events.ts';
-import type { DurableFacts } from './host/ports.ts';
+import type { DurableStateSummary } from './host/ports.ts';
 
 /** Builds the `node-started` trace event, which describes what the node found on its disk at startup. */
 export function createNodeStartedEvent(
   pid: number,
   { log, status }: InspectableReplica,
-  { term, votedFor, lastIndex }: DurableFacts,
+  { term, votedFor, lastIndex }: DurableStateSummary,
   applied: LogIndex,
   storageId: StorageId,
 ): EventPayload {

@@ -16,10 +16,10 @@ const STATE_MACHINE_BUGS = [
 export type PlantedBug = ProtocolBug | (typeof STATE_MACHINE_BUGS)[number];
 
 /** Returns the planted bugs available for a protocol. Some bug names apply to several protocols. */
-export function plantedBugsOf(protocol: ProtocolId): readonly PlantedBug[] {
+export function listPlantedBugs(protocol: ProtocolId): readonly PlantedBug[] {
   return [...PROTOCOLS[protocol].bugs, ...STATE_MACHINE_BUGS];
 }
 
 export const PLANTED_BUGS: readonly PlantedBug[] = [
-  ...new Set((Object.keys(PROTOCOLS) as ProtocolId[]).flatMap(plantedBugsOf)),
+  ...new Set((Object.keys(PROTOCOLS) as ProtocolId[]).flatMap(listPlantedBugs)),
 ];

@@ -2,7 +2,7 @@
  * Creates a seeded generator of uniform numbers in [0, 1). It is not cryptographically secure.
  * Source: the 32-bit "mulberry32" generator by Tommy Ettinger (public domain).
  */
-export function randomStream(seed: number): () => number {
+export function createSeededRandom(seed: number): () => number {
   let state = seed | 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;

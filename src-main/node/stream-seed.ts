@@ -5,6 +5,6 @@ import { crc32 } from 'node:zlib';
  * and each restart, because two nodes with the same seed would pick the same election timeouts and split
  * every vote.
  */
-export function deriveStreamSeed(runSeed: number, process: string, incarnation: number): number {
+export function deriveProcessSeed(runSeed: number, process: string, incarnation: number): number {
   return crc32(`${runSeed}/${process}/${incarnation}`);
 }

@@ -8,7 +8,7 @@ import path from 'node:path';
  */
 const hasSources = existsSync(path.resolve(import.meta.dirname, '../../src-main'));
 
-export function isCheckout(): boolean {
+export function isSourceCheckout(): boolean {
   return hasSources;
 }
 
@@ -16,8 +16,8 @@ const IN_CHECKOUT = 'npm run -s lab --';
 const INSTALLED = 'quorum-lab';
 
 /** Returns a command as the user would type it, such as `npm run -s lab -- run` or `quorum-lab run`. */
-export function commandText(command: string): string {
-  return `${isCheckout() ? IN_CHECKOUT : INSTALLED} ${command}`;
+export function formatCliCommand(command: string): string {
+  return `${isSourceCheckout() ? IN_CHECKOUT : INSTALLED} ${command}`;
 }
 
 /** Matches `quorum-lab` followed by a subcommand, at the start of a line or of inline code. */
@@ -27,6 +27,6 @@ const COMMAND_IN_MANUAL = /(^ *|`)quorum-lab (?=[a-z-]+\b)/gm;
  * Rewrites the `quorum-lab` commands in a manual page to their `npm run` form if the app is running from a
  * source checkout.
  */
-export function rewriteCommandsForThisCopy(text: string): string {
-  return isCheckout() ? text.replace(COMMAND_IN_MANUAL, `$1${IN_CHECKOUT} `) : text;
+export function adaptCliCommandsToInstallation(text: string): string {
+  return isSourceCheckout() ? text.replace(COMMAND_IN_MANUAL, `$1${IN_CHECKOUT} `) : text;
 }

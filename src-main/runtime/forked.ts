@@ -5,7 +5,7 @@
 import module from 'node:module';
 import { getErrorMessage } from './error-message.ts';
 
-export interface LabChannel<Message> {
+export interface SupervisorChannel<Message> {
   /**
    * Sends a message, or silently does nothing if the parent process has exited. The `then` callback runs once
    * the message is sent.
@@ -21,13 +21,13 @@ export interface LabChannel<Message> {
  *
  * @param gone Called before the process exits. It must finish quickly.
  */
-export function connectToLab<Message extends { readonly kind: string }>(
+export function connectToSupervisor<Message extends { readonly kind: string }>(
   gone: () => void = () => undefined,
-): LabChannel<Message> {
+): SupervisorChannel<Message> {
   // Save the compile cache now. Node.js would save it only on a normal exit, but trace reader processes are
   // always killed. The call is optional because Electron 33 lacks this API.
   module.flushCompileCache?.();
-  const say: LabChannel<Message>['say'] = (message, then) => {
+  const say: SupervisorChannel<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());
     else then?.();
   };
@@ -46,10 +46,10 @@ export function connectToLab<Message extends { readonly kind: string }>(
  * converts the error to a response.
  */
 export function handleSingleRequest<Request, Message extends { readonly kind: string }>(
-  answer: (request: Request, lab: LabChannel<Message>) => Message | Promise<Message>,
+  answer: (request: Request, lab: SupervisorChannel<Message>) => Message | Promise<Message>,
   failed: (reason: string, error: unknown) => Message,
 ): void {
-  const lab = connectToLab<Message>();
+  const lab = connectToSupervisor<Message>();
   process.once('message', (request: Request) => {
     void (async () => answer(request, lab))().then(
       (message) => lab.leave(message),

@@ -9,7 +9,7 @@ import { hostname } from 'node:os';
  * Returns a token that, together with the pid, distinguishes this process from a later one that reuses the
  * pid.
  */
-export function recorderToken(): string {
+export function getProcessIdentityToken(): string {
   return tokenOf(process.pid) ?? `host ${hostname()}`;
 }
 
@@ -24,7 +24,7 @@ export function isRecorderAlive(pid: number | null, token: string | null): boole
  * Returns a unique id for this process, made of digits and dots. It stays unique when pids are reused or
  * containers share a folder.
  */
-export function uniqueProcessName(): string {
+export function getUniqueProcessId(): string {
   return [process.pid, pidNamespace(), startOf(process.pid)].filter((part) => part !== undefined).join('.');
 }
 
@@ -32,7 +32,7 @@ export function uniqueProcessName(): string {
  * True if the process with this id may still be running. A process in another container is assumed to be
  * alive.
  */
-export function mayBeRunning(name: string): boolean {
+export function isProcessPossiblyRunning(name: string): boolean {
   const [pid = '', space, start] = name.split('.');
   if (space === undefined || start === undefined) return processExists(Number(pid));
   return space !== pidNamespace() || start === startOf(Number(pid));

@@ -5,7 +5,7 @@ import path from 'node:path';
 let found: string | undefined;
 
 /** Returns the absolute path of the nearest `resources/` folder above this file that contains profiles. */
-export function resourceFolder(): string {
+export function getResourceFolder(): string {
   for (let folder = import.meta.dirname; found === undefined; folder = path.dirname(folder)) {
     const candidate = path.join(folder, 'resources');
     if (existsSync(path.join(candidate, 'profiles'))) found = candidate;

@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { mayBeRunning, uniqueProcessName } from './liveness.ts';
+import { isProcessPossiblyRunning, getUniqueProcessId } from './liveness.ts';
 
 export interface ScratchFolder {
   readonly folder: string;
@@ -35,11 +35,11 @@ const CLAIM = 'claim.json';
  */
 export function createScratchFolder(what: string, parent = tmpdir()): ScratchFolder {
   if (parent === tmpdir()) {
-    const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${uniqueProcessName()}-`));
+    const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${getUniqueProcessId()}-`));
     return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) };
   }
   const folder = path.join(parent, `.quorum-lab-${what}-${randomBytes(6).toString('hex')}`);
-  const claim = claimFiles(folder);
+  const claim = registerFilesForCleanup(folder);
   try {
     mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
@@ -62,7 +62,7 @@ export function createScratchFolder(what: string, parent = tmpdir()): ScratchFol
  * @param beginning The path prefix of the files. No unrelated file may have this prefix.
  * @param whole The finished file, if it has the same prefix. Once it exists, nothing is removed.
  */
-export function claimFiles(beginning: string, whole?: string): { release(): void } {
+export function registerFilesForCleanup(beginning: string, whole?: string): { release(): void } {
   let scratch: ScratchFolder | undefined;
   if (isInScratchFolder(beginning)) return { release: () => undefined };
   try {
@@ -91,11 +91,11 @@ function isInScratchFolder(file: string): boolean {
  * Removes the scratch files of processes that have exited. Files of possibly running processes and of other
  * users are kept.
  */
-export function removeAbandonedScratch(): void {
+export function removeAbandonedScratchFiles(): void {
   const folder = tmpdir();
   for (const name of readdirSync(folder)) {
     const owner = NAME.exec(name)?.[1];
-    if (owner === undefined || mayBeRunning(owner)) continue;
+    if (owner === undefined || isProcessPossiblyRunning(owner)) continue;
     const left = path.join(folder, name);
     try {
       if (!isOurs(left)) continue;

@@ -1,12 +1,15 @@
 /** Resolves the protocol and options that a scenario's cluster starts with. */
 import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
-import { plantedBugsOf } from '../node/planted-bugs.ts';
-import { isLeaderlessProtocol, protocolName } from '../trace/model/protocols.ts';
-import { findUnsupportedByPlatform, findUnsupportedByProtocol } from './language/unsupported-features.ts';
+import { listPlantedBugs } from '../node/planted-bugs.ts';
+import { isLeaderlessProtocol, getProtocolName } from '../trace/model/protocols.ts';
+import {
+  findStepUnsupportedByPlatform,
+  findStepUnsupportedByProtocol,
+} from './language/unsupported-features.ts';
 import { flattenSteps } from './language/step.ts';
-import { partitionOptions } from './options.ts';
+import { splitOptionsByProtocolSupport } from './options.ts';
 import { readProfile, resolveOptions } from './profile.ts';
-import { unsupportedBugMessage, type Scenario } from './scenario.ts';
+import { formatUnsupportedBugMessage, type Scenario } from './scenario.ts';
 import { FileError } from './text-file.ts';
 import { locateField } from './yaml-file.ts';
 
@@ -36,18 +39,18 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
   // The bug may come from an override instead of the scenario file, in which case the schema has not checked
   // that the protocol supports it.
   const bugProblem =
-    bug === undefined || plantedBugsOf(protocol).includes(bug)
+    bug === undefined || listPlantedBugs(protocol).includes(bug)
       ? undefined
-      : unsupportedBugMessage(protocol, bug);
+      : formatUnsupportedBugMessage(protocol, bug);
   const why =
-    bugProblem ?? (isAsWritten ? undefined : findUnsupportedByProtocol(protocol, scenario)?.message);
+    bugProblem ?? (isAsWritten ? undefined : findStepUnsupportedByProtocol(protocol, scenario)?.message);
   if (why !== undefined)
-    throw new FileError(`"${scenario.title}" cannot be run with ${protocolName(protocol)}: ${why}.`);
+    throw new FileError(`"${scenario.title}" cannot be run with ${getProtocolName(protocol)}: ${why}.`);
   if (isAsWritten) {
     const options = resolveOptions(profile, cluster.options);
     return { protocol, options, leftOut: profile.leftOut };
   }
-  const { known, foreign } = partitionOptions(cluster.options, protocol);
+  const { known, foreign } = splitOptionsByProtocolSupport(cluster.options, protocol);
   const leftOut = new Set([...profile.leftOut, ...Object.keys(foreign)]);
   return { protocol, options: resolveOptions(profile, known), leftOut: [...leftOut] };
 }
@@ -57,11 +60,11 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
  * @param source the scenario's file and text, so that the error can name the line
  * @throws FileError if a step needs something that this operating system lacks
  */
-export function assertRunsHere(
+export function assertPlatformSupportsScenario(
   { title, steps, engines }: Scenario,
   source?: { readonly file: string; readonly text: string },
 ): void {
-  const flaw = findUnsupportedByPlatform(steps, process.platform);
+  const flaw = findStepUnsupportedByPlatform(steps, process.platform);
   if (flaw === undefined) return;
   const place = source === undefined ? '' : `${locateField(source.file, source.text, flaw.path)}: `;
   const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
@@ -75,7 +78,7 @@ export function assertRunsHere(
  * protocols that support both the bug and the steps. Otherwise they are the protocols to which its
  * expectations are restricted (by their `under` field) or, if there are none, the scenario's own protocol.
  */
-export function applicableProtocols({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
+export function listApplicableProtocols({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
   const { protocol: own } = cluster;
   // The steps of a basic Paxos scenario assume that there is no leader, so the scenario cannot be used with a
   // protocol that elects one.
@@ -83,8 +86,8 @@ export function applicableProtocols({ cluster, steps, expect, bug }: Scenario): 
   if (bug !== undefined)
     return (Object.keys(PROTOCOLS) as ProtocolId[]).filter(
       (protocol) =>
-        plantedBugsOf(protocol).includes(bug) &&
-        findUnsupportedByProtocol(protocol, { steps, expect }) === undefined,
+        listPlantedBugs(protocol).includes(bug) &&
+        findStepUnsupportedByProtocol(protocol, { steps, expect }) === undefined,
     );
   const expected = [...expect, ...flattenSteps(steps).flatMap((step) => step.expect ?? [])];
   const named = new Set(expected.flatMap(({ under }) => under ?? []));
@@ -97,5 +100,5 @@ export function describeIgnoredOptions({
   leftOut,
 }: Omit<ClusterSetup, 'options'>): string | undefined {
   if (leftOut.length === 0) return undefined;
-  return `Options ignored because ${protocolName(protocol)} does not have them: ${leftOut.join(', ')}`;
+  return `Options ignored because ${getProtocolName(protocol)} does not have them: ${leftOut.join(', ')}`;
 }

@@ -8,18 +8,18 @@ import { checkTraceFile, toRunVerdict } from '../cluster/check-trace-file.ts';
 import type { RunVerdict } from '../cluster/checker-supervisor.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import { Reaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
-import type { BallotCount } from '../trace/model/ballots.ts';
+import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import type { FaultId } from '../trace/model/events.ts';
-import { EXTERNAL_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
+import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { TraceInfo, TraceTotals } from '../trace/model/queries.ts';
-import { leaderlessMs } from '../trace/model/leaderless-periods.ts';
+import { getLeaderlessTimeMs } from '../trace/model/leaderless-periods.ts';
 import type { LeaderlessRow, NewFinding } from '../trace/model/rows.ts';
 import { evaluateExpectation, type RunOutcome } from './expectations.ts';
 import { appliesToProtocol, isWholeRunExpectation, type Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
-import { unevaluatedResult } from './performing/unevaluated-expectations.ts';
+import { createUnevaluatedResult } from './performing/unevaluated-expectations.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface ScenarioResult {
@@ -62,7 +62,7 @@ export interface ScenarioResult {
   /** Nodes that went down for a reason other than an injected fault. Absent if there were none. */
   downUnasked?: { node: string; atMs: number; how: string; error: string | null }[];
   /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
-  ballots?: BallotCount[];
+  ballots?: BallotOutcomeCounts[];
   /** Client operation counts. `lost` is null if it cannot be determined. */
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number; lost: number | null };
   messages: { sent: number; delivered: number; dropped: number };
@@ -83,7 +83,7 @@ export interface ScenarioResult {
 export type Engine = 'process' | 'simulation';
 export const ENGINES: readonly Engine[] = ['process', 'simulation'];
 
-export interface PerformedRun {
+export interface FinishedScenarioRun {
   readonly scenario: Scenario;
   readonly traceFile: string;
   readonly engine: Engine;
@@ -114,10 +114,10 @@ export interface PerformedRun {
  * @param audit Compares the nodes' disks with the trace.
  */
 export async function evaluateScenario(
-  run: PerformedRun,
-  audit: (reaper: Reaper) => AuditReport | Promise<AuditReport>,
+  run: FinishedScenarioRun,
+  audit: (reaper: ChildProcessReaper) => AuditReport | Promise<AuditReport>,
 ): Promise<ScenarioResult> {
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     const { onChecking: onProgress = () => undefined } = run;
     // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
@@ -195,14 +195,14 @@ function lostWrites({ isWhole, lost }: AuditReport, { rules }: RunVerdict): numb
 function downUnasked(faults: RunOutcome['faults']): NonNullable<ScenarioResult['downUnasked']> {
   return faults.flatMap(({ type: how, targets, fromNs, parameters }) => {
     const { origin, error = null } = parameters as { origin?: string; error?: string };
-    return origin === EXTERNAL_ORIGIN
+    return origin === EXTERNAL_FAULT_ORIGIN
       ? targets.map((node) => ({ node, atMs: fromNs / 1e6, how, error }))
       : [];
   });
 }
 
 function result(
-  run: PerformedRun,
+  run: FinishedScenarioRun,
   info: TraceInfo,
   totals: TraceTotals,
   verdict: RunVerdict,
@@ -215,7 +215,7 @@ function result(
     ...run.met,
     ...expect.filter(isWholeRunExpectation).map((expectation) => {
       const met = evaluateExpectation(expectation, outcome);
-      if (interrupted && !hasFailedPermanently(expectation, met)) return unevaluatedResult(met.text);
+      if (interrupted && !hasFailedPermanently(expectation, met)) return createUnevaluatedResult(met.text);
       return met.met || run.overMs === undefined ? met : { ...met, atMs: run.overMs };
     }),
   ];
@@ -238,7 +238,7 @@ function result(
     expectations,
     elections: elections.map((election) => {
       const { term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = election;
-      const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: leaderlessMs(election) };
+      const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: getLeaderlessTimeMs(election) };
       return { term, leader, ...parts, downtimeMs };
     }),
     leaderless: leaderless.map(({ leader, fromNs, toNs, endedBy, election }) => ({

@@ -2,7 +2,7 @@
 import { isMember } from '../consensus/members.ts';
 import type { AuditReport } from '../cluster/audit.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
-import type { BallotCount } from '../trace/model/ballots.ts';
+import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import { formatShortSize } from '../trace/model/amounts.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow } from '../trace/model/rows.ts';
@@ -15,7 +15,7 @@ export interface RunOutcome {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
   /** Ballot counts per node in basic Paxos. Empty for protocols with a leader. */
-  readonly ballots: readonly BallotCount[];
+  readonly ballots: readonly BallotOutcomeCounts[];
   readonly faults: readonly FaultRow[];
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;

@@ -6,7 +6,7 @@ import type { Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
 
 /** The default grace period for operations that are still in flight when writes are expected to stop. */
-export const IN_FLIGHT_MS = 500;
+export const IN_FLIGHT_GRACE_PERIOD_MS = 500;
 
 export interface WriteExpectation {
   readonly mustStop: boolean;
@@ -37,7 +37,7 @@ export function parseWriteExpectation({ writesStop, writesGoOn }: Expectation): 
     mustStop,
     forMs,
     during,
-    graceMs: mustStop ? numberOr(writesStop['after'], IN_FLIGHT_MS) : 0,
+    graceMs: mustStop ? numberOr(writesStop['after'], IN_FLIGHT_GRACE_PERIOD_MS) : 0,
     text,
     meet: (writes) => ({
       text,

@@ -6,17 +6,17 @@
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { LabChildProcess } from '../cluster/child.ts';
-import type { Reaper } from '../cluster/reaper.ts';
-import { restoreDisks, type ForkedStart } from '../cluster/restore-disks.ts';
-import { isProtocol, parseProtocolId, getProtocol, type ProtocolOptions } from '../consensus/protocols.ts';
+import { SupervisedChildProcess } from '../cluster/child.ts';
+import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import { restoreDisks, type ForkedRunInitialState } from '../cluster/restore-disks.ts';
+import { isProtocolId, parseProtocolId, getProtocol, type ProtocolOptions } from '../consensus/protocols.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
-import { commandText } from '../runtime/command-text.ts';
-import { plantedBugsOf, type PlantedBug } from '../node/planted-bugs.ts';
-import { forkSchedule, type ForkContinuation } from '../simulation/fork/fork-schedule.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
+import { listPlantedBugs, type PlantedBug } from '../node/planted-bugs.ts';
+import { forkSchedule, type ForkChanges } from '../simulation/fork/fork-schedule.ts';
 import type { SimulationForkResult } from '../simulation/fork/fork-request.ts';
 import { ReplayMismatchError } from '../simulation/fork/same-prefix.ts';
-import { readSchedule } from '../simulation/schedule/read.ts';
+import { parseSchedule } from '../simulation/schedule/read.ts';
 import type { Schedule } from '../simulation/schedule/schedule.ts';
 import { capitalize } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
@@ -25,14 +25,14 @@ import { formatTimestamp } from '../trace/model/time-format.ts';
 import type { WorkloadRequest } from '../trace/model/workload.ts';
 import { removeSideFiles } from '../trace/side-files.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
-import type { ForkedScenario, ForkerReply, ForkerRequest } from './forking/fork-messages.ts';
+import type { ForkScenarioResult, ForkWorkerReply, ForkWorkerRequest } from './forking/fork-messages.ts';
 import type { SimulateRequest } from './forking/simulate-from-start.ts';
 import { createRunHeader } from './header.ts';
 import type { ScenarioResult } from './evaluate-scenario.ts';
-import { findOptionsProblem, withOverrides } from './options.ts';
+import { findOptionsProblem, applyOptionOverrides } from './options.ts';
 import type { OptionOverrides } from './options-schema.ts';
 import { readStoredScenario, type Scenario } from './scenario.ts';
-import type { VirtualFork } from './virtual-run.ts';
+import type { SimulatedForkCommand } from './virtual-run.ts';
 
 /** Identifies where a fork starts: a recorded run and a time within it. */
 export interface ForkPoint {
@@ -64,11 +64,11 @@ export function readReplaySource({
   if (scenario === null || (simulated === undefined && profile !== 'simulation')) return undefined;
   try {
     return simulated === undefined
-      ? { kind: 'schedule', schedule: readSchedule(scenario) }
+      ? { kind: 'schedule', schedule: parseSchedule(scenario) }
       : { kind: 'scenario', scenario: readStoredScenario('scenario', scenario), ...simulated };
   } catch (error) {
     throw new ForkRejectedError(
-      `The simulated run "${title}" cannot be replayed from its trace (${(error as Error).message.replace(/\.$/, '')}). To start a new cluster from its state, use "${commandText('fork --engine process')}".`,
+      `The simulated run "${title}" cannot be replayed from its trace (${(error as Error).message.replace(/\.$/, '')}). To start a new cluster from its state, use "${formatCliCommand('fork --engine process')}".`,
     );
   }
 }
@@ -93,7 +93,7 @@ export async function replayOrRestore<T>(
 }
 
 /** Returns the default title of a forked run. The suffix of an earlier fork is replaced, not repeated. */
-export function forkTitle({ info, atNs }: ForkPoint): string {
+export function getDefaultForkTitle({ info, atNs }: ForkPoint): string {
   const first = info.title.replace(/, (?:forked at [\d:]+\.\d{3}(?: s)?|from \d+\.\d{3} s on)$/, '');
   return `${first.slice(0, 90)}, forked at ${formatTimestamp(atNs)}`;
 }
@@ -106,9 +106,9 @@ export function forkTitle({ info, atNs }: ForkPoint): string {
 export async function forkSimulation(
   forkPoint: ForkPoint,
   schedule: Schedule,
-  continuation: ForkContinuation,
+  continuation: ForkChanges,
   place: (header: RunHeader) => string,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   signal?: AbortSignal,
 ): Promise<SimulationForkResult & { header: RunHeader; file: string }> {
   const { traceFile, info, atNs } = forkPoint;
@@ -118,7 +118,7 @@ export async function forkSimulation(
   const { options, voters, seed } = forked;
   const header: RunHeader = {
     ...createRunHeader({
-      ...{ title: forkTitle(forkPoint), protocol: forked.protocol, profile: 'simulation', options },
+      ...{ title: getDefaultForkTitle(forkPoint), protocol: forked.protocol, profile: 'simulation', options },
       ...{ nodes: voters.length, seed },
     }),
     nodes: [...voters],
@@ -134,7 +134,7 @@ export async function forkSimulation(
 }
 
 /** The changes to apply when a simulated scenario is forked. Omitted fields keep their original values. */
-export type ScenarioContinuation = Omit<VirtualFork, 'kind' | 'from'>;
+export type SimulatedForkSettings = Omit<SimulatedForkCommand, 'kind' | 'from'>;
 
 /**
  * Forks a simulated scenario by replaying it up to the fork point, as {@link forkSimulation} does for a
@@ -143,16 +143,16 @@ export type ScenarioContinuation = Omit<VirtualFork, 'kind' | 'from'>;
 export async function forkSimulatedScenario(
   forkPoint: ForkPoint,
   { scenario, forMs }: Extract<ReplaySource, { kind: 'scenario' }>,
-  continuation: ScenarioContinuation,
+  continuation: SimulatedForkSettings,
   place: (header: RunHeader) => string,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   signal?: AbortSignal,
-): Promise<ForkedScenario & { header: RunHeader; file: string }> {
+): Promise<ForkScenarioResult & { header: RunHeader; file: string }> {
   const { traceFile, info, atNs } = forkPoint;
   if (atNs >= info.durationNs) throw pastEndError(forkPoint);
   const header: RunHeader = {
     ...createRunHeader({
-      title: forkTitle(forkPoint),
+      title: getDefaultForkTitle(forkPoint),
       protocol: parseProtocolId(info.protocol),
       profile: info.profile,
       options: info.options as ProtocolOptions,
@@ -162,7 +162,7 @@ export async function forkSimulatedScenario(
     scenario: info.scenario,
   };
   const file = place(header);
-  const fork: VirtualFork = {
+  const fork: SimulatedForkCommand = {
     kind: 'fork',
     from: { runId: info.runId, title: info.title, atNs },
     ...continuation,
@@ -188,7 +188,7 @@ export async function forkSimulatedScenario(
  */
 export async function simulateInChildProcess(
   request: Omit<SimulateRequest, 'kind'>,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
   signal?: AbortSignal,
 ): Promise<ScenarioResult | null> {
   const answer = await requestFromForker({ kind: 'simulate', ...request }, reaper, signal, SIMULATION_ENDED);
@@ -220,11 +220,11 @@ const SIMULATION_ENDED: AbortMessages = {
  * destination may be the only copy of its run.
  */
 async function requestFromForker(
-  request: ForkerRequest,
-  reaper: Reaper,
+  request: ForkWorkerRequest,
+  reaper: ChildProcessReaper,
   signal?: AbortSignal,
   ended = FORK_ENDED,
-): Promise<ForkerReply> {
+): Promise<ForkWorkerReply> {
   const { file } = request;
   const scratch = createScratchFolder('fork', path.dirname(file));
   const scratchFile = path.join(scratch.folder, path.basename(file));
@@ -241,15 +241,15 @@ async function requestFromForker(
 }
 
 async function runForker(
-  request: ForkerRequest,
-  reaper: Reaper,
+  request: ForkWorkerRequest,
+  reaper: ChildProcessReaper,
   { interrupted, tooLong }: AbortMessages,
   signal?: AbortSignal,
-): Promise<ForkerReply> {
+): Promise<ForkWorkerReply> {
   if (signal?.aborted === true) throw new Error(interrupted);
-  let answer: ForkerReply | undefined;
+  let answer: ForkWorkerReply | undefined;
   let ended: string | undefined;
-  const child = new LabChildProcess<ForkerReply, ForkerRequest>(
+  const child = new SupervisedChildProcess<ForkWorkerReply, ForkWorkerRequest>(
     'forker',
     reaper,
     (message) => (answer = message),
@@ -270,7 +270,7 @@ async function runForker(
 }
 
 /** Returns the text of a scenario that runs only the client workload for `forMs`. */
-export function idleScenario(title: string, workload: WorkloadRequest, forMs: number): string {
+export function createWorkloadOnlyScenario(title: string, workload: WorkloadRequest, forMs: number): string {
   return JSON.stringify({
     format: 'quorum-lab/scenario',
     version: 1,
@@ -300,12 +300,12 @@ function scheduledBug(info: TraceInfo): string | undefined {
 export interface PreparedFork {
   readonly header: RunHeader;
   readonly options: ProtocolOptions;
-  readonly fork: ForkedStart;
+  readonly fork: ForkedRunInitialState;
   readonly bug?: PlantedBug;
 }
 
 /** Settings for a fork that runs on real processes. */
-export interface ProcessContinuation {
+export interface ProcessForkSettings {
   /** Option overrides. Any option may change, because the nodes are started with the new values. */
   readonly options?: OptionOverrides;
   readonly seed?: number;
@@ -319,26 +319,26 @@ export interface ProcessContinuation {
  */
 export async function prepareFork(
   forkPoint: ForkPoint,
-  continuation: ProcessContinuation,
+  continuation: ProcessForkSettings,
   place: (header: RunHeader) => string,
-  reaper: Reaper,
+  reaper: ChildProcessReaper,
 ): Promise<PreparedFork> {
   const { traceFile, info, atNs } = forkPoint;
   if (atNs > info.durationNs) throw pastEndError(forkPoint);
   const { bug = scheduledBug(info), ...recorded } = info.options as ProtocolOptions & { bug?: string };
   const { protocol } = info;
-  if (!isProtocol(protocol))
+  if (!isProtocolId(protocol))
     throw new ForkRejectedError(`The run "${info.title}" uses ${protocol}, which Quorum Lab cannot run.`);
   const rules = getProtocol(protocol).options;
   const voters = info.nodes.length;
   const before = rejectOnRangeError(() => rules.resolve(recorded));
-  const options = withOverrides(before, continuation.options);
+  const options = applyOptionOverrides(before, continuation.options);
   const flaw =
     findOptionsProblem(protocol, options, voters)?.text ?? rules.validateDiskReuse?.(before, options, voters);
   if (flaw !== undefined) throw new ForkRejectedError(`Cannot fork with these options: ${flaw}.`);
-  const planted = plantedBugsOf(protocol).find((known) => known === bug);
+  const planted = listPlantedBugs(protocol).find((known) => known === bug);
   const plan = {
-    title: forkTitle(forkPoint),
+    title: getDefaultForkTitle(forkPoint),
     protocol,
     profile: info.profile,
     options,
@@ -365,12 +365,12 @@ export async function prepareFork(
 }
 
 /** Returns a sentence that reports how many events a replayed run shares with the original. */
-export function describeReplayed(sameEvents: number): string {
+export function describeReplayedEvents(sameEvents: number): string {
   return `All ${sameEvents} events before the fork are identical to those of the original run.`;
 }
 
 /** Returns a sentence that compares the committed entries of the fork with those of the original run. */
-export function describeCommitted(
+export function describeCommittedEntries(
   { header, fork }: Pick<PreparedFork, 'header' | 'fork'>,
   same: readonly string[],
 ): string {

@@ -4,14 +4,14 @@ import { getProtocol } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { OperationTarget, RecordedCommand, RequestedMembershipChange } from '../trace/model/commands.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
-import { eventId } from '../trace/model/events.ts';
+import { formatEventId } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
 
 /** The event kinds that are needed to generate the scenario. */
-export const RECORDED_KINDS = ['run-started', 'operator', ...TRACKED_EVENT_KINDS] as const;
+export const REQUIRED_EVENT_KINDS = ['run-started', 'operator', ...TRACKED_EVENT_KINDS] as const;
 
 export interface RecordedRunInput {
   readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed'>;
@@ -21,7 +21,7 @@ export interface RecordedRunInput {
   readonly options: object;
   /** The planted bug, if any. */
   readonly bug?: string;
-  /** The events of the {@link RECORDED_KINDS}, in time order. */
+  /** The events of the {@link REQUIRED_EVENT_KINDS}, in time order. */
   readonly events: readonly TraceEvent[];
 }
 
@@ -166,7 +166,7 @@ class StepGenerator {
 
   #actions(event: Operator): Step[] {
     const command = event.command as CommandOfKind;
-    const name = (this.#begun.get(eventId(event)) ?? []).find((fault) => this.#ended.has(fault));
+    const name = (this.#begun.get(formatEventId(event)) ?? []).find((fault) => this.#ended.has(fault));
     const as = name === undefined ? {} : { as: nameOf(name) };
     switch (command.kind) {
       case 'transfer':

@@ -1,7 +1,7 @@
 /** Builds the run header: the metadata that a trace stores before its first event. */
 import { cpus, release, type } from 'node:os';
 import { v7 as uuid } from 'uuid';
-import { labVersion } from '../runtime/version.ts';
+import { getAppVersion } from '../runtime/version.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
@@ -23,7 +23,7 @@ export interface RunHeaderInput {
 
 /** Returns the Quorum Lab and runtime versions and a description of this machine. */
 export function describeEnvironment(): Pick<RunHeader, 'versions' | 'machine'> {
-  const versions: Record<string, string> = { 'quorum-lab': labVersion(), node: process.versions.node };
+  const versions: Record<string, string> = { 'quorum-lab': getAppVersion(), node: process.versions.node };
   if (process.versions['electron']) versions['electron'] = process.versions['electron'];
   const processors = cpus();
   return {
@@ -43,7 +43,7 @@ export function createRunHeader(plan: RunHeaderInput): RunHeader {
     protocol: plan.protocol ?? 'raft',
     profile: plan.profile,
     options: plan.bug === undefined ? plan.options : { ...plan.options, bug: plan.bug },
-    nodes: initialNodeIds(plan.nodes),
+    nodes: createInitialNodeIds(plan.nodes),
     seed: plan.seed,
     startedAt: new Date().toISOString(),
     scenario: plan.scenario ?? null,
@@ -53,11 +53,11 @@ export function createRunHeader(plan: RunHeaderInput): RunHeader {
 }
 
 /** Returns the ids of the initial nodes: `n1`, `n2` and so on. */
-export function initialNodeIds(count: number): NodeId[] {
+export function createInitialNodeIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, position) => `n${position + 1}`);
 }
 
 /** Returns a random seed, for runs that do not specify one. */
-export function randomSeed(): number {
+export function generateRandomSeed(): number {
   return Math.floor(Math.random() * 1_000_000);
 }

@@ -6,11 +6,11 @@ import {
   type ProtocolId,
   type ProtocolOptions,
 } from '../consensus/protocols.ts';
-import { protocolName } from '../trace/model/protocols.ts';
+import { getProtocolName } from '../trace/model/protocols.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 
 /** Applies overrides in order, so later ones win. Use {@link findOptionsProblem} to validate the result. */
-export function withOverrides(
+export function applyOptionOverrides(
   base: ProtocolOptions,
   ...overrides: readonly (OptionOverrides | undefined)[]
 ): ProtocolOptions {
@@ -35,7 +35,7 @@ export function convertOptions(options: ProtocolOptions, from: ProtocolId, to: P
   if (from === to) return { options, leftOut: [] };
   const { resolve } = getProtocol(to).options;
   const usual = getProtocol(from).options.defaults as unknown as Readonly<Record<string, unknown>>;
-  const { known, foreign } = partitionOptions(options, to);
+  const { known, foreign } = splitOptionsByProtocolSupport(options, to);
   const leftOut = Object.entries(foreign).filter(
     ([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name]),
   );
@@ -43,7 +43,7 @@ export function convertOptions(options: ProtocolOptions, from: ProtocolId, to: P
 }
 
 /** Splits options into those that the protocol has (`known`) and those that it does not (`foreign`). */
-export function partitionOptions<Options extends object>(
+export function splitOptionsByProtocolSupport<Options extends object>(
   options: Options,
   protocol: ProtocolId,
 ): { readonly known: Options; readonly foreign: object } {
@@ -72,7 +72,7 @@ export function toOptionChanges(overrides: OptionOverrides): OptionChanges {
  * Returns the options that differ from `base`, which are the ones a scenario file must set on top of its
  * profile.
  */
-export function withoutDefaults(options: object, base: ProtocolOptions): object {
+export function omitDefaultOptions(options: object, base: ProtocolOptions): object {
   const usual = base as unknown as Readonly<Record<string, unknown>>;
   const known = Object.keys(optionsSchema.shape);
   return Object.fromEntries(
@@ -108,7 +108,7 @@ export function findOptionsProblem(
   const { forms, flaw } = getProtocol(protocol).options;
   const foreign = Object.keys(options).find((name) => !Object.hasOwn(forms, name));
   if (foreign !== undefined)
-    return { option: foreign, text: `${foreign} is not an option of ${protocolName(protocol)}` };
+    return { option: foreign, text: `${foreign} is not an option of ${getProtocolName(protocol)}` };
   const text = flaw(options, voters);
   // Attribute the error to the first option that the message mentions.
   if (text !== undefined)

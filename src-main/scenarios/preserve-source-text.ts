@@ -1,6 +1,6 @@
 /** Preserves the literal text of scalars that YAML would convert, such as `007` to 7 or `1.0` to 1. */
 import { isAlias, isMap, isPair, isScalar, Scalar, visit, type Document, type Pair } from 'yaml';
-import { isCallStringField } from './language/calls.ts';
+import { isClientKeyOrValueField } from './language/calls.ts';
 
 /**
  * A YAML scalar whose parsed value differs from its source text. The code that uses it decides which of the
@@ -31,7 +31,7 @@ export function preserveSourceText(document: Document, text: string): string {
     Alias(_, alias, path) {
       const shared = alias.resolve(document);
       const places = path.flatMap((node) => (isPair(node) && isScalar(node.key) ? [node.key.value] : []));
-      if (!isScalar(shared) || !isChanged(shared) || isCallStringField(places)) return;
+      if (!isScalar(shared) || !isChanged(shared) || isClientKeyOrValueField(places)) return;
       const { range } = alias;
       const own = new Scalar(shared.value);
       own.source = shared.source;
@@ -46,7 +46,9 @@ export function preserveSourceText(document: Document, text: string): string {
     Pair(_, { key, value }) {
       if (!isScalar(key) || !isMap(value)) return;
       for (const field of value.items) {
-        const typed = isCallStringField([key.value, nameOf(field)]) ? typedIn(document, field) : undefined;
+        const typed = isClientKeyOrValueField([key.value, nameOf(field)])
+          ? typedIn(document, field)
+          : undefined;
         if (typed === undefined) continue;
         const { range } = field.value as Scalar;
         field.value = typed;

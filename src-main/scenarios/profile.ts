@@ -3,9 +3,9 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
-import { convertOptions, findOptionsProblem, withOverrides } from './options.ts';
+import { convertOptions, findOptionsProblem, applyOptionOverrides } from './options.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
-import { resourceFolder } from '../runtime/resources.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError } from './text-file.ts';
 import { readYamlFile } from './yaml-file.ts';
 
@@ -46,14 +46,14 @@ export function resolveOptions(
   { protocol, options: base }: Pick<Profile, 'protocol' | 'options'>,
   ...overrides: readonly (OptionOverrides | undefined)[]
 ): ProtocolOptions {
-  const options = withOverrides(base, ...overrides);
+  const options = applyOptionOverrides(base, ...overrides);
   const flaw = findOptionsProblem(protocol, options);
   if (flaw !== undefined) throw new FileError(`These options are incompatible: ${flaw.text}.`);
   return options;
 }
 
 function folder(): string {
-  return path.join(resourceFolder(), 'profiles');
+  return path.join(getResourceFolder(), 'profiles');
 }
 
 /**
@@ -62,7 +62,7 @@ function folder(): string {
  */
 const DOCUMENTED = '-documented';
 
-export function profileNames(): string[] {
+export function listProfileNames(): string[] {
   return [...profiles().keys()];
 }
 
@@ -127,5 +127,5 @@ export function readProfile(name: string, protocol?: ProtocolId): ResolvedProfil
     const taken = protocol ?? profile.protocol;
     return { ...profile, protocol: taken, ...convertOptions(profile.options, profile.protocol, taken) };
   }
-  throw new FileError(`Unknown profile "${name}". Available profiles: ${profileNames().join(', ')}.`);
+  throw new FileError(`Unknown profile "${name}". Available profiles: ${listProfileNames().join(', ')}.`);
 }

@@ -4,8 +4,8 @@ import path from 'node:path';
 import { auditDisks } from '../cluster/audit.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster, type ClusterRunResult } from '../cluster/cluster.ts';
-import { MemoryLog, type NamedProcesses } from '../cluster/memory-log.ts';
-import type { ForkedStart } from '../cluster/restore-disks.ts';
+import { MemoryUsageTracker, type NamedProcesses } from '../cluster/memory-log.ts';
+import type { ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
@@ -18,14 +18,14 @@ import type { Scenario } from './scenario.ts';
 
 export type { ScenarioResult } from './evaluate-scenario.ts';
 
-export interface ScenarioRun {
+export interface ScenarioRunOptions {
   scenario: Scenario;
   header: RunHeader;
   options: ProtocolOptions;
   /** The bug to plant in every node. */
   bug?: PlantedBug;
   /** Set if the run is forked from a recorded run. The restored disks must already be in `folder`. */
-  fork?: ForkedStart;
+  fork?: ForkedRunInitialState;
   /** The folder for the nodes' disks and their spools (temporary event files). */
   folder: string;
   traceFile: string;
@@ -52,7 +52,7 @@ const OPERATION_MS = { min: 2_000, max: 20_000 };
  * election with a few split votes. It is capped because election timeouts may be set so high that they never
  * fire.
  */
-export function operationTimeoutMs(
+export function getOperationTimeoutMs(
   options: ProtocolOptions,
   { patience }: Pick<Scenario, 'patience'> = {},
 ): number {
@@ -66,10 +66,10 @@ export function operationTimeoutMs(
  * to a recording failure, provided that the trace can be closed. Rejects if the cluster cannot start or the
  * trace cannot be closed; the data recorded so far is kept.
  */
-export async function runScenario(run: ScenarioRun): Promise<ScenarioResult> {
+export async function runScenario(run: ScenarioRunOptions): Promise<ScenarioResult> {
   let processes: () => NamedProcesses = () => [];
   let auditPid: number | undefined;
-  const memory = new MemoryLog(() => [...processes(), ['audit', auditPid]]);
+  const memory = new MemoryUsageTracker(() => [...processes(), ['audit', auditPid]]);
   try {
     const { performed, verdict } = await record(run, true, (cluster) => {
       processes = () => cluster.processes;
@@ -82,10 +82,10 @@ export async function runScenario(run: ScenarioRun): Promise<ScenarioResult> {
 
 /** Evaluates a finished run on real processes from its closed trace and its disks. */
 export function evaluateProcessRun(
-  { scenario, traceFile, folder }: Pick<ScenarioRun, 'scenario' | 'traceFile' | 'folder'>,
+  { scenario, traceFile, folder }: Pick<ScenarioRunOptions, 'scenario' | 'traceFile' | 'folder'>,
   { faults: named, ...performed }: StepsOutcome,
   verdict: ClusterRunResult['verdict'],
-  memory: MemoryLog,
+  memory: MemoryUsageTracker,
   auditing: (pid: number | undefined) => void = () => undefined,
 ): Promise<ScenarioResult> {
   const judged = { scenario, traceFile, engine: 'process', named, ...performed, verdict } as const;
@@ -101,12 +101,12 @@ export function evaluateProcessRun(
  * Runs the scenario and closes its trace without evaluating it. Live checks are off, because they would
  * distort timing measurements. Rejects in the same cases as {@link runScenario}.
  */
-export async function recordScenario(run: ScenarioRun): Promise<StepsOutcome> {
+export async function recordScenario(run: ScenarioRunOptions): Promise<StepsOutcome> {
   return (await record(run, false)).performed;
 }
 
 async function record(
-  run: ScenarioRun,
+  run: ScenarioRunOptions,
   checked: boolean,
   onUp?: (cluster: RunningCluster) => void,
 ): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict'] }> {
@@ -121,7 +121,7 @@ async function record(
       options: run.options,
       folder: run.folder,
       traceFile: run.traceFile,
-      operationTimeoutMs: operationTimeoutMs(run.options, run.scenario),
+      operationTimeoutMs: getOperationTimeoutMs(run.options, run.scenario),
       ...(run.bug === undefined ? {} : { bug: run.bug }),
       ...(run.fork === undefined ? {} : { fork: run.fork }),
       ...(run.limits === undefined ? {} : { limits: run.limits }),

@@ -6,32 +6,32 @@ import path from 'node:path';
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
-import { readRunActivity } from '../node/audit/run-activity.ts';
+import { readWriteAndElectionHistory } from '../node/audit/run-activity.ts';
 import { SimulatedSpools } from '../simulation/spools.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
 import type { StepsOutcome } from './performing/run-steps.ts';
-import type { ScenarioRun } from './run-scenario.ts';
+import type { ScenarioRunOptions } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
-import { VirtualRun, type VirtualFork } from './virtual-run.ts';
+import { VirtualRun, type SimulatedForkCommand } from './virtual-run.ts';
 
 /** Progress of the work that follows the last step: writing the trace and checking it. */
-export interface FinishingProgress {
+export interface TraceFinalizationProgress {
   readonly phase: TraceBuildProgress['phase'] | CheckProgress['phase'];
   /** The fraction of the phase that is done, if known. */
   readonly share?: number;
 }
 
-export type SimulatedRun = Pick<
-  ScenarioRun,
+export type SimulatedRunOptions = Pick<
+  ScenarioRunOptions,
   'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal'
 > & {
   /** The virtual time after which the run is stopped, or the duration of a soak test. */
   readonly forMs?: number;
   /** The forks to apply, in time order. Each one changes the run from its time onwards. */
-  readonly forks?: readonly VirtualFork[];
-  readonly onProgress?: (progress: FinishingProgress) => void;
+  readonly forks?: readonly SimulatedForkCommand[];
+  readonly onProgress?: (progress: TraceFinalizationProgress) => void;
 };
 
 /** A simulated run whose trace has been written but not yet evaluated. */
@@ -44,8 +44,10 @@ export interface SimulatedTrace {
 }
 
 /** Simulates a scenario and evaluates it. Rejects if the trace cannot be written. */
-export async function runSimulated(run: SimulatedRun): Promise<ScenarioResult & { hash: string }> {
-  const recorded = await recordSimulated(run);
+export async function runSimulatedScenario(
+  run: SimulatedRunOptions,
+): Promise<ScenarioResult & { hash: string }> {
+  const recorded = await recordSimulatedScenario(run);
   return { ...(await evaluateSimulatedRun(recorded, run.onProgress)), hash: recorded.cluster.hash };
 }
 
@@ -53,7 +55,7 @@ export async function runSimulated(run: SimulatedRun): Promise<ScenarioResult & 
  * Simulates a scenario and writes its trace. Rejects if the trace cannot be written, or with a RangeError if
  * a fork is invalid.
  */
-export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace> {
+export async function recordSimulatedScenario(run: SimulatedRunOptions): Promise<SimulatedTrace> {
   const spoolFolder = path.join(run.folder, 'spool');
   mkdirSync(spoolFolder, { recursive: true });
   try {
@@ -90,7 +92,7 @@ export function evaluateSimulatedRun(
     { scenario, traceFile, engine: 'simulation', named, onChecking, ...performed },
     () => ({
       ...auditDisks(traceFile, cluster.disks),
-      ...readRunActivity(traceFile),
+      ...readWriteAndElectionHistory(traceFile),
     }),
   );
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
-import { linksBetweenGroups, parseLinkName, linkName } from '../trace/model/faults/links.ts';
+import { listLinksBetweenGroups, parseLinkName, formatLinkName } from '../trace/model/faults/links.ts';
 import { blocksMessages } from '../trace/model/faults/blocking.ts';
 
 /** The event kinds that {@link RunStateTracker} needs. */
@@ -99,11 +99,11 @@ export function findPartitionGroups(
 ): NodeId[][] | undefined {
   const groups = new Map<string, NodeId[]>();
   for (const node of nodes) {
-    const cutFrom = nodes.filter((other) => links.includes(linkName(node, other))).join(' ');
+    const cutFrom = nodes.filter((other) => links.includes(formatLinkName(node, other))).join(' ');
     groups.set(cutFrom, [...(groups.get(cutFrom) ?? []), node]);
   }
   const found = [...groups.values()];
-  const cuts = linksBetweenGroups(found, nodes);
+  const cuts = listLinksBetweenGroups(found, nodes);
   const isSame = cuts.length === links.length && cuts.every((cut) => links.includes(cut));
   return isSame ? found : undefined;
 }

@@ -5,18 +5,18 @@ import { z } from 'zod';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import { getProtocol, PROTOCOLS, type ProtocolId } from '../consensus/protocols.ts';
-import { PLANTED_BUGS, plantedBugsOf } from '../node/planted-bugs.ts';
-import { protocolName } from '../trace/model/protocols.ts';
+import { PLANTED_BUGS, listPlantedBugs } from '../node/planted-bugs.ts';
+import { getProtocolName } from '../trace/model/protocols.ts';
 import { WORKLOAD_FIELDS } from '../trace/model/workload.ts';
-import { toOptionChanges, findOptionsProblem, withOverrides } from './options.ts';
+import { toOptionChanges, findOptionsProblem, applyOptionOverrides } from './options.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
-import { profileNames, readProfile, type Profile } from './profile.ts';
+import { listProfileNames, readProfile, type Profile } from './profile.ts';
 import { durationSchema } from './language/durations.ts';
 import { validateSteps } from './language/validate-steps.ts';
 import { expectationSchema } from './language/expectation.ts';
-import { findUnsupportedByProtocol } from './language/unsupported-features.ts';
-import { isOpenEnded, flattenSteps, stepSchema, type ScenarioStep } from './language/step.ts';
-import { resourceFolder } from '../runtime/resources.ts';
+import { findStepUnsupportedByProtocol } from './language/unsupported-features.ts';
+import { leavesClusterRunning, flattenSteps, stepSchema, type ScenarioStep } from './language/step.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError, readText } from './text-file.ts';
 import { readStoredYaml, readYaml, readYamlFile, type ParsedYaml } from './yaml-file.ts';
 
@@ -36,9 +36,9 @@ export const scenarioSchema = z
         .int()
         .min(NODES_MIN, `a cluster has ${NODES_MIN} to ${NODES_MAX} nodes`)
         .max(NODES_MAX, `a cluster has ${NODES_MIN} to ${NODES_MAX} nodes`),
-      profile: z.string().refine((name) => profileNames().includes(name), {
+      profile: z.string().refine((name) => listProfileNames().includes(name), {
         error: ({ input }) =>
-          `unknown profile "${String(input)}"; available profiles: ${profileNames().join(', ')}`,
+          `unknown profile "${String(input)}"; available profiles: ${listProfileNames().join(', ')}`,
       }),
       /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
       protocol: z.enum(protocolIds, `the protocol must be ${protocolIds.join(' or ')}`).optional(),
@@ -77,7 +77,7 @@ export const scenarioSchema = z
     const flawed = validateSteps(scenario.cluster.nodes, scenario.steps, scenario.expect);
     if (flawed !== undefined)
       context.addIssue({ code: 'custom', path: [...flawed.path], message: flawed.message });
-    if (profileNames().includes(scenario.cluster.profile)) checkProtocol(scenario, context);
+    if (listProfileNames().includes(scenario.cluster.profile)) checkProtocol(scenario, context);
     const { clients, perSecond } = scenario.workload;
     if (perSecond !== undefined && clients === 0 && !flattenSteps(scenario.steps).some(setsClients))
       context.addIssue({
@@ -85,7 +85,7 @@ export const scenarioSchema = z
         path: ['workload', 'perSecond'],
         message: 'perSecond requires at least one client, as in { clients: 8, perSecond: 800 }',
       });
-    if (isOpenEnded(scenario.steps)) {
+    if (leavesClusterRunning(scenario.steps)) {
       context.addIssue({
         code: 'custom',
         path: ['steps', scenario.steps.length - 1],
@@ -113,17 +113,17 @@ function checkProtocol(
   const report = (path: PropertyKey[], message: string): void => {
     context.addIssue({ code: 'custom', path, message });
   };
-  const flaw = findOptionsProblem(protocol, withOverrides(profile.options, options), cluster.nodes);
+  const flaw = findOptionsProblem(protocol, applyOptionOverrides(profile.options, options), cluster.nodes);
   if (flaw !== undefined) return report(['cluster', 'options', flaw.option], flaw.text);
-  if (bug !== undefined && !plantedBugsOf(protocol).includes(bug))
-    return report(['bug'], unsupportedBugMessage(protocol, bug));
-  const lacking = findUnsupportedByProtocol(protocol, { steps, expect });
+  if (bug !== undefined && !listPlantedBugs(protocol).includes(bug))
+    return report(['bug'], formatUnsupportedBugMessage(protocol, bug));
+  const lacking = findStepUnsupportedByProtocol(protocol, { steps, expect });
   if (lacking !== undefined) return report([...lacking.path], lacking.message);
   checkOptionSteps(profile, options, steps, context);
 }
 
-export function unsupportedBugMessage(protocol: ProtocolId, bug: string): string {
-  return `${protocolName(protocol)} does not support the planted bug ${bug}; available bugs: ${plantedBugsOf(protocol).join(', ')}`;
+export function formatUnsupportedBugMessage(protocol: ProtocolId, bug: string): string {
+  return `${getProtocolName(protocol)} does not support the planted bug ${bug}; available bugs: ${listPlantedBugs(protocol).join(', ')}`;
 }
 
 /**
@@ -137,7 +137,7 @@ function checkOptionSteps(
   context: z.RefinementCtx,
 ): void {
   const rules = getProtocol(protocol).options;
-  let options = withOverrides(base, overrides);
+  let options = applyOptionOverrides(base, overrides);
   for (const [at, step] of steps.entries()) {
     if (step.options === undefined) continue;
     const changes = toOptionChanges(step.options);
@@ -182,11 +182,11 @@ function written({ value, text }: ParsedYaml<Scenario>): ScenarioWithText {
   return { scenario: value, text };
 }
 
-export interface ShippedScenario extends ScenarioWithText {
+export interface BuiltInScenario extends ScenarioWithText {
   readonly name: string;
 }
 
-export function shippedScenarios(): ShippedScenario[] {
+export function listBuiltInScenarios(): BuiltInScenario[] {
   return namesIn('').map(loadShipped);
 }
 
@@ -194,7 +194,7 @@ export function shippedScenarios(): ShippedScenario[] {
  * Returns the scenarios that trigger the planted bugs, named `bugs/ID`. If a protocol needs different steps
  * (basic Paxos has no elections, for example), they are in `bugs/PROTOCOL-ID`.
  */
-export function bugScenarios(): ShippedScenario[] {
+export function listPlantedBugScenarios(): BuiltInScenario[] {
   return namesIn('bugs/').map(loadShipped);
 }
 
@@ -226,12 +226,12 @@ function namesIn(within: 'bugs/' | ''): string[] {
     .map((file) => `${within}${file.slice(0, -'.yaml'.length)}`);
 }
 
-function loadShipped(name: string): ShippedScenario {
+function loadShipped(name: string): BuiltInScenario {
   return { name, ...readScenario(path.join(scenarioFolder(), `${name}.yaml`)) };
 }
 
 function scenarioFolder(): string {
-  return path.join(resourceFolder(), 'scenarios');
+  return path.join(getResourceFolder(), 'scenarios');
 }
 
 /**
@@ -239,7 +239,7 @@ function scenarioFolder(): string {
  *
  * @param protocol The protocol to run with. A bug scenario may have a variant for that protocol.
  */
-export function shippedScenario(name: string, protocol?: string): ShippedScenario {
+export function loadBuiltInScenario(name: string, protocol?: string): BuiltInScenario {
   const names = namesIn(name.startsWith('bugs/') ? 'bugs/' : '');
   const own = name.replace('bugs/', `bugs/${protocol}-`);
   const found = [own, name].find((one) => names.includes(one));

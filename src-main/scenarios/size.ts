@@ -13,10 +13,10 @@ export function parseSize(text: string): number | undefined {
   return Math.round(Number(number) * (binary === '' ? 1_000 : 1_024) ** (UNITS.indexOf(unit) + 1));
 }
 
-export const sizeInput = z.string('expected a size such as 750 MB');
+export const sizeInputSchema = z.string('expected a size such as 750 MB');
 
 /** The schema for a size in a file. Parses to bytes. */
-export const sizeSchema = sizeInput.transform((text, context) => {
+export const byteSizeSchema = sizeInputSchema.transform((text, context) => {
   const bytes = parseSize(text);
   if (bytes !== undefined) return bytes;
   context.addIssue({

@@ -5,17 +5,21 @@ import type { PlantedBug } from '../node/planted-bugs.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
 import type { SimulatedEnvironment, ForkOrigin } from '../simulation/schedule/schedule.ts';
-import { eventId, type TraceEvent } from '../trace/model/events.ts';
-import { isNotable, NOTABLE_KINDS } from '../trace/model/notable.ts';
-import { initialState, reduce, STATE_KINDS } from '../trace/model/reducer.ts';
+import { formatEventId, type TraceEvent } from '../trace/model/events.ts';
+import { isNotable, NOTABLE_EVENT_KINDS } from '../trace/model/notable.ts';
+import {
+  createInitialClusterState,
+  reduceClusterState,
+  STATE_CHANGING_EVENT_KINDS,
+} from '../trace/model/reducer.ts';
 import { LiveState, type ObservedSnapshot } from '../control/live-state.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
-import { REPLACED_BY_FORK } from './performing/step-run-config.ts';
-import { isSoak } from './performing/soak.ts';
-import { operationTimeoutMs } from './run-scenario.ts';
+import { ABORT_REASON_REPLACED_BY_FORK } from './performing/step-run-config.ts';
+import { isSoakTest } from './performing/soak.ts';
+import { getOperationTimeoutMs } from './run-scenario.ts';
 import { readStoredScenario, type Scenario } from './scenario.ts';
-import { withBug } from './with-bug.ts';
+import { replacePlantedBug } from './with-bug.ts';
 import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 
 export interface VirtualRunPlan {
@@ -32,11 +36,11 @@ export interface VirtualRunPlan {
   /** The virtual time after which the run is stopped, or the duration of a soak test. */
   readonly forMs?: number;
   /** The forks to apply, in time order. Each one changes the run from its time onwards. */
-  readonly forks?: readonly VirtualFork[];
+  readonly forks?: readonly SimulatedForkCommand[];
 }
 
 /** The changes that a fork makes to a run. Recorded as the command of an operator event. */
-export interface VirtualFork {
+export interface SimulatedForkCommand {
   readonly kind: 'fork';
   readonly from: ForkOrigin;
   readonly options?: OptionChanges;
@@ -89,10 +93,16 @@ export class VirtualRun {
     this.#onEvent = onEvent;
     const { nodes, protocol = 'raft', options, seed, environment } = plan;
     const bug = SIMULATED_BUGS.find((known) => known === plan.bug);
-    this.#seen = { atNs: 0, state: initialState(nodes), notable: [] };
+    this.#seen = { atNs: 0, state: createInitialClusterState(nodes), notable: [] };
     this.cluster = new SimulatedCluster(
       {
-        ...{ nodes, protocol, options, seed, operationTimeoutMs: operationTimeoutMs(options, plan.scenario) },
+        ...{
+          nodes,
+          protocol,
+          options,
+          seed,
+          operationTimeoutMs: getOperationTimeoutMs(options, plan.scenario),
+        },
         ...(bug === undefined ? {} : { bug }),
         ...(environment === undefined ? {} : { environment }),
       },
@@ -166,8 +176,8 @@ export class VirtualRun {
       () => (part.isOver = true),
       () => (part.isOver = true),
     );
-    if (!isSoak(scenario.steps)) this.#endAfter(forMs);
-    before?.ended.abort(REPLACED_BY_FORK);
+    if (!isSoakTest(scenario.steps)) this.#endAfter(forMs);
+    before?.ended.abort(ABORT_REASON_REPLACED_BY_FORK);
   }
 
   #endAfter(ms: number | undefined): void {
@@ -177,7 +187,7 @@ export class VirtualRun {
   }
 
   /** Applies a fork at the current time. Throws a RangeError if its options are invalid. */
-  #applyFork(fork: VirtualFork): void {
+  #applyFork(fork: SimulatedForkCommand): void {
     if (this.#part?.isOver !== false) return;
     this.#isWoken = true;
     this.#forked++;
@@ -189,7 +199,7 @@ export class VirtualRun {
     if (options !== undefined)
       this.cluster.setOptions(options, this.cluster.recordOperator({ kind: 'set-options', options }, ORIGIN));
     if (scenario !== undefined)
-      this.#begin(withBug(readStoredScenario('fork', scenario), this.#plan.bug ?? 'none'), forMs);
+      this.#begin(replacePlantedBug(readStoredScenario('fork', scenario), this.#plan.bug ?? 'none'), forMs);
     else if (forMs !== undefined) this.#endAfter(forMs);
   }
 
@@ -217,10 +227,10 @@ export class VirtualRun {
 
   #take(event: TraceEvent): void {
     this.#onEvent(event);
-    const isNotableEvent = NOTABLE_KINDS.has(event.kind) && isNotable(event);
-    if (isNotableEvent) this.#seen.notable.push({ id: eventId(event), event, text: '' });
-    if (!isNotableEvent && !STATE_KINDS.has(event.kind)) return;
-    reduce(this.#seen.state, event);
+    const isNotableEvent = NOTABLE_EVENT_KINDS.has(event.kind) && isNotable(event);
+    if (isNotableEvent) this.#seen.notable.push({ id: formatEventId(event), event, text: '' });
+    if (!isNotableEvent && !STATE_CHANGING_EVENT_KINDS.has(event.kind)) return;
+    reduceClusterState(this.#seen.state, event);
     this.#hasChanges = true;
   }
 }

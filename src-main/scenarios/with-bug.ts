@@ -9,7 +9,7 @@ export const BUG_CHOICES: readonly (PlantedBug | 'none')[] = [...PLANTED_BUGS, '
  * Returns the scenario with a different planted bug. With `none`, the expected findings are replaced by
  * `noFinding`.
  */
-export function withBug(scenario: Scenario, bug: PlantedBug | 'none' | undefined): Scenario {
+export function replacePlantedBug(scenario: Scenario, bug: PlantedBug | 'none' | undefined): Scenario {
   if (bug === undefined || bug === scenario.bug) return scenario;
   if (bug !== 'none') return { ...scenario, bug };
   const { bug: planted, ...sound } = scenario;

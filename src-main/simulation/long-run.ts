@@ -15,7 +15,7 @@ import {
   generateLinkFaults,
   generatePartition,
   generatePause,
-  generateSlowDisk,
+  generateSlowDiskFault,
   type FaultGenerationContext,
 } from './schedule/generate-faults.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule/schedule.ts';
@@ -88,7 +88,7 @@ function generateActions(setting: FaultGenerationContext, untilNs: number): Sche
     generateKill,
     generateKill,
     generatePause,
-    generateSlowDisk,
+    generateSlowDiskFault,
   ];
   const actions: ScheduleAction[] = [];
   for (let atNs = 2e9; atNs < untilNs; atNs += Math.round(dice.between(0.8, 2.5) * 1e9))

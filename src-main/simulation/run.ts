@@ -1,12 +1,12 @@
 /** Simulates one schedule (a plan of client calls and faults) to completion and returns the result. */
-import { createChecks } from '../checks/model/checks.ts';
+import { createInvariantChecker } from '../checks/model/checks.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import type { EventHead, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
-import type { RunFinding } from './engine/finding.ts';
-import { LivenessChecker, PROBE_CLIENT } from './engine/stable-liveness.ts';
+import type { EventHeader, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
+import type { SimulationViolation } from './engine/finding.ts';
+import { LivenessChecker, LIVENESS_PROBE_CLIENT_ID } from './engine/stable-liveness.ts';
 import { Simulation } from './engine/simulation.ts';
 import { beginStablePhase } from './engine/stable-phase.ts';
-import type { Schedule, StablePhase } from './schedule/schedule.ts';
+import type { Schedule, LivenessCheckPhase } from './schedule/schedule.ts';
 
 export interface RunResult {
   /** A hash over the content of all events, in order. */
@@ -15,7 +15,7 @@ export interface RunResult {
   readonly messages: number;
   readonly events: number;
   /** The first rule violation, which ended the run, or undefined if there was none. */
-  readonly finding: RunFinding | undefined;
+  readonly finding: SimulationViolation | undefined;
   readonly endedNs: Nanoseconds;
 }
 
@@ -31,10 +31,10 @@ export function runSchedule(schedule: Schedule, keep?: (event: TraceEvent) => vo
 class Run {
   readonly #schedule: Schedule;
   readonly #keep: ((event: TraceEvent) => void) | undefined;
-  readonly #checks: ReturnType<typeof createChecks>;
+  readonly #checks: ReturnType<typeof createInvariantChecker>;
   readonly #simulation: Simulation;
   #liveness: LivenessChecker | undefined;
-  #finding: RunFinding | undefined;
+  #finding: SimulationViolation | undefined;
   #endsNs: Nanoseconds;
 
   constructor(schedule: Schedule, keep: ((event: TraceEvent) => void) | undefined) {
@@ -42,8 +42,8 @@ class Run {
     this.#keep = keep;
     this.#endsNs = schedule.untilNs;
     const { protocol, options } = schedule;
-    this.#checks = createChecks({ facts: { protocol, ...options } });
-    const take = (payload: EventPayload, head: EventHead): void => this.#take(payload, head);
+    this.#checks = createInvariantChecker({ facts: { protocol, ...options } });
+    const take = (payload: EventPayload, head: EventHeader): void => this.#take(payload, head);
     this.#simulation = new Simulation(schedule, take, (node, error, at) => {
       const text = `${node}: ${getErrorMessage(error)}`;
       this.#finding ??= { rule: 'replica-failed', atNs: this.#simulation.timeline.nowNs, text, events: [at] };
@@ -69,7 +69,7 @@ class Run {
     return { hash, messages: delivered, events, finding, endedNs: timeline.nowNs };
   }
 
-  #take(payload: EventPayload, head: EventHead): void {
+  #take(payload: EventPayload, head: EventHeader): void {
     this.#keep?.({ ...head, ...payload });
     this.#liveness?.feed(payload, head);
     if (!this.#checks.wants(payload)) return;
@@ -77,7 +77,7 @@ class Run {
     if (this.#checks.findings.length > 0) this.#finding ??= this.#checks.findings[0];
   }
 
-  #finish(nowNs: Nanoseconds): RunFinding | undefined {
+  #finish(nowNs: Nanoseconds): SimulationViolation | undefined {
     this.#finding ??= this.#liveness?.finish(nowNs);
     if (this.#finding !== undefined) return this.#finding;
     this.#checks.finish(nowNs);
@@ -105,15 +105,15 @@ class Run {
    * Adds a client that writes during the final phase of the run, so that the liveness check has commits to
    * observe.
    */
-  #probe({ settleWithinNs, calmNs, probeNs }: StablePhase, healthy: readonly string[]): void {
+  #probe({ settleWithinNs, calmNs, probeNs }: LivenessCheckPhase, healthy: readonly string[]): void {
     const calls = Math.ceil((settleWithinNs + calmNs) / probeNs);
     const plan = {
-      id: PROBE_CLIENT,
+      id: LIVENESS_PROBE_CLIENT_ID,
       calls: Array.from({ length: calls }, (_, at) => ({
         number: at + 1,
         afterNs: probeNs,
         call: 'put' as const,
-        key: PROBE_CLIENT,
+        key: LIVENESS_PROBE_CLIENT_ID,
         read: 'log' as const,
       })),
       attemptNs: this.#schedule.options.electionTimeoutMs.max * 1e6,

@@ -3,13 +3,13 @@
  * actions and client calls, and shortens the run. The result must still violate the same rule.
  */
 import type { OperationId } from '../consensus/replica.ts';
-import type { RunFinding } from './engine/finding.ts';
+import type { SimulationViolation } from './engine/finding.ts';
 import { runSchedule } from './run.ts';
 import type { ScheduleAction, ClientPlan, LinkQuality, PlannedCall, Schedule } from './schedule/schedule.ts';
 
 export interface ShrinkResult {
   readonly schedule: Schedule;
-  readonly finding: RunFinding;
+  readonly finding: SimulationViolation;
   /** The number of schedules that were run while shrinking. */
   readonly runs: number;
 }
@@ -19,7 +19,7 @@ type Item = { readonly action: ScheduleAction } | { readonly operation: Operatio
 
 const RUNS_MAX = 600;
 
-export function shrinkSchedule(schedule: Schedule, finding: RunFinding): ShrinkResult {
+export function shrinkSchedule(schedule: Schedule, finding: SimulationViolation): ShrinkResult {
   const search = new Search(schedule, finding);
   for (;;) {
     const before = search.size;
@@ -34,10 +34,10 @@ export function shrinkSchedule(schedule: Schedule, finding: RunFinding): ShrinkR
 
 class Search {
   schedule: Schedule;
-  finding: RunFinding;
+  finding: SimulationViolation;
   runs = 0;
 
-  constructor(schedule: Schedule, finding: RunFinding) {
+  constructor(schedule: Schedule, finding: SimulationViolation) {
     this.schedule = schedule;
     this.finding = finding;
   }

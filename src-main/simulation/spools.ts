@@ -3,7 +3,7 @@
  * a new file after each restart.
  */
 import type { TraceEvent } from '../trace/model/events.ts';
-import { eventId } from '../trace/model/events.ts';
+import { formatEventId } from '../trace/model/events.ts';
 import { SpoolWriter } from '../trace/spool/writer.ts';
 
 /** The maximum number of events in one frame (batch) of a spool file. */
@@ -41,7 +41,7 @@ export class SimulatedSpools {
     spool.step = step;
     spool.waiting++;
     const head = spool.writer.record(payload, step, cause, atNs);
-    if (head.seq !== seq) throw new Error(`${eventId(event)} would be spooled as number ${head.seq}`);
+    if (head.seq !== seq) throw new Error(`${formatEventId(event)} would be spooled as number ${head.seq}`);
   }
 
   close(): void {

@@ -4,7 +4,7 @@ import type { RunHeader } from '../trace/trace-messages.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { writeFindings } from '../trace/findings.ts';
 import { openDatabase } from '../trace/sqlite.ts';
-import type { RunFinding } from './engine/finding.ts';
+import type { SimulationViolation } from './engine/finding.ts';
 import { runSchedule, type RunResult } from './run.ts';
 import type { Schedule } from './schedule/schedule.ts';
 import { SimulatedSpools } from './spools.ts';
@@ -37,7 +37,7 @@ export async function writeSimulatedTrace(
   }
 }
 
-function writeFinding(file: string, { rule, atNs, text, events }: RunFinding): void {
+function writeFinding(file: string, { rule, atNs, text, events }: SimulationViolation): void {
   const database = openDatabase(file);
   try {
     writeFindings(database, [{ rule, atNs, event: events.at(-1) ?? null, text, events }]);

@@ -3,7 +3,7 @@
  * created, or that a forked run inherited, are linked into a tree by their chain hashes (the hash of the log
  * up to an entry). A node's log is the branch that ends in its last entry.
  */
-import { chainHash, EMPTY_LOG_HASH } from '../consensus/chain-hash.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, Term } from '../consensus/replica.ts';
 
 export interface HashedEntry extends Entry {
@@ -90,7 +90,7 @@ export function* hashEntries(
 ): Generator<HashedEntry> {
   let hash = before;
   for (const entry of expandEntryBatch(first, term, entries)) {
-    hash = chainHash(hash, entry);
+    hash = extendChainHash(hash, entry);
     yield { ...entry, hash };
   }
 }
@@ -108,7 +108,7 @@ export function* expandEntryBatch(
 }
 
 /** Returns the whole log that ends in `tip`. Entry i is at position i − 1. */
-export function logEndingAt(tip: EntryTreeNode): readonly HashedEntry[] {
+export function collectLogEndingAt(tip: EntryTreeNode): readonly HashedEntry[] {
   const branch: HashedEntry[] = [];
   for (let entry: EntryTreeNode | undefined = tip; entry !== undefined; entry = entry.before)
     branch[entry.index - 1] = entry;

@@ -1,7 +1,7 @@
 /** Reconstructs the logs that a forked run started with, from its `inherited` events. Pure. */
 import { KeyValueStore } from '../consensus/kv/store.ts';
 import type { Entry } from '../consensus/replica.ts';
-import { logEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts';
+import { collectLogEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts';
 import type { EventPayload, TraceEvent } from './model/events.ts';
 import { parseRecordedCommand, type CommittedPrefix } from './model/parse-recorded-command.ts';
 
@@ -61,7 +61,7 @@ export class InheritedEntries {
 
   #committedTo({ index, hash }: CommittedPrefix): readonly Entry[] | undefined {
     const tip = this.#tree.find(index, hash);
-    if (tip !== undefined) return logEndingAt(tip);
+    if (tip !== undefined) return collectLogEndingAt(tip);
     const log = this.#unchained.filter((entry) => entry.index <= index);
     log.sort((left, right) => left.index - right.index);
     return log.length === index && log.every((entry, at) => entry.index === at + 1) ? log : undefined;

@@ -1,5 +1,5 @@
 /** Reads fields from the `run` row of a trace. */
-import { readQuorums, type Quorums } from './model/quorums.ts';
+import { readQuorums, type QuorumSizes } from './model/quorums.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
 /** Returns the protocol id. An external trace may name an unknown protocol. */
@@ -8,7 +8,7 @@ export function readRunProtocol(database: SqliteDatabase): string {
 }
 
 /** Returns the run's quorum sizes, or majorities if its options cannot be read. */
-export function readRunQuorums(database: SqliteDatabase): Quorums {
+export function readRunQuorums(database: SqliteDatabase): QuorumSizes {
   return readQuorums(readRunOptions(database));
 }
 

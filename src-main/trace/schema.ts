@@ -242,14 +242,16 @@ export const SCHEMA_STATEMENTS: readonly string[] = [
  * comes first, and each is a multiple of the previous one. A chart bucket with a round width (1, 2 or 5 times
  * a power of ten) covers at most two slots, so a view reads only a few hundred rows.
  */
-export const DENSITY_SLOTS_NS: readonly number[] = [
+export const DENSITY_SLOT_WIDTHS_NS: readonly number[] = [
   1e6, 5e6, 1e7, 5e7, 1e8, 5e8, 1e9, 5e9, 1e10, 5e10, 1e11, 5e11,
 ];
 /**
  * The time slot widths for counts of messages per link, operations and timeline markers. These need no slots
  * below 10 ms, because a view that is zoomed in that far can read the individual rows.
  */
-export const COARSE_SLOTS_NS: readonly number[] = DENSITY_SLOTS_NS.filter((widthNs) => widthNs >= 1e7);
+export const COARSE_SLOT_WIDTHS_NS: readonly number[] = DENSITY_SLOT_WIDTHS_NS.filter(
+  (widthNs) => widthNs >= 1e7,
+);
 
 /** The number of time slots needed to draw a whole run at screen resolution. */
 const SLOTS_SEEN = 8_000;
@@ -258,15 +260,15 @@ const SLOTS_SEEN = 8_000;
  * Returns the narrowest slot width that is kept for the whole run when detailed events are discarded. It
  * grows with the run's duration.
  */
-export function retainedSlotWidthNs(durationNs: number): number {
-  return DENSITY_SLOTS_NS.findLast((widthNs) => durationNs / widthNs >= SLOTS_SEEN) ?? 0;
+export function getRetainedSlotWidthNs(durationNs: number): number {
+  return DENSITY_SLOT_WIDTHS_NS.findLast((widthNs) => durationNs / widthNs >= SLOTS_SEEN) ?? 0;
 }
 
 /**
  * Thresholds that classify messages by time in flight. A slow message can overlap a time range long after it
  * was sent, so each class is queried separately.
  */
-export const MESSAGE_SPANS_NS: readonly number[] = [50_000_000, 5_000_000_000];
+export const MESSAGE_DELAY_THRESHOLDS_NS: readonly number[] = [50_000_000, 5_000_000_000];
 
 /**
  * Creates the tables in an empty file. `application_id` is set last, because it marks the file as a trace.
@@ -290,12 +292,12 @@ export function dropDeferredIndexes(database: SqliteDatabase): void {
 }
 
 export function createDeferredIndexes(database: SqliteDatabase): void {
-  const objects = expectedSchemaObjects();
+  const objects = getExpectedSchemaObjects();
   for (const name of DEFERRED) database.exec(objects.get(name) ?? '');
 }
 
 /** Returns the names of all tables in a trace. */
-export function tableNames(): string[] {
+export function listTableNames(): string[] {
   return SCHEMA_STATEMENTS.flatMap((statement) => /^CREATE TABLE (\w+)/.exec(statement)?.[1] ?? []);
 }
 
@@ -312,6 +314,6 @@ export function indexStatementsByName(statements: readonly string[]): Map<string
 }
 
 /** Maps the name of each table and index in the current schema to its statement. */
-export function expectedSchemaObjects(): Map<string, string> {
+export function getExpectedSchemaObjects(): Map<string, string> {
   return indexStatementsByName(SCHEMA_STATEMENTS);
 }

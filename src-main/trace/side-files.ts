@@ -4,10 +4,10 @@
  */
 import { rmSync } from 'node:fs';
 
-export const SIDE_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
+export const SQLITE_SIDE_FILE_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
 
 export function removeSideFiles(traceFile: string): void {
-  for (const suffix of SIDE_SUFFIXES) rmSync(traceFile + suffix, { force: true });
+  for (const suffix of SQLITE_SIDE_FILE_SUFFIXES) rmSync(traceFile + suffix, { force: true });
 }
 
 /**

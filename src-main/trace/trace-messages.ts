@@ -5,7 +5,7 @@
 import type { NodeId } from '../consensus/replica.ts';
 import type { Coverage } from './model/coverage.ts';
 import type { Nanoseconds, SourceId } from './model/events.ts';
-import type { RecordedSnapshot } from './model/live-snapshot.ts';
+import type { RecorderStatusSnapshot } from './model/live-snapshot.ts';
 import type { QueryName, QueryParams } from './model/queries.ts';
 import type { BookmarkChange, NewFinding } from './model/rows.ts';
 
@@ -66,7 +66,7 @@ export interface RetentionPolicy {
  * The first message to a recorder. A recorder that is restarted on the same folder resumes where the trace
  * ends.
  */
-export interface RecorderStart {
+export interface RecorderStartMessage {
   kind: 'start';
   traceFile: string;
   spoolFolder: string;
@@ -84,16 +84,16 @@ export interface RecorderStart {
  * Sent instead of `start` to recover an interrupted run: record what remains in its spools, close the trace
  * as truncated, and exit.
  */
-export interface RecorderRecover {
+export interface RecorderRecoverMessage {
   kind: 'fold';
   traceFile: string;
   spoolFolder: string;
   /** Why the trace was not closed, if known. */
   reason?: string;
 }
-export type ToRecorder =
-  | RecorderStart
-  | RecorderRecover
+export type MessageToRecorder =
+  | RecorderStartMessage
+  | RecorderRecoverMessage
   /**
    * Requests live snapshots, at most `hz` per second. The next snapshot is sent only after `snapshotTaken`
    * has acknowledged the previous one. A rate of 0 stops them.
@@ -114,9 +114,9 @@ export type ToRecorder =
    * the trace as complete (or as truncated, if a limit was reached), send `closed` and exit.
    */
   | { kind: 'close'; reason: string };
-export type FromRecorder =
+export type MessageFromRecorder =
   | { kind: 'ready' }
-  | { kind: 'snapshot'; snapshot: RecordedSnapshot }
+  | { kind: 'snapshot'; snapshot: RecorderStatusSnapshot }
   /** The reply to `bookmark`. `error` is set if the edit failed. */
   | { kind: 'bookmarked'; id: number; error?: string }
   /**
@@ -136,25 +136,25 @@ export type FromRecorder =
   | { kind: 'resigned' }
   | { kind: 'failed'; error: string };
 
-export interface ReaderStart {
+export interface ReaderStartMessage {
   kind: 'start';
   traceFile: string;
   /** True if the trace is external and therefore untrusted. */
   foreign?: boolean;
 }
 /** Sent instead of `start` to verify the whole file, report the result and exit. */
-export interface ReaderVerify {
+export interface ReaderVerifyMessage {
   kind: 'verify';
   traceFile: string;
-  part: VerifiedPart;
+  part: VerificationScope;
 }
 /** What to verify: SQLite's page structure (`pages`), or the shape of the rows (`forms`). */
-export type VerifiedPart = 'pages' | 'forms';
-export type ToReader =
-  | ReaderStart
-  | ReaderVerify
+export type VerificationScope = 'pages' | 'forms';
+export type MessageToReader =
+  | ReaderStartMessage
+  | ReaderVerifyMessage
   | { [Q in QueryName]: { kind: 'query'; id: number; query: Q; params: QueryParams<Q> } }[QueryName];
-export type FromReader =
+export type MessageFromReader =
   | { kind: 'ready' }
   /**
    * The file is not a trace, is corrupt, or is from a later version. `error` names the file and says what to
@@ -176,7 +176,7 @@ export type FromReader =
   | { kind: 'verified'; problems: string[] };
 
 /** The only message to a writer process, which modifies a finished trace, replies and exits. */
-export type ToWriter =
+export type MessageToWriter =
   | ({
       traceFile: string;
       /** The id of the run that the file must contain. */
@@ -187,7 +187,7 @@ export type ToWriter =
     ))
   /** Migrates an external trace from an earlier version, in place. */
   | { kind: 'migrate'; traceFile: string };
-export type FromWriter = { kind: 'done' } | { kind: 'refused'; error: string };
+export type MessageFromWriter = { kind: 'done' } | { kind: 'refused'; error: string };
 
 /**
  * Returns the name of a spool file: `<source>-<incarnation>.spool`. Later parts end in `.2.spool`, `.3.spool`

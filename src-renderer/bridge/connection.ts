@@ -1,4 +1,4 @@
-import type { LabBridge } from '../../src-main/api/index.ts';
+import type { BackendBridge } from '../../src-main/api/index.ts';
 
 /**
  * `connecting` is the first attempt. `lost` means that the connection closed and the bridge is reconnecting.
@@ -6,7 +6,7 @@ import type { LabBridge } from '../../src-main/api/index.ts';
 export type ConnectionState = 'connecting' | 'connected' | 'lost';
 
 /** The API through which the UI calls the backend, together with the state of the connection. */
-export interface WindowBridge extends LabBridge {
+export interface BackendConnection extends BackendBridge {
   readonly connection: ConnectionState;
   onConnection(listener: (state: ConnectionState) => void): () => void;
 }

@@ -1,12 +1,18 @@
-import type { LabBridge, RunId, StreamSnapshot, WindowFile, WindowReport } from '../../src-main/api/index.ts';
-import { parseLabResponse } from './parse-response.ts';
-import type { WindowBridge } from './connection.ts';
+import type {
+  BackendBridge,
+  RunId,
+  StreamSnapshot,
+  BrowserFile,
+  GeneratedReport,
+} from '../../src-main/api/index.ts';
+import { parseBackendResponse } from './parse-response.ts';
+import type { BackendConnection } from './connection.ts';
 
-/** The API that the preload script exposes: a `LabBridge` whose responses and snapshots are JSON strings. */
-interface PreloadBridge extends Omit<LabBridge, 'call' | 'subscribe' | 'openFile' | 'saveReport'> {
+/** The API that the preload script exposes: a `BackendBridge` whose responses and snapshots are JSON strings. */
+interface PreloadBridge extends Omit<BackendBridge, 'call' | 'subscribe' | 'openFile' | 'saveReport'> {
   call(method: string, params: object): Promise<string>;
-  openFile(file: WindowFile, ...more: WindowFile[]): Promise<string>;
-  saveReport(report: WindowReport): Promise<string>;
+  openFile(file: BrowserFile, ...more: BrowserFile[]): Promise<string>;
+  saveReport(report: GeneratedReport): Promise<string>;
   subscribe(
     stream: string,
     params: object,
@@ -26,16 +32,16 @@ declare global {
  * Creates the backend connection for the desktop app. It lasts as long as the app window, so it never reports
  * a lost connection.
  */
-export function createDesktopBridge(lab: PreloadBridge): WindowBridge {
+export function createDesktopBridge(lab: PreloadBridge): BackendConnection {
   return {
     host: lab.host,
     connection: 'connected',
-    call: async (method, params) => parseLabResponse(await lab.call(method, params)) as never,
+    call: async (method, params) => parseBackendResponse(await lab.call(method, params)) as never,
     subscribe: (stream, params, onSnapshot, onEnd) =>
       lab.subscribe(
         stream,
         params,
-        (json) => onSnapshot(parseLabResponse(json) as StreamSnapshot<typeof stream>),
+        (json) => onSnapshot(parseBackendResponse(json) as StreamSnapshot<typeof stream>),
         onEnd,
       ),
     openFile: async (file, ...more) => JSON.parse(await lab.openFile(file, ...more)) as { runId: RunId },

@@ -1,11 +1,11 @@
-import type { WindowFile } from '../../src-main/api/index.ts';
-import type { WindowBridge } from './connection.ts';
+import type { BrowserFile } from '../../src-main/api/index.ts';
+import type { BackendConnection } from './connection.ts';
 import { createDesktopBridge } from './desktop.ts';
 import { downloadFile } from './download.ts';
 import { SocketBridge } from './socket.ts';
-import type { Socket } from './socket.ts';
+import type { WebSocketLike } from './socket.ts';
 
-export type { ConnectionState, WindowBridge } from './connection.ts';
+export type { ConnectionState, BackendConnection } from './connection.ts';
 
 const HIDDEN_ACK_MS = 1_000;
 
@@ -13,14 +13,14 @@ const HIDDEN_ACK_MS = 1_000;
  * Connects the UI to the backend: through the preload API in the desktop app, or else through a WebSocket to
  * the server that served the page.
  */
-export function openBridge(): WindowBridge {
+export function openBridge(): BackendConnection {
   return window.quorumLab ? createDesktopBridge(window.quorumLab) : socketBridge(window.location);
 }
 
-function socketBridge(location: Location): WindowBridge {
+function socketBridge(location: Location): BackendConnection {
   const url = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/api`;
   return new SocketBridge({
-    openSocket: () => new WebSocket(url) as Socket,
+    openSocket: () => new WebSocket(url) as WebSocketLike,
     upload,
     download: (name, html) => downloadFile(name, new Blob([html], { type: 'text/html' })),
     // Use a timer instead of `requestAnimationFrame`, which would force layout and paint even if nothing has
@@ -31,7 +31,7 @@ function socketBridge(location: Location): WindowBridge {
 }
 
 /** Uploads files in one request. Multiple files are concatenated, and a header lists their lengths. */
-async function upload(files: readonly WindowFile[]): Promise<unknown> {
+async function upload(files: readonly BrowserFile[]): Promise<unknown> {
   const names = files.map(({ name }) => encodeURIComponent(name)).join(',');
   const lengths = files.map(({ size }) => size).join(',');
   const response = await fetch('/upload', {

@@ -2,7 +2,7 @@
  * Parses a JSON response or state snapshot from the backend. Titles, keys and values are untrusted and are
  * embedded in UI text, so this removes bidirectional control characters, which could reverse that text.
  */
-export function parseLabResponse(json: string): unknown {
+export function parseBackendResponse(json: string): unknown {
   // Check before replacing, because these characters are rare and responses can be large.
   const text = /\p{Bidi_Control}/u.test(json) ? stripBidiControls(json) : json;
   return JSON.parse(text);

@@ -5,14 +5,14 @@ import type {
   StreamName,
   StreamParams,
   StreamSnapshot,
-  WindowFile,
-  WindowReport,
+  BrowserFile,
+  GeneratedReport,
 } from '../../src-main/api/index.ts';
-import { parseLabResponse } from './parse-response.ts';
-import type { ConnectionState, WindowBridge } from './connection.ts';
+import { parseBackendResponse } from './parse-response.ts';
+import type { ConnectionState, BackendConnection } from './connection.ts';
 
 /** The subset of the WebSocket API that `SocketBridge` uses. */
-export interface Socket {
+export interface WebSocketLike {
   send(text: string): void;
   close(): void;
   onopen: (() => void) | null;
@@ -21,8 +21,8 @@ export interface Socket {
 }
 
 export interface SocketEnvironment {
-  openSocket(): Socket;
-  upload(files: readonly WindowFile[]): Promise<unknown>;
+  openSocket(): WebSocketLike;
+  upload(files: readonly BrowserFile[]): Promise<unknown>;
   /** Saves an HTML page as a download. */
   download(name: string, html: string): void;
   /**
@@ -61,7 +61,7 @@ const LOST = 'Cannot reach the lab. Check that the server is still running. Tryi
  * snapshot is acknowledged after the UI has processed it, and a hidden page delays its acknowledgements to
  * slow the stream down.
  */
-export class SocketBridge implements WindowBridge {
+export class SocketBridge implements BackendConnection {
   readonly host = 'browser';
   connection: ConnectionState = 'connecting';
   readonly #environment: SocketEnvironment;
@@ -70,7 +70,7 @@ export class SocketBridge implements WindowBridge {
   readonly #connectionListeners = new Set<(state: ConnectionState) => void>();
   readonly #linkListeners = new Set<(link: string) => void>();
   #waiting: { send(): void; fail(): void }[] = [];
-  #socket: Socket | null = null;
+  #socket: WebSocketLike | null = null;
   #attempt = 0;
   #nextId = 1;
 
@@ -111,7 +111,7 @@ export class SocketBridge implements WindowBridge {
     };
   }
 
-  async openFile(...files: WindowFile[]): Promise<{ runId: string }> {
+  async openFile(...files: BrowserFile[]): Promise<{ runId: string }> {
     const answer = await this.#environment.upload(files);
     if (typeof answer === 'object' && answer !== null) {
       if ('runId' in answer && typeof answer.runId === 'string') return { runId: answer.runId };
@@ -120,7 +120,7 @@ export class SocketBridge implements WindowBridge {
     throw new Error('The lab sent an unexpected response to the file upload.');
   }
 
-  saveReport({ name, format, html }: WindowReport): Promise<{ saved: boolean }> {
+  saveReport({ name, format, html }: GeneratedReport): Promise<{ saved: boolean }> {
     if (format === 'pdf')
       return Promise.reject(
         new Error('To get a PDF in a browser, save the report as HTML, then open it and print it.'),
@@ -220,7 +220,7 @@ export class SocketBridge implements WindowBridge {
 /** Parses a WebSocket message from the backend. Returns undefined if it does not have the expected shape. */
 function decode(data: unknown): LabMessage | undefined {
   if (typeof data !== 'string') return undefined;
-  const value = parseLabResponse(data);
+  const value = parseBackendResponse(data);
   if (typeof value !== 'object' || value === null || !('t' in value)) return undefined;
   return value as LabMessage;
 }

@@ -1,11 +1,11 @@
 /** Reads files that the user dropped or selected. */
-import { TextDecodingError, decodeTextFile, type WindowFile } from '../../src-main/api/index.ts';
+import { TextDecodingError, decodeTextFile, type BrowserFile } from '../../src-main/api/index.ts';
 
 /**
  * Reads a file as text. If it is not valid text, rejects with an error that names the file, the line and the
  * fix.
  */
-export async function readTextFile(file: WindowFile): Promise<string> {
+export async function readTextFile(file: BrowserFile): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {
     return decodeTextFile(bytes);

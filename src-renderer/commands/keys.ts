@@ -16,7 +16,7 @@ export interface KeyPress {
  * Returns the shortcut name of a key press, or undefined for a modifier on its own. Cmd is treated as Ctrl.
  * Shift is omitted for symbols such as `?`, where it is needed to type the character.
  */
-export function keyName(press: KeyPress): string | undefined {
+export function toShortcutName(press: KeyPress): string | undefined {
   // On some systems Alt changes the typed character, so use the physical key.
   const letter = press.altKey && !press.ctrlKey ? /^Key([A-Z])$/.exec(press.code ?? '')?.[1] : undefined;
   if (letter) return press.shiftKey ? `Alt+Shift+${letter}` : `Alt+${letter}`;
@@ -41,7 +41,7 @@ const SYMBOLS: Record<string, string> = {
 };
 
 /** Formats a shortcut name for display, such as `Shift ←`. */
-export function keyLabel(key: string): string {
+export function formatShortcut(key: string): string {
   return key
     .split(/\+(?=.)/)
     .map((part) => SYMBOLS[part] ?? part)

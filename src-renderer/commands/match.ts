@@ -5,7 +5,7 @@ const LETTERS_MAX = 25;
  * Scores how well `name` matches the query; higher is better. Each typed word must appear in the name,
  * ideally at the start of a word, or at least as letters in order. Returns null if there is no match.
  */
-export function matchScore(typed: string, name: string): number | null {
+export function computeMatchScore(typed: string, name: string): number | null {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const text = name.toLowerCase();
   let score = 0;
@@ -35,7 +35,7 @@ function lettersInOrder(word: string, text: string): boolean {
 export function rankMatches<T>(typed: string, items: readonly T[], nameOf: (item: T) => string): T[] {
   if (!typed.trim()) return [...items];
   const matches = items
-    .map((item) => ({ item, score: matchScore(typed, nameOf(item)) }))
+    .map((item) => ({ item, score: computeMatchScore(typed, nameOf(item)) }))
     .filter((match): match is { item: T; score: number } => match.score !== null);
   const byWord = matches.filter(({ score }) => score > LETTERS_MAX);
   return (byWord.length > 0 ? byWord : matches).sort((a, b) => b.score - a.score).map((match) => match.item);

@@ -1,7 +1,7 @@
 import { computed, shallowReactive } from 'vue';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
-import { isHandledByFocusedElement, keyName } from './keys.ts';
+import { isHandledByFocusedElement, toShortcutName } from './keys.ts';
 
 /** The command groups, in the order in which the command palette and Help list them. */
 export const COMMAND_GROUPS = [
@@ -33,7 +33,7 @@ export interface CommandDefinition {
   run: () => unknown;
 }
 
-export interface ListedCommand {
+export interface CommandListItem {
   id: string;
   title: string;
   group: CommandGroup;
@@ -64,7 +64,7 @@ function keysOf(definition: CommandDefinition): readonly string[] {
 }
 
 /** All currently registered commands, for the command palette and Help. */
-export const listedCommands = computed<ListedCommand[]>(() =>
+export const registeredCommands = computed<CommandListItem[]>(() =>
   [...commands.values()].map((definition) => ({
     id: definition.id,
     title: definition.title,
@@ -78,14 +78,14 @@ export const listedCommands = computed<ListedCommand[]>(() =>
  * Returns true if a command can run, a string with the reason if it is disabled, and false if it does not
  * apply or the id is unknown. The result is reactive if the command's `when` callback is.
  */
-export function commandState(id: string): boolean | string {
+export function getCommandAvailability(id: string): boolean | string {
   const definition = commands.get(id);
   if (!definition) return false;
   return definition.when ? definition.when() : true;
 }
 
 /** Returns the first shortcut of a command, taking custom key bindings into account. */
-export function commandKey(id: string): string | undefined {
+export function getCommandShortcut(id: string): string | undefined {
   const definition = commands.get(id);
   return definition ? keysOf(definition)[0] : undefined;
 }
@@ -97,7 +97,7 @@ export function commandKey(id: string): string | undefined {
 export function runCommand(id: string): boolean {
   const definition = commands.get(id);
   if (!definition) return false;
-  const state = commandState(id);
+  const state = getCommandAvailability(id);
   if (state !== true) {
     if (state !== false) useAnnouncer().announce(`${definition.title}: ${state}`);
     return false;
@@ -111,7 +111,7 @@ export function runCommand(id: string): boolean {
 }
 
 /** Returns the id of the command bound to `key`, preferring an enabled command over a disabled one. */
-export function commandForKey(key: string): string | undefined {
+export function findCommandByShortcut(key: string): string | undefined {
   let disabled: string | undefined;
   for (const definition of [...commands.values()].reverse()) {
     if (!keysOf(definition).includes(key)) continue;
@@ -126,12 +126,12 @@ export function commandForKey(key: string): string | undefined {
  * Handles keyboard shortcuts for the whole window, except in text fields and widgets that use the key
  * themselves. Returns a function that removes the listener.
  */
-export function listenForKeys(target: Window): () => void {
+export function listenForShortcuts(target: Window): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;
-    const key = keyName(event);
+    const key = toShortcutName(event);
     if (!key || isHandledByFocusedElement(event.target, key)) return;
-    const id = commandForKey(key);
+    const id = findCommandByShortcut(key);
     if (!id) return;
     event.preventDefault();
     if (event.repeat && NO_REPEAT_GROUPS.has(commands.get(id)?.group ?? '')) return;

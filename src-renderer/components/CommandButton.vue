@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { keyLabel } from '../commands/keys.ts';
-import { commandKey, commandState, runCommand } from '../commands/registry.ts';
+import { formatShortcut } from '../commands/keys.ts';
+import { getCommandShortcut, getCommandAvailability, runCommand } from '../commands/registry.ts';
 
 /** A button that runs a registered command. It shows the shortcut and, while disabled, the reason. */
 const props = defineProps<{ command: string; label?: string; hideKey?: boolean }>();
 
-const state = computed(() => commandState(props.command));
-const key = computed(() => commandKey(props.command));
+const state = computed(() => getCommandAvailability(props.command));
+const key = computed(() => getCommandShortcut(props.command));
 /** The tooltip: why the command is disabled, or else the label and shortcut of an icon-only button. */
 const title = computed(() => {
   if (typeof state.value === 'string') return `Unavailable: ${state.value}`;
   if (props.label === undefined) return undefined;
-  return key.value === undefined ? props.label : `${props.label} (${keyLabel(key.value)})`;
+  return key.value === undefined ? props.label : `${props.label} (${formatShortcut(key.value)})`;
 });
 </script>
 
@@ -27,6 +27,6 @@ const title = computed(() => {
     @click="runCommand(command)"
   >
     <slot />
-    <kbd v-if="key && !hideKey" class="key" aria-hidden="true">{{ keyLabel(key) }}</kbd>
+    <kbd v-if="key && !hideKey" class="key" aria-hidden="true">{{ formatShortcut(key) }}</kbd>
   </button>
 </template>

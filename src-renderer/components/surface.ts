@@ -8,7 +8,7 @@ import { useAppearanceStore } from '../stores/appearance.ts';
  * The size of a drawing in logical pixels. One rem is always 16 logical pixels, so drawings scale
  * automatically with the UI.
  */
-export interface SurfaceSize {
+export interface CanvasSize {
   readonly widthPx: number;
   readonly heightPx: number;
 }
@@ -32,7 +32,7 @@ export function getAnimationContext(canvas: HTMLCanvasElement): CanvasRenderingC
 }
 
 /** Tracks the size of an element in logical drawing pixels. */
-export function useSurfaceSize(element: Ref<HTMLElement | null>): ComputedRef<SurfaceSize> {
+export function useCanvasSize(element: Ref<HTMLElement | null>): ComputedRef<CanvasSize> {
   const { width, height } = useElementSize(element);
   const scale = useDrawingScale();
   return computed(() => ({
@@ -54,11 +54,11 @@ function flushPaints(): void {
  * Redraws a canvas whenever `sources` or its size change, at most once per frame and never while the page is
  * hidden. Scales the context for the device pixel ratio and the UI density.
  */
-export function useSurface(
+export function useCanvasRedraw(
   canvas: Ref<HTMLCanvasElement | null>,
-  size: Ref<SurfaceSize>,
+  size: Ref<CanvasSize>,
   sources: () => unknown,
-  draw: (context: CanvasRenderingContext2D, size: SurfaceSize) => void,
+  draw: (context: CanvasRenderingContext2D, size: CanvasSize) => void,
 ): void {
   const { pixelRatio } = useDevicePixelRatio();
   const scale = useDrawingScale();

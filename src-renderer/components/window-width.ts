@@ -16,7 +16,7 @@ export function useEffectiveWindowWidth(): ComputedRef<number> {
 /** The minimum window width at which toolbars show the role legend. */
 const LEGEND_MIN_WIDTH = 1_500;
 
-export function useLegendFits(): ComputedRef<boolean> {
+export function useHasRoomForLegend(): ComputedRef<boolean> {
   const windowWidth = useEffectiveWindowWidth();
   return computed(() => windowWidth.value >= LEGEND_MIN_WIDTH);
 }

@@ -1,8 +1,8 @@
-import type { MessageMark } from '../../src-main/api/index.ts';
+import type { MessageSymbol } from '../../src-main/api/index.ts';
 import type { ColourName } from './tokens.ts';
 
 /** The colour of each kind of message, shared by all views. */
-export const MESSAGE_COLOURS: Readonly<Record<MessageMark, ColourName>> = {
+export const MESSAGE_COLOURS: Readonly<Record<MessageSymbol, ColourName>> = {
   vote: 'candidate',
   'pre-vote': 'candidate',
   'vote-reply': 'ok',

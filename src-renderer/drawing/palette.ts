@@ -35,7 +35,7 @@ export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> 
 
 const TINT_SHARE = 0.44;
 
-export function makePalette(
+export function createPalette(
   tokens: DesignTokens,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,

@@ -1,7 +1,7 @@
 /** Helpers for elections and faults, which the Timeline draws as spans above the lanes. */
 import { RAFT_VOCABULARY } from '../../src-main/api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolVocabulary } from '../../src-main/api/index.ts';
-import { electionTermName } from '../wording/election-times.ts';
+import { formatElectionTermWithName } from '../wording/election-times.ts';
 
 /** A fault and the row that it is drawn in. */
 export interface StackedFault {
@@ -21,7 +21,7 @@ export function isInstantFault({ type, fromNs, toNs }: FaultRow): boolean {
  * Assigns each span to the first row in which it overlaps no earlier span. Returns the spans ordered by start
  * time.
  */
-export function stackSpans<T>(
+export function assignSpansToRows<T>(
   items: readonly T[],
   fromOf: (item: T) => number,
   toOf: (item: T) => number,
@@ -57,22 +57,25 @@ export function findFault(faults: readonly FaultRow[], id: string): FaultRow | u
  * Returns the time at which the cluster has a working leader again after an election: the first commit or, if
  * there is none, the time the winner was elected.
  */
-export function electionEndNs({ firstCommitMs, firstCommitNs, electedNs }: ElectionRow): number {
+export function getElectionEndNs({ firstCommitMs, firstCommitNs, electedNs }: ElectionRow): number {
   return firstCommitMs === null ? electedNs : (firstCommitNs ?? electedNs);
 }
 
 /** Returns true if a leaderless period ended without an election, because the leader regained its quorum. */
-export function isInterruption({ election, toNs }: LeaderlessRow): boolean {
+export function endedWithoutElection({ election, toNs }: LeaderlessRow): boolean {
   return election === null && toNs !== null;
 }
 
-export function interruptionTitle(
+export function formatQuorumLossTitle(
   { leader }: LeaderlessRow,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   return `${leader ?? 'the leader'} could not ${words.toCommit}`;
 }
 
-export function electionTitle(election: ElectionRow, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
-  return `election → ${election.leader}, ${electionTermName(election, words)}`;
+export function formatElectionTitle(
+  election: ElectionRow,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): string {
+  return `election → ${election.leader}, ${formatElectionTermWithName(election, words)}`;
 }

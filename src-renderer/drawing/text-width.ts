@@ -3,7 +3,7 @@ const CACHE_SIZE_MAX = 4_000;
 const widths = new Map<string, number>();
 
 /** Returns the width of `text` in drawing pixels. As a side effect, sets the context's font to `font`. */
-export function textWidth(context: CanvasRenderingContext2D, font: string, text: string): number {
+export function measureTextWidth(context: CanvasRenderingContext2D, font: string, text: string): number {
   context.font = font;
   const key = `${font}|${text}`;
   const known = widths.get(key);

@@ -3,7 +3,7 @@ import { getDecimalsForStep } from '../wording/time.ts';
 import type { TimeScale } from './ruler.ts';
 import { RUN_TIME_SCALE } from './ruler.ts';
 import type { Viewport } from './viewport.ts';
-import { viewportSpan } from './viewport.ts';
+import { getViewportDurationNs } from './viewport.ts';
 
 export interface Tick {
   readonly atNs: number;
@@ -30,7 +30,7 @@ export function chooseTickInterval(
   widthPx: number,
   scale: TimeScale = RUN_TIME_SCALE,
 ): number {
-  const pxPerNs = widthPx / viewportSpan(view);
+  const pxPerNs = widthPx / getViewportDurationNs(view);
   for (const step of TICK_INTERVALS_NS) {
     const decimals = getDecimalsForStep(step);
     const characters = Math.max(
@@ -39,7 +39,7 @@ export function chooseTickInterval(
     );
     if (step * pxPerNs >= characters * CHARACTER_PX + LABEL_GAP_PX) return step;
   }
-  return Math.ceil(viewportSpan(view) / (86_400 * SECOND)) * 86_400 * SECOND;
+  return Math.ceil(getViewportDurationNs(view) / (86_400 * SECOND)) * 86_400 * SECOND;
 }
 
 /**
@@ -64,11 +64,11 @@ const BUCKETS_MAX = 2_000;
  * Divides a time range into buckets whose width is a round number of at least `leastNs`. Bucket edges are
  * multiples of the width, so they stay fixed while the view scrolls.
  */
-export function alignBuckets(
+export function computeAlignedTimeBuckets(
   window: Viewport,
   leastNs: number,
 ): { fromNs: number; toNs: number; buckets: number } {
-  const least = Math.max(leastNs, viewportSpan(window) / (BUCKETS_MAX - 2), 1);
+  const least = Math.max(leastNs, getViewportDurationNs(window) / (BUCKETS_MAX - 2), 1);
   const width = TICK_INTERVALS_NS.find((step) => step >= least) ?? Math.ceil(least / SECOND) * SECOND;
   const fromNs = Math.floor(window.fromNs / width) * width;
   const buckets = Math.min(Math.max(Math.ceil((window.toNs - fromNs) / width), 1), BUCKETS_MAX);

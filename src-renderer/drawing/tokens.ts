@@ -23,7 +23,7 @@ const COLOURS = [
 ] as const;
 export type ColourName = (typeof COLOURS)[number];
 
-export const TERM_HUES = 6;
+export const TERM_COLOUR_COUNT = 6;
 
 /** The resolved design tokens, for canvases and charts. */
 export interface DesignTokens {
@@ -40,13 +40,13 @@ export interface DesignTokens {
 }
 
 /** Reads the current design tokens from the document's computed style. */
-export function readTokens(): DesignTokens {
+export function readDesignTokens(): DesignTokens {
   const style = getComputedStyle(document.documentElement);
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const colour = Object.fromEntries(COLOURS.map((name) => [name, read(name)])) as Record<ColourName, string>;
-  const terms = Array.from({ length: TERM_HUES }, (_, hue) => read(`term-${hue + 1}`));
+  const terms = Array.from({ length: TERM_COLOUR_COUNT }, (_, hue) => read(`term-${hue + 1}`));
   const term = (number: number): string =>
-    number < 1 ? colour.t3 : (terms[(number - 1) % TERM_HUES] ?? colour.t3);
+    number < 1 ? colour.t3 : (terms[(number - 1) % TERM_COLOUR_COUNT] ?? colour.t3);
   return {
     colour,
     term,
@@ -64,7 +64,7 @@ export function readThemeTokens(theme: 'dark' | 'light'): DesignTokens {
   const before = root.dataset['theme'];
   root.dataset['theme'] = theme;
   try {
-    return { ...readTokens(), rem: 16 };
+    return { ...readDesignTokens(), rem: 16 };
   } finally {
     if (before === undefined) delete root.dataset['theme'];
     else root.dataset['theme'] = before;
@@ -79,6 +79,6 @@ export function readPrintTokens(): DesignTokens {
 }
 
 /** Returns the colour that identifies a Raft term, as a CSS `var()` expression. */
-export function termCssColour(term: number): string {
-  return term < 1 ? 'var(--t3)' : `var(--term-${((term - 1) % TERM_HUES) + 1})`;
+export function getTermCssColour(term: number): string {
+  return term < 1 ? 'var(--t3)' : `var(--term-${((term - 1) % TERM_COLOUR_COUNT) + 1})`;
 }

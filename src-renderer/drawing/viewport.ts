@@ -13,57 +13,65 @@ export interface Viewport {
 }
 
 /** The maximum zoom: one microsecond across the whole width. */
-export const SPAN_NS_MIN = 1_000;
+export const MIN_VIEWPORT_DURATION_NS = 1_000;
 /** How far the view may extend past the end of the recording, as a fraction of its width. */
 const PAST_END = 0.1;
 /** The minimum length shown for a run, so that an almost empty run still gets a ruler. */
 const RUN_NS_MIN = 1_000_000;
 
-export function viewportSpan(view: Viewport): number {
+export function getViewportDurationNs(view: Viewport): number {
   return view.toNs - view.fromNs;
 }
 
 export function timeToX(view: Viewport, widthPx: number, atNs: number): number {
-  return ((atNs - view.fromNs) / viewportSpan(view)) * widthPx;
+  return ((atNs - view.fromNs) / getViewportDurationNs(view)) * widthPx;
 }
 
 export function xToTime(view: Viewport, widthPx: number, x: number): number {
-  return view.fromNs + (x / widthPx) * viewportSpan(view);
+  return view.fromNs + (x / widthPx) * getViewportDurationNs(view);
 }
 
 /** Returns a viewport that shows the whole run, with a small margin after its end. */
-export function fitRun(endNs: number): Viewport {
+export function fitViewportToRun(endNs: number): Viewport {
   return { fromNs: 0, toNs: Math.max(endNs * 1.02, RUN_NS_MIN) };
 }
 
 /** Moves a viewport so that it lies within the run, keeping its width if possible. */
 export function clampViewport(view: Viewport, endNs: number): Viewport {
-  const whole = fitRun(endNs);
-  const span = Math.min(Math.max(viewportSpan(view), SPAN_NS_MIN), viewportSpan(whole));
+  const whole = fitViewportToRun(endNs);
+  const span = Math.min(
+    Math.max(getViewportDurationNs(view), MIN_VIEWPORT_DURATION_NS),
+    getViewportDurationNs(whole),
+  );
   const center = (view.fromNs + view.toNs) / 2;
   const edge = Math.max(whole.toNs, endNs + span * PAST_END);
   // If the width had to change, keep the centre. If the view extends past an end, slide it back.
-  const wanted = span === viewportSpan(view) ? view.fromNs : center - span / 2;
+  const wanted = span === getViewportDurationNs(view) ? view.fromNs : center - span / 2;
   const fromNs = Math.min(Math.max(wanted, 0), Math.max(0, edge - span));
   return { fromNs, toNs: fromNs + span };
 }
 
 /** Scales the visible range by `factor` (below 1 zooms in), keeping `atNs` at the same position on screen. */
-export function zoomAt(view: Viewport, atNs: number, factor: number, endNs: number): Viewport {
-  const spanMax = viewportSpan(fitRun(endNs));
-  const span = Math.min(Math.max(viewportSpan(view) * factor, SPAN_NS_MIN), spanMax);
-  const share = (atNs - view.fromNs) / viewportSpan(view);
+export function zoomViewport(view: Viewport, atNs: number, factor: number, endNs: number): Viewport {
+  const spanMax = getViewportDurationNs(fitViewportToRun(endNs));
+  const span = Math.min(Math.max(getViewportDurationNs(view) * factor, MIN_VIEWPORT_DURATION_NS), spanMax);
+  const share = (atNs - view.fromNs) / getViewportDurationNs(view);
   const fromNs = atNs - share * span;
   return clampViewport({ fromNs, toNs: fromNs + span }, endNs);
 }
 
-export function panBy(view: Viewport, deltaNs: number, endNs: number): Viewport {
+export function panViewport(view: Viewport, deltaNs: number, endNs: number): Viewport {
   return clampViewport({ fromNs: view.fromNs + deltaNs, toNs: view.toNs + deltaNs }, endNs);
 }
 
 /** Returns a viewport around a time range, with `margin` times its length added on each side. */
-export function frameRange(fromNs: number, toNs: number, margin: number, endNs: number): Viewport {
-  const room = Math.max((toNs - fromNs) * margin, SPAN_NS_MIN / 2);
+export function fitViewportToTimeRange(
+  fromNs: number,
+  toNs: number,
+  margin: number,
+  endNs: number,
+): Viewport {
+  const room = Math.max((toNs - fromNs) * margin, MIN_VIEWPORT_DURATION_NS / 2);
   return clampViewport({ fromNs: fromNs - room, toNs: toNs + room }, endNs);
 }
 
@@ -71,11 +79,11 @@ export function frameRange(fromNs: number, toNs: number, margin: number, endNs: 
  * Returns the viewport unchanged if `atNs` is well inside it. Otherwise scrolls so that `atNs` is one third
  * of the way across, or two thirds when moving backwards.
  */
-export function keepInView(view: Viewport, atNs: number, forward: boolean, endNs: number): Viewport {
-  const share = (atNs - view.fromNs) / viewportSpan(view);
+export function scrollTimeIntoView(view: Viewport, atNs: number, forward: boolean, endNs: number): Viewport {
+  const share = (atNs - view.fromNs) / getViewportDurationNs(view);
   if (share >= 0.04 && share <= 0.92) return view;
-  const fromNs = atNs - viewportSpan(view) * (forward ? 0.33 : 0.67);
-  return clampViewport({ fromNs, toNs: fromNs + viewportSpan(view) }, endNs);
+  const fromNs = atNs - getViewportDurationNs(view) * (forward ? 0.33 : 0.67);
+  return clampViewport({ fromNs, toNs: fromNs + getViewportDurationNs(view) }, endNs);
 }
 
 /** How far across the view the cursor travels during playback before the view starts to scroll. */
@@ -88,16 +96,16 @@ const GLIDE_SHARE = 0.7;
  */
 export function scrollWithCursor(view: Viewport, beforeNs: number, atNs: number, endNs: number): Viewport {
   const forward = atNs >= beforeNs;
-  const limitNs = view.fromNs + viewportSpan(view) * (forward ? GLIDE_SHARE : 1 - GLIDE_SHARE);
+  const limitNs = view.fromNs + getViewportDurationNs(view) * (forward ? GLIDE_SHARE : 1 - GLIDE_SHARE);
   const stepNs = forward
     ? Math.max(atNs - Math.max(beforeNs, limitNs), 0)
     : Math.min(atNs - Math.min(beforeNs, limitNs), 0);
-  return stepNs === 0 ? view : panBy(view, stepNs, endNs);
+  return stepNs === 0 ? view : panViewport(view, stepNs, endNs);
 }
 
 /** Scrolls the viewport to the live position `edgeNs`, keeping its width and leaving a small margin. */
 export function scrollToLive(view: Viewport, edgeNs: number): Viewport {
-  const span = Math.min(viewportSpan(view), Math.max(edgeNs * 1.02, RUN_NS_MIN));
+  const span = Math.min(getViewportDurationNs(view), Math.max(edgeNs * 1.02, RUN_NS_MIN));
   const toNs = Math.max(edgeNs + span * 0.02, span);
   return { fromNs: toNs - span, toNs };
 }

@@ -11,9 +11,9 @@ import {
   ListboxRoot,
 } from 'reka-ui';
 import { ref, watch } from 'vue';
-import { keyLabel } from '../commands/keys.ts';
+import { formatShortcut } from '../commands/keys.ts';
 import { useHelpStore } from '../features/help/help-store.ts';
-import { usePaletteItems } from '../features/search/palette-items.ts';
+import { useCommandPaletteItems } from '../features/search/palette-items.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useViewStore } from '../stores/view.ts';
 
@@ -25,7 +25,7 @@ const view = useViewStore();
 const help = useHelpStore();
 const runs = useRunsStore();
 const query = ref('');
-const rows = usePaletteItems(() => query.value);
+const rows = useCommandPaletteItems(() => query.value);
 
 watch(
   () => view.paletteOpen,
@@ -86,7 +86,7 @@ function choose(id: unknown): void {
               </span>
               <span class="flex shrink-0 items-center gap-2">
                 <span class="text-small text-t3">{{ row.kind }}</span>
-                <kbd v-for="key in row.keys" :key="key" class="key">{{ keyLabel(key) }}</kbd>
+                <kbd v-for="key in row.keys" :key="key" class="key">{{ formatShortcut(key) }}</kbd>
               </span>
             </ListboxItem>
             <ListboxItem v-if="rows.length === 0" value="" class="menu-item text-t2">No results.</ListboxItem>

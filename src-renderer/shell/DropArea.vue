@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core';
 import { ref } from 'vue';
-import { useLibraryStore } from '../features/runs/library-store.ts';
+import { useRunLibraryStore } from '../features/runs/library-store.ts';
 
 /**
  * Opens files that are dropped anywhere on the app window: traces, files to import, scenarios, experiments,
  * exercise packs and students' results. Server logs that are dropped together are imported as one run.
  */
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const over = ref(false);
 let depth = 0;
 

@@ -10,7 +10,7 @@ import {
 import { computed } from 'vue';
 import { formatDuration } from '../../src-main/api/index.ts';
 import { useEffectiveWindowWidth } from '../components/window-width.ts';
-import { useControlStore } from '../stores/control.ts';
+import { useClusterControlStore } from '../stores/control.ts';
 import { useDisplayedStateStore } from '../stores/displayed.ts';
 import { useSelectionStore } from '../stores/selection.ts';
 import type { ActiveProblem } from '../wording/faults.ts';
@@ -23,7 +23,7 @@ import { pluralize } from '../wording/format.ts';
  * room.
  */
 const displayed = useDisplayedStateStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const selection = useSelectionStore();
 
 const room = useEffectiveWindowWidth();

@@ -12,8 +12,8 @@ import {
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import { computed } from 'vue';
-import { keyLabel } from '../commands/keys.ts';
-import { commandKey, commandState, runCommand } from '../commands/registry.ts';
+import { formatShortcut } from '../commands/keys.ts';
+import { getCommandShortcut, getCommandAvailability, runCommand } from '../commands/registry.ts';
 import type { ViewName } from '../stores/view.ts';
 import { useViewStore } from '../stores/view.ts';
 import { availableViews } from '../views/available.ts';
@@ -35,14 +35,14 @@ const places = ALL.filter((place) => availableViews.has(place.name));
 const buttons = computed(() =>
   places.map((place) => {
     const id = `go.${place.name}`;
-    const state = commandState(id);
-    const key = commandKey(id);
+    const state = getCommandAvailability(id);
+    const key = getCommandShortcut(id);
     const reason = typeof state === 'string' ? ` – ${state}` : '';
     return {
       ...place,
       id,
       enabled: state === true,
-      hint: `${place.title}${key ? ` (${keyLabel(key)})` : ''}${reason}`,
+      hint: `${place.title}${key ? ` (${formatShortcut(key)})` : ''}${reason}`,
     };
   }),
 );

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { runCommand } from '../commands/registry.ts';
 import { useLocationStore } from '../features/places/location-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
-import { useControlStore } from '../stores/control.ts';
+import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
 
 /**
@@ -11,7 +11,7 @@ import { useRunStore } from '../stores/run.ts';
  * failed command.
  */
 const connection = useConnectionStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const run = useRunStore();
 
 const place = useLocationStore();

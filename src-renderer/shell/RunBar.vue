@@ -3,13 +3,13 @@ import { FileOutput } from '@lucide/vue';
 import { useElementSize } from '@vueuse/core';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { commandState, runCommand } from '../commands/registry.ts';
+import { getCommandAvailability, runCommand } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
 import PastBanner from '../features/playback/PastBanner.vue';
 import PlaybackControls from '../features/playback/PlaybackControls.vue';
 import RunMenu from '../features/runs/RunMenu.vue';
 import { useAppearanceStore } from '../stores/appearance.ts';
-import { useControlStore } from '../stores/control.ts';
+import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 import ExperimentTitle from './ExperimentTitle.vue';
@@ -24,7 +24,7 @@ import VerificationBadge from './VerificationBadge.vue';
  * the run's actions.
  */
 const run = useRunStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const view = useViewStore();
 
 const appearance = useAppearanceStore();
@@ -84,7 +84,7 @@ const MORE = [
             v-for="{ command, title } in MORE"
             :key="command"
             class="menu-item"
-            :disabled="commandState(command) !== true"
+            :disabled="getCommandAvailability(command) !== true"
             @select="runCommand(command)"
           >
             {{ title }}

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { useLibraryStore } from '../features/runs/library-store.ts';
+import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 
 /** The run's title. A double-click or the rename command makes it editable. */
 const run = useRunStore();
 const view = useViewStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const field = useTemplateRef('field');
 const draft = ref('');
 const title = computed(() => run.summary?.title ?? run.info?.title ?? 'Opening…');

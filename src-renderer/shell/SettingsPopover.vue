@@ -2,7 +2,7 @@
 import { Settings } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import ChoiceRow from '../components/ChoiceRow.vue';
-import { TRACE_GB_CHOICES, useSettingsStore } from '../stores/settings.ts';
+import { TRACE_SIZE_LIMIT_CHOICES_GB, useSettingsStore } from '../stores/settings.ts';
 import { useViewStore } from '../stores/view.ts';
 
 defineProps<{ buttonClass: string }>();
@@ -51,7 +51,7 @@ const view = useViewStore();
               class="field"
               title="A run stops gracefully when its trace reaches this size"
             >
-              <option v-for="gb in TRACE_GB_CHOICES" :key="gb" :value="gb">
+              <option v-for="gb in TRACE_SIZE_LIMIT_CHOICES_GB" :key="gb" :value="gb">
                 {{ gb === 0 ? 'limited by disk space' : `${gb} GB` }}
               </option>
             </select>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useClipboard, useTimeoutFn } from '@vueuse/core';
 import { computed, watch } from 'vue';
-import { formatMilliseconds, protocolName } from '../../src-main/api/index.ts';
+import { formatMilliseconds, getProtocolName } from '../../src-main/api/index.ts';
 import { useRunOutcomeStore } from '../features/ending/run-outcome-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
@@ -45,7 +45,7 @@ const nodes = computed(() => run.summary?.nodes ?? run.nodes.length);
 const what = computed(() => {
   const source = run.summary ?? run.info;
   return source
-    ? `${pluralize(nodes.value, 'node')} · ${protocolName(source.protocol)} · ${source.profile}`
+    ? `${pluralize(nodes.value, 'node')} · ${getProtocolName(source.protocol)} · ${source.profile}`
     : '';
 });
 const events = computed(() => displayed.snapshot?.events ?? run.info?.events ?? run.summary?.events ?? 0);

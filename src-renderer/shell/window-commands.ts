@@ -1,9 +1,9 @@
 import type { CommandDefinition } from '../commands/registry.ts';
-import { useExchangeStore } from '../features/exchange/exchange-store.ts';
-import { useLibraryStore } from '../features/runs/library-store.ts';
+import { useImportExportStore } from '../features/exchange/exchange-store.ts';
+import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import { useSampleStore } from '../features/runs/sample-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
-import { useControlStore } from '../stores/control.ts';
+import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useSettingsStore } from '../stores/settings.ts';
@@ -22,15 +22,15 @@ const PLACES: [ViewName, string, string[]][] = [
 ];
 
 /** Returns the commands for switching views, managing the open run and changing the appearance. */
-export function windowCommands(): CommandDefinition[] {
+export function createAppCommands(): CommandDefinition[] {
   const view = useViewStore();
   const run = useRunStore();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const settings = useSettingsStore();
-  const library = useLibraryStore();
+  const library = useRunLibraryStore();
   const runs = useRunsStore();
   const sample = useSampleStore();
-  const exchange = useExchangeStore();
+  const exchange = useImportExportStore();
   const connection = useConnectionStore();
   const reachable = (): boolean | string => {
     if (connection.state === 'lost') return 'the connection to the lab is lost.';

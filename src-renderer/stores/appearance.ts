@@ -2,14 +2,14 @@ import { usePreferredDark, usePreferredReducedMotion } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import type { DesignTokens } from '../drawing/tokens.ts';
-import { readTokens, readPrintTokens } from '../drawing/tokens.ts';
-import { windowScoped } from './scope.ts';
+import { readDesignTokens, readPrintTokens } from '../drawing/tokens.ts';
+import { makeStoreAppWide } from './scope.ts';
 import { useSettingsStore } from './settings.ts';
 
 /**
  * Applies the theme, density and motion settings to the document, and exposes the resulting design tokens.
  */
-export const useAppearanceStore = windowScoped(
+export const useAppearanceStore = makeStoreAppWide(
   defineStore('appearance', () => {
     const settings = useSettingsStore();
     const prefersDark = usePreferredDark();
@@ -18,7 +18,7 @@ export const useAppearanceStore = windowScoped(
       settings.theme === 'system' ? (prefersDark.value ? 'dark' : 'light') : settings.theme,
     );
     const reducedMotion = computed(() => settings.motion === 'reduced' || prefersMotion.value === 'reduce');
-    const ofScreen = shallowRef<DesignTokens>(readTokens());
+    const ofScreen = shallowRef<DesignTokens>(readDesignTokens());
     /** True while charts are being rendered for export in print colours. */
     const isOnPaper = ref(false);
     const tokens = computed<DesignTokens>(() => (isOnPaper.value ? readPrintTokens() : ofScreen.value));
@@ -30,7 +30,7 @@ export const useAppearanceStore = windowScoped(
         root.dataset['theme'] = theme.value;
         root.dataset['density'] = settings.density;
         root.dataset['motion'] = reducedMotion.value ? 'reduced' : 'full';
-        ofScreen.value = readTokens();
+        ofScreen.value = readDesignTokens();
       },
       { immediate: true, flush: 'sync' },
     );

@@ -2,7 +2,7 @@ import { ref, type Ref } from 'vue';
 import { getErrorMessage } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 
-export interface AttemptState {
+export interface ActionRunner {
   /**
    * The error message of the last action that was run. It is also shown as a status message, and remains
    * until the next action.
@@ -13,7 +13,7 @@ export interface AttemptState {
 }
 
 /** Runs user actions that the backend may reject, and keeps the last error. */
-export function useAttempt(): AttemptState {
+export function useActionWithError(): ActionRunner {
   const announcer = useAnnouncer();
   const error = ref<string | null>(null);
 

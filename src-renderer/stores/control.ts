@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { formatDuration, whyUnsupported } from '../../src-main/api/index.ts';
+import { formatDuration, getUnsupportedCommandReason } from '../../src-main/api/index.ts';
 import type { Command, CommandResult } from '../../src-main/api/index.ts';
 import { getErrorMessage } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
@@ -9,7 +9,7 @@ import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
 /** Sends commands to the live run, and tracks whether it can accept them. */
-export const useControlStore = defineStore('control', () => {
+export const useClusterControlStore = defineStore('control', () => {
   const bridge = useBridge();
   const connection = useConnectionStore();
   const run = useRunStore();
@@ -40,7 +40,7 @@ export const useControlStore = defineStore('control', () => {
 
   /** Returns the reason why the run's protocol does not support a command, or null if it does. */
   function lacks(command: Command['kind']): string | null {
-    return whyUnsupported(run.protocol, command) ?? null;
+    return getUnsupportedCommandReason(run.protocol, command) ?? null;
   }
 
   /**

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import type { Nanoseconds } from '../../src-main/api/index.ts';
 import { advanceCursor } from './playback.ts';
-import type { Direction } from './playback.ts';
+import type { PlaybackDirection } from './playback.ts';
 import { useRunStore } from './run.ts';
 
 /**
@@ -31,7 +31,7 @@ export const useCursorStore = defineStore('cursor', () => {
   const atEdge = ref(false);
   const rate = ref(1);
   const playing = ref(false);
-  const direction = ref<Direction>(1);
+  const direction = ref<PlaybackDirection>(1);
   const atNs = computed(() => (atEdge.value ? run.endNs : Math.min(chosenNs.value, run.endNs)));
   /**
    * How far the cursor is behind the live position, in nanoseconds. It is 0 while following live and in saved
@@ -75,7 +75,7 @@ export const useCursorStore = defineStore('cursor', () => {
   }
 
   /** Starts playback. At the end of a saved trace, it restarts from the beginning. */
-  function play(towards: Direction = 1): void {
+  function play(towards: PlaybackDirection = 1): void {
     if (atEdge.value && towards === 1 && rate.value >= 1) return;
     const from = atNs.value;
     const again = !run.live && towards === 1 && from >= run.endNs;

@@ -1,10 +1,10 @@
 import { watch } from 'vue';
 import {
-  measureCertainty,
+  getMeasureCertainty,
   formatDuration,
   FULL_COVERAGE,
-  isDetectionKnown,
-  qualifyValue,
+  isDetectionTimeKnown,
+  formatWithCertainty,
   RAFT_VOCABULARY,
 } from '../../src-main/api/index.ts';
 import type {
@@ -14,7 +14,7 @@ import type {
   Nanoseconds,
   ProtocolVocabulary,
 } from '../../src-main/api/index.ts';
-import { electionHeadline, formatLeaderlessTime } from '../wording/election-times.ts';
+import { formatElectionHeadline, formatLeaderlessTime } from '../wording/election-times.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useRunStore } from './run.ts';
 
@@ -24,11 +24,11 @@ import { useRunStore } from './run.ts';
  */
 export function describeElection(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
   const { leader, previousLeader } = election;
-  const isKnown = isDetectionKnown(election, coverage);
+  const isKnown = isDetectionTimeKnown(election, coverage);
   if (previousLeader === null)
     return isKnown ? `${leader} elected in ${formatLeaderlessTime(election, coverage)}` : `${leader} elected`;
   return isKnown
-    ? `${leader} elected, ${electionHeadline(election, coverage)}`
+    ? `${leader} elected, ${formatElectionHeadline(election, coverage)}`
     : `${leader} elected to replace ${previousLeader}`;
 }
 
@@ -36,14 +36,14 @@ export function describeElection(election: ElectionRow, coverage: Coverage = FUL
  * Returns the banner text for an election as seen at time `atNs`. During a replay, that can be before the new
  * leader is elected.
  */
-export function electionBanner(
+export function formatElectionBanner(
   election: ElectionRow,
   atNs: Nanoseconds,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
   const { previousLeader, leader, electedNs } = election;
-  return previousLeader !== null && atNs < electedNs && measureCertainty('detection', coverage) === 'exact'
-    ? `${previousLeader} was lost and ${leader} will take over, ${electionHeadline(election, coverage)}`
+  return previousLeader !== null && atNs < electedNs && getMeasureCertainty('detection', coverage) === 'exact'
+    ? `${previousLeader} was lost and ${leader} will take over, ${formatElectionHeadline(election, coverage)}`
     : describeElection(election, coverage);
 }
 
@@ -57,9 +57,9 @@ export function describeLeaderlessPeriod(
   words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  const certainty = measureCertainty('leaderless', coverage);
+  const certainty = getMeasureCertainty('leaderless', coverage);
   const time = (text: string): string =>
-    certainty === 'unknown' ? 'an unknown time' : qualifyValue(text, certainty);
+    certainty === 'unknown' ? 'an unknown time' : formatWithCertainty(text, certainty);
   if (toNs === null || toNs > atNs)
     return `No leader has been able to ${words.toCommit} for ${time(formatDuration(Math.max(0, atNs - fromNs)))}`;
   return `${leader ?? 'A leader'} can ${words.toCommit} again after ${time(formatDuration(toNs - fromNs))}`;

@@ -2,8 +2,8 @@
  * Parses and completes the Timeline's filter syntax, such as `node:n3 type:RequestVote term:5 fate:lost some
  * text`.
  */
-import { EVENT_KINDS, MESSAGE_TYPES, messageGroups, getVocabulary } from '../../src-main/api/index.ts';
-import type { EventKind, MessageFate, NodeId, TimelineFilter } from '../../src-main/api/index.ts';
+import { EVENT_KINDS, MESSAGE_TYPES, getMessageGroups, getVocabulary } from '../../src-main/api/index.ts';
+import type { EventKind, MessageDeliveryOutcome, NodeId, TimelineFilter } from '../../src-main/api/index.ts';
 
 export type ParsedFilter = { filter: TimelineFilter; error: null } | { filter: null; error: string };
 
@@ -14,7 +14,7 @@ export interface FilterContext {
   protocol: string;
 }
 
-const FATES: readonly MessageFate[] = ['delivered', 'arrived', 'dropped', 'lost', 'under-way'];
+const FATES: readonly MessageDeliveryOutcome[] = ['delivered', 'arrived', 'dropped', 'lost', 'under-way'];
 const KEYS = ['node', 'type', 'term', 'fate'] as const;
 type Key = (typeof KEYS)[number];
 const TERMS_MAX = 100;
@@ -141,7 +141,7 @@ function unknownType(value: string, known: FilterContext): string {
  * types.
  */
 function typesOf(known: FilterContext): readonly string[] {
-  const own = new Set(messageGroups(known.protocol).flatMap(({ types }) => types));
+  const own = new Set(getMessageGroups(known.protocol).flatMap(({ types }) => types));
   if (own.size === 0) return ALL_TYPES;
   return [
     ...MESSAGE_TYPES.filter((type) => own.has(type)),
@@ -201,7 +201,7 @@ const KEY_HINTS: Record<Key, (known: FilterContext) => string> = {
 const COMPLETIONS_MAX = 8;
 
 /** Returns the suggestions for the word at the caret. */
-export function completionsAt(line: string, caret: number, known: FilterContext): FilterCompletion[] {
+export function getFilterCompletions(line: string, caret: number, known: FilterContext): FilterCompletion[] {
   const words = typedWords(line) ?? [];
   const word = words.find(({ from, to, quoted }) => !quoted && from <= caret && caret <= to);
   const typed = word === undefined ? '' : line.slice(word.from, caret);

@@ -8,7 +8,7 @@ import { useRunStore } from './run.ts';
  * How long before the first candidate appears an election's replay starts. The UI treats the election as the
  * current one from that time on.
  */
-export const REPLAY_LEAD_NS = 3e6;
+export const REPLAY_LEAD_IN_NS = 3e6;
 
 /** All elections and faults of the open run, kept up to date while it is live. */
 export const useRunHistoryStore = defineStore('history', () => {
@@ -39,7 +39,7 @@ export const useRunHistoryStore = defineStore('history', () => {
     const next = isLasting ? elections.value.find(({ number }) => number === loss.election) : undefined;
     return (
       next ??
-      elections.value.findLast(({ firstCandidacyNs }) => firstCandidacyNs - REPLAY_LEAD_NS <= atNs) ??
+      elections.value.findLast(({ firstCandidacyNs }) => firstCandidacyNs - REPLAY_LEAD_IN_NS <= atNs) ??
       null
     );
   });

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
 import type { RunId } from '../../src-main/api/index.ts';
 import { useRunStore } from './run.ts';
-import { windowScoped } from './scope.ts';
+import { makeStoreAppWide } from './scope.ts';
 
 /**
  * Identifies the event that each of two compared runs is aligned on. `a` is the open run. Null selects the
@@ -13,7 +13,7 @@ export type AlignmentKeys = Record<'a' | 'b', string | null>;
 /**
  * The run that is being compared with the open run, and the other comparison state that appears in the URL.
  */
-export const useOtherRunStore = windowScoped(
+export const useComparisonRunStore = makeStoreAppWide(
   defineStore('other-run', () => {
     const run = useRunStore();
     const runId = ref<RunId | null>(null);

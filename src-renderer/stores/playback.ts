@@ -1,14 +1,14 @@
 import type { Nanoseconds } from '../../src-main/api/index.ts';
 
-export type Direction = 1 | -1;
+export type PlaybackDirection = 1 | -1;
 
 /** The playback speeds, fastest first. 1 is real time, and 1/200 is 200 times slower. */
 export const PLAYBACK_SPEEDS = [100, 10, 1, 1 / 10, 1 / 50, 1 / 200, 1 / 1_000, 1 / 10_000] as const;
 
-export interface Playback {
+export interface PlaybackFrameInput {
   atNs: Nanoseconds;
   rate: number;
-  direction: Direction;
+  direction: PlaybackDirection;
   /** The wall-clock time since the last frame, in milliseconds. */
   elapsedMs: number;
   /** The end of the recording. */
@@ -16,7 +16,10 @@ export interface Playback {
 }
 
 /** Returns the cursor position after one frame, and which end of the recording it reached, if any. */
-export function advanceCursor(playback: Playback): { atNs: Nanoseconds; met: 'start' | 'end' | null } {
+export function advanceCursor(playback: PlaybackFrameInput): {
+  atNs: Nanoseconds;
+  met: 'start' | 'end' | null;
+} {
   const movedNs = Math.max(1, Math.round(playback.elapsedMs * 1e6 * playback.rate));
   const atNs = playback.atNs + playback.direction * movedNs;
   if (atNs <= 0 && playback.direction < 0) return { atNs: 0, met: 'start' };

@@ -1,8 +1,8 @@
 /** Slow-motion replays of parts of a run. */
 import type { BallotRow, ElectionRow, Nanoseconds } from '../../src-main/api/index.ts';
-import { electionEndNs } from '../drawing/spans.ts';
+import { getElectionEndNs } from '../drawing/spans.ts';
 import type { useCursorStore } from './cursor.ts';
-import { REPLAY_LEAD_NS } from './history.ts';
+import { REPLAY_LEAD_IN_NS } from './history.ts';
 
 /** Slow enough to watch an election that takes a few milliseconds. */
 const RATE = 1 / 200;
@@ -14,11 +14,11 @@ const TAIL_NS = 5e6;
 
 /** Plays an election in slow motion, from shortly before its first candidacy until shortly after its end. */
 export function replayElection(election: ElectionRow, cursor: ReturnType<typeof useCursorStore>): void {
-  const fromNs = Math.max(0, election.firstCandidacyNs - REPLAY_LEAD_NS);
+  const fromNs = Math.max(0, election.firstCandidacyNs - REPLAY_LEAD_IN_NS);
   cursor.replay({
     sinceNs: Math.min(election.startedNs, fromNs),
     fromNs,
-    untilNs: electionEndNs(election) + TAIL_NS,
+    untilNs: getElectionEndNs(election) + TAIL_NS,
     rate: RATE,
   });
 }
@@ -28,7 +28,7 @@ export function replayBallot(
   { begunNs, endedNs }: BallotRow,
   cursor: ReturnType<typeof useCursorStore>,
 ): void {
-  const fromNs = Math.max(0, begunNs - REPLAY_LEAD_NS);
+  const fromNs = Math.max(0, begunNs - REPLAY_LEAD_IN_NS);
   cursor.replay({ sinceNs: fromNs, fromNs, untilNs: (endedNs ?? begunNs) + TAIL_NS, rate: RATE });
 }
 

@@ -2,10 +2,10 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { IncomingTrace, ProfileSummary, RunSummary, ScenarioSummary } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
-import { windowScoped } from './scope.ts';
+import { makeStoreAppWide } from './scope.ts';
 
 /** All known runs, newest first, and the profiles and scenarios available for new runs. */
-export const useRunsStore = windowScoped(
+export const useRunsStore = makeStoreAppWide(
   defineStore('runs', () => {
     const bridge = useBridge();
     const runs = shallowRef<RunSummary[]>([]);

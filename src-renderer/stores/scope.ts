@@ -10,7 +10,7 @@ import { onScopeDispose, provide } from 'vue';
 let windowPinia: Pinia | undefined;
 
 /** Registers the Pinia instance that holds the app-wide stores. Call it once before mounting the app. */
-export function registerWindowPinia(pinia: Pinia): Pinia {
+export function registerAppPinia(pinia: Pinia): Pinia {
   windowPinia = pinia;
   return pinia;
 }
@@ -19,7 +19,7 @@ export function registerWindowPinia(pinia: Pinia): Pinia {
  * Makes a store app-wide: it always uses the main Pinia instance, even in components below
  * `provideRunStores`.
  */
-export function windowScoped<Use extends StoreDefinition>(use: Use): Use {
+export function makeStoreAppWide<Use extends StoreDefinition>(use: Use): Use {
   const shared = (pinia?: Pinia | null) => use(pinia ?? windowPinia);
   return Object.assign(shared, { $id: use.$id }) as unknown as Use;
 }

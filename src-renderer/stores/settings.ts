@@ -1,18 +1,18 @@
 import { toRefs, useLocalStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, watch, type Ref } from 'vue';
-import type { RecordingRequest } from '../../src-main/api/index.ts';
+import type { RecordingLimitOptions } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
-import { windowScoped } from './scope.ts';
+import { makeStoreAppWide } from './scope.ts';
 
 export type Theme = 'dark' | 'light' | 'system';
-export type Density = 'normal' | 'projector';
-export type Motion = 'system' | 'reduced';
+export type UiDensity = 'normal' | 'projector';
+export type MotionPreference = 'system' | 'reduced';
 
 export interface Settings {
   theme: Theme;
-  density: Density;
-  motion: Motion;
+  density: UiDensity;
+  motion: MotionPreference;
   /** The maximum trace size for new runs, in GB. 0 means that only disk space limits it. */
   traceGbMax: number;
   /** The size of each resizable pane in rem, by name. */
@@ -23,9 +23,9 @@ export interface Settings {
 
 const KEY = 'quorum-lab.settings';
 const VERSION = 1;
-export const TRACE_GB_CHOICES = [0, 1, 5, 20, 100] as const;
+export const TRACE_SIZE_LIMIT_CHOICES_GB = [0, 1, 5, 20, 100] as const;
 
-export function defaultSettings(): Settings {
+export function createDefaultSettings(): Settings {
   return { theme: 'system', density: 'normal', motion: 'system', traceGbMax: 0, sizes: {}, keys: {} };
 }
 
@@ -33,8 +33,8 @@ export function defaultSettings(): Settings {
  * Parses stored settings, using the default for every invalid value. Settings with a different version are
  * ignored.
  */
-export function readSettings(text: string | null): Settings {
-  const settings = defaultSettings();
+export function parseSettings(text: string | null): Settings {
+  const settings = createDefaultSettings();
   const stored = parse(text);
   if (!isRecord(stored) || stored['format'] !== 'quorum-lab-settings' || stored['version'] !== VERSION)
     return settings;
@@ -43,7 +43,7 @@ export function readSettings(text: string | null): Settings {
   if (stored['density'] === 'normal' || stored['density'] === 'projector')
     settings.density = stored['density'];
   if (stored['motion'] === 'system' || stored['motion'] === 'reduced') settings.motion = stored['motion'];
-  if (TRACE_GB_CHOICES.some((gb) => gb === stored['traceGbMax']))
+  if (TRACE_SIZE_LIMIT_CHOICES_GB.some((gb) => gb === stored['traceGbMax']))
     settings.traceGbMax = stored['traceGbMax'] as number;
   if (isRecord(stored['sizes'])) {
     for (const [name, size] of Object.entries(stored['sizes'])) {
@@ -60,7 +60,7 @@ export function readSettings(text: string | null): Settings {
   return settings;
 }
 
-export function writeSettings(settings: Settings): string {
+export function serializeSettings(settings: Settings): string {
   return JSON.stringify({ format: 'quorum-lab-settings', version: VERSION, ...settings });
 }
 
@@ -82,20 +82,20 @@ function isRecord(value: unknown): value is Record<string, unknown> {
  * they load immediately and all tabs agree. They are also stored in the backend, so that they survive a
  * change of address or port.
  */
-export const useSettingsStore = windowScoped(
+export const useSettingsStore = makeStoreAppWide(
   defineStore('settings', () => {
     const bridge = useBridge();
-    const serializer = { read: readSettings, write: writeSettings };
-    const kept = useLocalStorage(KEY, defaultSettings(), { serializer });
+    const serializer = { read: parseSettings, write: serializeSettings };
+    const kept = useLocalStorage(KEY, createDefaultSettings(), { serializer });
     const { theme, density, motion, traceGbMax, sizes, keys } = toRefs(kept as Ref<Settings>);
 
     function keep(): void {
-      bridge.call('keepSettings', { text: writeSettings(kept.value) }).catch(() => undefined);
+      bridge.call('keepSettings', { text: serializeSettings(kept.value) }).catch(() => undefined);
     }
     bridge
       .call('settings', {})
       .then(({ text }) => {
-        if (text !== null) kept.value = readSettings(text);
+        if (text !== null) kept.value = parseSettings(text);
         else keep();
         watch(kept, keep, { deep: true });
       })
@@ -103,7 +103,7 @@ export const useSettingsStore = windowScoped(
       .catch(() => undefined);
 
     /** The recording options to include in the request for a new run. */
-    const recording = computed<RecordingRequest>(() =>
+    const recording = computed<RecordingLimitOptions>(() =>
       traceGbMax.value === 0 ? {} : { traceBytesMax: traceGbMax.value * 1e9 },
     );
 

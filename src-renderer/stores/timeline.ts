@@ -3,7 +3,7 @@ import { computed, ref } from 'vue';
 import type { BallotRow, ElectionRow } from '../../src-main/api/index.ts';
 import type { TimelineOrder } from '../drawing/axis.ts';
 import type { RulerMode } from '../drawing/ruler.ts';
-import { electionEndNs } from '../drawing/spans.ts';
+import { getElectionEndNs } from '../drawing/spans.ts';
 import { useCursorStore } from './cursor.ts';
 import { replayBallot, replayElection, replayRange } from './replays.ts';
 import { useRunStore } from './run.ts';
@@ -39,7 +39,7 @@ export const useTimelineStore = defineStore('timeline', () => {
   /** Selects an election and shows it in the Timeline, with the cursor at its start. */
   function showElection(election: ElectionRow): void {
     cursor.pause();
-    viewpoint.show(election.startedNs, electionEndNs(election));
+    viewpoint.show(election.startedNs, getElectionEndNs(election));
     cursor.seek(election.startedNs);
     selection.select('election', String(election.number));
     views.show('timeline');

@@ -8,14 +8,14 @@ import type { Viewport } from '../drawing/viewport.ts';
 import {
   clampViewport,
   viewportContains,
-  fitRun,
+  fitViewportToRun,
   scrollToLive,
-  frameRange,
+  fitViewportToTimeRange,
   scrollWithCursor,
-  keepInView,
-  panBy,
-  viewportSpan,
-  zoomAt,
+  scrollTimeIntoView,
+  panViewport,
+  getViewportDurationNs,
+  zoomViewport,
 } from '../drawing/viewport.ts';
 
 /**
@@ -25,13 +25,13 @@ import {
 export type FollowMode = 'none' | 'edge' | 'whole';
 
 /** The properties of a run that a viewport needs. Any reactive object will do, including a store. */
-export interface ViewedRun {
+export interface ViewportRunState {
   readonly runId: string | null;
   readonly endNs: number;
   readonly live: boolean;
 }
 
-export interface ViewedCursor {
+export interface ViewportCursorState {
   readonly atNs: number;
   readonly atEdge: boolean;
   readonly playing: boolean;
@@ -72,8 +72,11 @@ const LIVE_SPAN_NS = 10_000_000_000;
  * Creates a viewport controller. Call it in a component's setup or in a store, because it watches the run and
  * the cursor until that scope is disposed.
  */
-export function createViewportController(run: ViewedRun, cursor: ViewedCursor): ViewportController {
-  const view = shallowRef<Viewport>(fitRun(0));
+export function createViewportController(
+  run: ViewportRunState,
+  cursor: ViewportCursorState,
+): ViewportController {
+  const view = shallowRef<Viewport>(fitViewportToRun(0));
   const follow = ref<FollowMode>('none');
   /** The width of the view while following live. The view is narrower until the run is this long. */
   let followSpanNs = LIVE_SPAN_NS;
@@ -87,7 +90,7 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
 
   function viewAt(edgeNs: number): Viewport {
     if (follow.value === 'edge') return scrollToLive({ fromNs: 0, toNs: followSpanNs }, edgeNs);
-    return follow.value === 'whole' ? fitRun(edgeNs) : view.value;
+    return follow.value === 'whole' ? fitViewportToRun(edgeNs) : view.value;
   }
 
   function look(next: Viewport): void {
@@ -100,16 +103,16 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
   function zoom(factor: number, aroundNs?: number): void {
     const inView = viewportContains(view.value, cursor.atNs);
     const middle = (view.value.fromNs + view.value.toNs) / 2;
-    look(zoomAt(view.value, aroundNs ?? (inView ? cursor.atNs : middle), factor, run.endNs));
+    look(zoomViewport(view.value, aroundNs ?? (inView ? cursor.atNs : middle), factor, run.endNs));
   }
 
   function pan(share: number): void {
-    look(panBy(view.value, viewportSpan(view.value) * share, run.endNs));
+    look(panViewport(view.value, getViewportDurationNs(view.value) * share, run.endNs));
   }
 
   function fit(): void {
     knownFor = run.runId;
-    view.value = fitRun(run.endNs);
+    view.value = fitViewportToRun(run.endNs);
     follow.value = run.live ? 'whole' : 'none';
   }
 
@@ -118,7 +121,7 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
     cursor.toEdge();
     if (follow.value !== 'edge') {
       followSpanNs =
-        follow.value === 'whole' ? LIVE_SPAN_NS : Math.min(viewportSpan(view.value), LIVE_SPAN_NS);
+        follow.value === 'whole' ? LIVE_SPAN_NS : Math.min(getViewportDurationNs(view.value), LIVE_SPAN_NS);
     }
     follow.value = 'edge';
     view.value = viewAt(run.endNs);
@@ -126,21 +129,21 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
 
   function show(fromNs: number, toNs: number, margin = 0.3): void {
     place();
-    look(frameRange(fromNs, toNs, margin, run.endNs));
+    look(fitViewportToTimeRange(fromNs, toNs, margin, run.endNs));
     isAwaited = !isOnScreen;
   }
 
   function place(): void {
     if (!run.runId || placedFor === run.runId || run.endNs <= 0) return;
     placedFor = run.runId;
-    view.value = fitRun(run.endNs);
+    view.value = fitViewportToRun(run.endNs);
     follow.value = 'none';
     if (run.live && cursor.atEdge) {
       followSpanNs = LIVE_SPAN_NS;
       follow.value = 'edge';
       view.value = viewAt(run.endNs);
     } else if (run.live || run.endNs > 4 * LIVE_SPAN_NS) {
-      view.value = keepInView(
+      view.value = scrollTimeIntoView(
         clampViewport({ fromNs: 0, toNs: LIVE_SPAN_NS }, run.endNs),
         cursor.atNs,
         true,
@@ -171,7 +174,7 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
     if (follow.value !== 'none') view.value = viewAt(run.endNs);
     else if (viewportContains(view.value, cursor.atNs)) return;
     else if (run.live && cursor.atEdge) followLive();
-    else view.value = keepInView(view.value, cursor.atNs, true, run.endNs);
+    else view.value = scrollTimeIntoView(view.value, cursor.atNs, true, run.endNs);
   }
 
   watch(() => [run.runId, run.endNs > 0], place, { immediate: true });
@@ -182,7 +185,7 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
       // Scroll to the cursor if it jumped. Also do so when playback starts from the live position, because
       // the view may still be at the last drawn position.
       if (!cursor.playing || follow.value === 'edge')
-        view.value = keepInView(view.value, atNs, atNs >= before, run.endNs);
+        view.value = scrollTimeIntoView(view.value, atNs, atNs >= before, run.endNs);
       // During playback, scroll only if the cursor is visible. A user who has panned away is not pulled back.
       else if (viewportContains(view.value, before))
         view.value = scrollWithCursor(view.value, before, atNs, run.endNs);

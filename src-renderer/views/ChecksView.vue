@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, onUnmounted, ref, useTemplateRef, watch } from 'vue';
-import { commandState, defineCommands, runCommand } from '../commands/registry.ts';
+import { getCommandAvailability, defineCommands, runCommand } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import WorkPane from '../components/WorkPane.vue';
 import CheckingState from '../features/checks/CheckingState.vue';
@@ -84,7 +84,7 @@ onUnmounted(dispose);
           type="checkbox"
           class="accent-(--accent)"
           :checked="checks.live.stopsAtFinding"
-          :disabled="commandState('cluster.stop-at-finding') !== true"
+          :disabled="getCommandAvailability('cluster.stop-at-finding') !== true"
           @click.prevent="runCommand('cluster.stop-at-finding')"
         />
         Freeze at the next finding

@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useLegendFits } from '../components/window-width.ts';
+import { useHasRoomForLegend } from '../components/window-width.ts';
 import WorkPane from '../components/WorkPane.vue';
 import CompetingProposersChip from '../features/cluster/CompetingProposersChip.vue';
 import ElectionChip from '../features/cluster/ElectionChip.vue';
@@ -46,7 +46,7 @@ watch(
 const asleep = computed(
   () => displayed.nodes.length > 0 && displayed.nodes.every((node) => node.status === 'absent'),
 );
-const hasLegend = useLegendFits();
+const hasLegend = useHasRoomForLegend();
 </script>
 
 <template>

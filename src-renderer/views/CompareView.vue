@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { Minus, Plus } from '@lucide/vue';
 import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
-import type { SourceDifference, RunId } from '../../src-main/api/index.ts';
+import type { EventSourceDivergence, RunId } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useLegendFits } from '../components/window-width.ts';
+import { useHasRoomForLegend } from '../components/window-width.ts';
 import WorkPane from '../components/WorkPane.vue';
-import { compareViewCommands } from '../features/compare/compare-commands.ts';
+import { createCompareViewCommands } from '../features/compare/compare-commands.ts';
 import { useCompareStore } from '../features/compare/compare-store.ts';
 import { useComparedRuns } from '../features/compare/compared-runs.ts';
 import CompareMetrics from '../features/compare/CompareMetrics.vue';
@@ -17,8 +17,8 @@ import DivergenceBar from '../features/compare/DivergenceBar.vue';
 import type { ComparisonSide } from '../features/compare/linked-sides.ts';
 import LinkedSides from '../features/compare/LinkedSides.vue';
 import OtherRun from '../features/compare/OtherRun.vue';
-import { setupWarning } from '../features/compare/setup-warning.ts';
-import { useOtherRunStore } from '../stores/other-run.ts';
+import { getSetupMismatchWarning } from '../features/compare/setup-warning.ts';
+import { useComparisonRunStore } from '../stores/other-run.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
@@ -27,9 +27,9 @@ import { useTimelineStore } from '../stores/timeline.ts';
 const run = useRunStore();
 const runs = useRunsStore();
 const compare = useCompareStore();
-const other = useOtherRunStore();
+const other = useComparisonRunStore();
 const timeline = useTimelineStore();
-const hasLegend = useLegendFits();
+const hasLegend = useHasRoomForLegend();
 const inspector = useTemplateRef('inspector');
 
 const ids = computed<Record<ComparisonSide, RunId> | null>(() =>
@@ -43,7 +43,7 @@ const titleOf = (side: ComparisonSide): string =>
   runs.byId.get(ids.value?.[side] ?? '')?.title ?? both.value?.[side].info.title ?? 'Opening…';
 const startedAt = (side: ComparisonSide): string => both.value?.[side].info.startedAt ?? '';
 const gaps = computed(() => both.value !== null && both.value.a.info.gaps + both.value.b.info.gaps > 0);
-const warning = computed(() => both.value && setupWarning(both.value.a.info, both.value.b.info));
+const warning = computed(() => both.value && getSetupMismatchWarning(both.value.a.info, both.value.b.info));
 
 /**
  * The stores of both compared runs, once their components are mounted and their data has loaded. Null until
@@ -73,7 +73,7 @@ watch(
   { flush: 'post' },
 );
 
-function show(parting: SourceDifference | undefined): void {
+function show(parting: EventSourceDivergence | undefined): void {
   if (!parting) return;
   compare.active = parting[compare.active] ? compare.active : parting.a ? 'a' : 'b';
   const leading = compare.shown[compare.active];
@@ -92,7 +92,7 @@ function show(parting: SourceDifference | undefined): void {
   }
 }
 const dispose = defineCommands(
-  compareViewCommands(
+  createCompareViewCommands(
     () => compare.shown[compare.active]?.timeline,
     () => show(divergence.value?.first),
     () => unlike.value,

@@ -4,14 +4,14 @@ import { useCourseStore } from '../features/exercises/course-store.ts';
 import { useExercisesStore } from '../features/exercises/exercises-store.ts';
 import GroupResults from '../features/exercises/GroupResults.vue';
 import WorkshopTools from '../features/exercises/WorkshopTools.vue';
-import { useLibraryStore } from '../features/runs/library-store.ts';
+import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 
 /** The Exercises view: lists the exercises with their topic, duration and solved state. */
 const exercises = useExercisesStore();
 const course = useCourseStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const view = useViewStore();
 const run = useRunStore();
 void course.load();

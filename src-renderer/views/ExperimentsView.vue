@@ -12,7 +12,7 @@ import ClaimsTally from '../features/experiments/ClaimsTally.vue';
 import CompareTimeouts from '../features/experiments/CompareTimeouts.vue';
 import ExperimentProgress from '../features/experiments/ExperimentProgress.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
-import { useOutcomeStore } from '../features/experiments/outcome-store.ts';
+import { useExperimentResultsStore } from '../features/experiments/outcome-store.ts';
 import OutcomeInspector from '../features/experiments/OutcomeInspector.vue';
 import OutcomePage from '../features/experiments/OutcomePage.vue';
 import ResultsTable from '../features/experiments/ResultsTable.vue';
@@ -23,7 +23,7 @@ import RunExperimentForm from '../features/experiments/RunExperimentForm.vue';
  * claims about Raft and Paxos.
  */
 const experiments = useExperimentsStore();
-const store = useOutcomeStore();
+const store = useExperimentResultsStore();
 onUnmounted(experiments.look());
 
 const form = ref<'cdf' | 'histogram' | 'boxes'>('cdf');

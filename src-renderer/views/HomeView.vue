@@ -4,7 +4,7 @@ import CommandButton from '../components/CommandButton.vue';
 import { useCompareStore } from '../features/compare/compare-store.ts';
 import DataFolder from '../features/runs/DataFolder.vue';
 import FirstRun from '../features/runs/FirstRun.vue';
-import { useLibraryStore } from '../features/runs/library-store.ts';
+import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import NewClusterForm from '../features/runs/NewClusterForm.vue';
 import OpenTrace from '../features/runs/OpenTrace.vue';
 import RunsTable from '../features/runs/RunsTable.vue';
@@ -14,7 +14,7 @@ import { getErrorMessage } from '../wording/format.ts';
 
 /** The Home view: the recorded runs, and the forms for starting a cluster or a scenario. */
 const runs = useRunsStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const compare = useCompareStore();
 const wanted = ref('');
 const choicesError = ref<string | null>(null);

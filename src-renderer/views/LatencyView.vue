@@ -2,12 +2,12 @@
 import { computed, onUnmounted, ref, useTemplateRef } from 'vue';
 import type { RunMeasure } from '../../src-main/api/index.ts';
 import {
-  measureCertainty,
+  getMeasureCertainty,
   formatDuration,
   formatMillisecondsValue,
   formatTimestamp,
-  leaderlessMs,
-  qualifyValue,
+  getLeaderlessTimeMs,
+  formatWithCertainty,
 } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
@@ -19,14 +19,14 @@ import TimeChart from '../components/charts/TimeChart.vue';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import WorkPane from '../components/WorkPane.vue';
-import { electionTitle } from '../drawing/spans.ts';
+import { formatElectionTitle } from '../drawing/spans.ts';
 import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { useLatencyData } from '../features/latency/latency-data.ts';
 import LatencyDistribution from '../features/latency/LatencyDistribution.vue';
 import LatencyMetrics from '../features/latency/LatencyMetrics.vue';
 import { useOverlayStore } from '../features/latency/overlay-store.ts';
 import OverlayDialog from '../features/latency/OverlayDialog.vue';
-import { ELECTIONS_SQL, operationsSql } from '../features/latency/trace-sql.ts';
+import { ELECTIONS_SQL, buildOperationsSql } from '../features/latency/trace-sql.ts';
 import { useAppearanceStore } from '../stores/appearance.ts';
 import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
@@ -65,7 +65,7 @@ const bars = computed(() =>
   elections.value.map((row) => ({
     ...row,
     name: run.words.reign(row.leader, row.term),
-    title: electionTitle(row, run.words),
+    title: formatElectionTitle(row, run.words),
     sum: formatElectionBreakdown(row, run.words, run.coverage),
   })),
 );
@@ -82,8 +82,8 @@ function cell(
   value: number | null,
   format = formatMillisecondsValue,
 ): string | number | null {
-  const certainty = measureCertainty(measure, run.coverage, value);
-  return certainty === 'exact' ? value : qualifyValue(format(value ?? 0), certainty);
+  const certainty = getMeasureCertainty(measure, run.coverage, value);
+  return certainty === 'exact' ? value : formatWithCertainty(format(value ?? 0), certainty);
 }
 const electionsTable = computed<ChartTable>(() => ({
   columns: [
@@ -102,7 +102,7 @@ const electionsTable = computed<ChartTable>(() => ({
     cells: [
       ...[row.leader, row.term, row.electedNs / 1e9],
       ...[
-        cell('leaderless', leaderlessMs(row)),
+        cell('leaderless', getLeaderlessTimeMs(row)),
         cell('detection', row.detectionMs),
         cell('campaign', row.campaignMs),
       ],
@@ -225,7 +225,7 @@ onUnmounted(dispose);
       </p>
       <LatencyMetrics :data="data" />
       <p
-        v-if="measureCertainty('detection', run.coverage) === 'at-least'"
+        v-if="getMeasureCertainty('detection', run.coverage) === 'at-least'"
         class="border-b border-line px-3.5 py-2 text-t2"
       >
         This trace does not record every fault. A leader that hung or was partitioned counts as lost only when
@@ -283,7 +283,7 @@ onUnmounted(dispose);
         :legend="latencyLines.map(({ name, colour: line }) => ({ name, colour: line, form: 'line' }))"
         :table="operationsTable"
         :as-table="asTable"
-        :sql="operationsSql(bucketNs)"
+        :sql="buildOperationsSql(bucketNs)"
         :sql-of="OF"
         :file="file"
         :chart="latencyChart"
@@ -313,7 +313,7 @@ onUnmounted(dispose);
         :about="`acknowledged operations per second · averaged over ${formatDuration(series.intervalNs)}`"
         :table="throughputTable"
         :as-table="false"
-        :sql="operationsSql(series.intervalNs)"
+        :sql="buildOperationsSql(series.intervalNs)"
         :sql-of="OF"
         :file="file"
         :chart="throughputChart"

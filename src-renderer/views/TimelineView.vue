@@ -9,7 +9,7 @@ import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { describeOmittedMessages } from '../features/timeline/omitted-messages.ts';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useTimelineScope } from '../features/timeline/scope.ts';
-import { timelineCommands } from '../features/timeline/timeline-commands.ts';
+import { createTimelineCommands } from '../features/timeline/timeline-commands.ts';
 import { useTimelineData } from '../features/timeline/timeline-data.ts';
 import TimelineCanvas from '../features/timeline/TimelineCanvas.vue';
 import TimelineOverview from '../features/timeline/TimelineOverview.vue';
@@ -66,7 +66,7 @@ const passing = computed(() => {
   const given = data.value?.passing;
   return given && filter.active ? `${formatCount(given.total)} of ${formatCount(given.all)}` : null;
 });
-const dispose = defineCommands(timelineCommands(toggleLogs));
+const dispose = defineCommands(createTimelineCommands(toggleLogs));
 onUnmounted(dispose);
 </script>
 

@@ -45,7 +45,7 @@ export function describeBallotHistory(row: BallotRow, words: ProtocolVocabulary)
 }
 
 /** A summary of the ballots that competed for one slot. */
-export interface SlotContest {
+export interface SlotBallotSummary {
   readonly slot: number;
   readonly fromNs: number;
   /** Null until a value is chosen. */
@@ -58,7 +58,7 @@ export interface SlotContest {
  * Groups ballots by log slot, in time order. Each group lasts from the slot's first ballot until a value is
  * chosen.
  */
-export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotContest[] {
+export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotBallotSummary[] {
   const bySlot = new Map<number, BallotRow[]>();
   for (const row of ballots) {
     const known = bySlot.get(row.slot);
@@ -83,8 +83,8 @@ export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotContest[]
  * Returns alternative titles for the ballots of one log slot, longest first. Callers use the longest one that
  * fits.
  */
-export function slotContestTitles(
-  { slot, chosen, outbid }: SlotContest,
+export function getSlotTitleAlternatives(
+  { slot, chosen, outbid }: SlotBallotSummary,
   { number }: ProtocolVocabulary,
 ): readonly string[] {
   const name = `slot ${slot}`;

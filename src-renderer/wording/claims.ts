@@ -60,7 +60,7 @@ export function getVerdictWarning({ measured }: ClaimReport): string | null {
 /**
  * Formats a measured value with its unit: `843 ms`, `12 messages`, `3.1 %`, `1.2×`. Counts have no decimals.
  */
-export function formatClaimValue({ value, unit }: Pick<ClaimMetric, 'value' | 'unit'>): string {
+export function formatMetricWithUnit({ value, unit }: Pick<ClaimMetric, 'value' | 'unit'>): string {
   if (value === null) return '–';
   const number = unit === 'ms' ? formatMillisecondsValue(value) : formatQuantity(value);
   if (unit === '') return number;
@@ -68,7 +68,7 @@ export function formatClaimValue({ value, unit }: Pick<ClaimMetric, 'value' | 'u
 }
 
 /** Formats the range that a metric must be in for a claim to hold: `should be at most 1,500 ms`. */
-export function formatClaimExpectation(wanted: string): string {
+export function formatRequiredRange(wanted: string): string {
   const text = wanted.replace(/\d{4,}/g, (digits) => formatInteger(Number(digits)));
   return `should be ${text.replace(/ times$/, '×')}`;
 }

@@ -3,14 +3,14 @@
  * numbers.
  */
 import {
-  measureCertainty,
+  getMeasureCertainty,
   formatDuration,
   FULL_COVERAGE,
   getMillisecondsDecimals,
   formatInteger,
-  leaderlessMs,
+  getLeaderlessTimeMs,
   formatMeasure,
-  qualifyValue,
+  formatWithCertainty,
   RAFT_VOCABULARY,
   formatEntryTerm,
 } from '../../src-main/api/index.ts';
@@ -18,12 +18,14 @@ import type { Coverage, ElectionRow, LeaderlessRow, ProtocolVocabulary } from '.
 
 /** Formats an election's leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. */
 export function formatLeaderlessTime(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  return formatMeasure('leaderless', coverage, leaderlessMs(election), (ms) => formatDuration(ms * 1e6));
+  return formatMeasure('leaderless', coverage, getLeaderlessTimeMs(election), (ms) =>
+    formatDuration(ms * 1e6),
+  );
 }
 
 /** Returns the headline for an election: `493 ms without a leader`. */
-export function electionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  if (measureCertainty('leaderless', coverage, leaderlessMs(election)) === 'unknown')
+export function formatElectionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
+  if (getMeasureCertainty('leaderless', coverage, getLeaderlessTimeMs(election)) === 'unknown')
     return 'leaderless time unknown';
   return `${formatLeaderlessTime(election, coverage)} without a leader`;
 }
@@ -37,7 +39,7 @@ export function formatElectionPhases(election: ElectionRow): {
   campaign: string;
   commit: string;
 } {
-  const decimals = getMillisecondsDecimals(leaderlessMs(election));
+  const decimals = getMillisecondsDecimals(getLeaderlessTimeMs(election));
   const parts = [election.detectionMs, election.campaignMs, election.firstCommitMs ?? 0];
   const [detection = '', campaign = '', commit = ''] = roundPreservingSum(parts, decimals).map((ms) =>
     decimals > 0 ? ms.toFixed(decimals) : formatInteger(ms),
@@ -54,7 +56,8 @@ export function formatElectionBreakdown(
   words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  if (measureCertainty('leaderless', coverage) !== 'exact') return electionHeadline(election, coverage);
+  if (getMeasureCertainty('leaderless', coverage) !== 'exact')
+    return formatElectionHeadline(election, coverage);
   const total = formatLeaderlessTime(election);
   const { detection, campaign, commit } = formatElectionPhases(election);
   const unit = total.endsWith(' ms') ? '' : ' ms';
@@ -76,7 +79,7 @@ export function formatFirstCommit(
   words: ProtocolVocabulary,
   coverage: Coverage,
 ): string {
-  if (measureCertainty('firstCommit', coverage) === 'unknown') return 'unknown';
+  if (getMeasureCertainty('firstCommit', coverage) === 'unknown') return 'unknown';
   if (election.firstCommitMs !== null) return time;
   return election.firstCommitNs === null ? 'never' : words.nothingToCommit;
 }
@@ -87,7 +90,7 @@ export function formatElectionTerm({ term }: ElectionRow, words: ProtocolVocabul
 }
 
 /** Formats an election's term with its name: `term 5` or `an unknown term`. */
-export function electionTermName({ term }: ElectionRow, words: ProtocolVocabulary): string {
+export function formatElectionTermWithName({ term }: ElectionRow, words: ProtocolVocabulary): string {
   return term === 0 ? formatEntryTerm(term) : words.named(term);
 }
 
@@ -97,14 +100,14 @@ export function formatVoters({ voters }: ElectionRow, coverage: Coverage): strin
 }
 
 /** Formats a leaderless period that ended without an election: `812 ms, no election`. */
-export function formatInterruption(
+export function formatQuorumLossDuration(
   { fromNs, toNs, endedBy }: LeaderlessRow,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  const time = qualifyValue(
+  const time = formatWithCertainty(
     formatDuration((toNs ?? fromNs) - fromNs),
-    measureCertainty('leaderless', coverage),
+    getMeasureCertainty('leaderless', coverage),
   );
   return `${time}, no election${endedBy === 'quorum' ? `, ${words.nothingToCommit}` : ''}`;
 }

@@ -11,13 +11,13 @@ import type {
   EventDetail,
   ProtocolVocabulary,
   TraceEvent,
-  EventDerivation,
+  EventSourceKind,
 } from '../../src-main/api/index.ts';
 import type { LabelledValue } from './message-fields.ts';
 
 const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind']);
 /** Describes where an imported event came from: read from a log line, or inferred. */
-const VIA_LABELS: Readonly<Record<EventDerivation, string>> = {
+const VIA_LABELS: Readonly<Record<EventSourceKind, string>> = {
   log: 'the node’s log',
   derived: 'inferred from other events',
 };
@@ -28,12 +28,15 @@ const LONG = new Set(['body', 'entries', 'log']);
 const TECHNICAL = new Set(['hash', 'message', 'command', 'ids', 'storageId', 'reasonCode', 'snapshot']);
 
 /** Returns the fields of an event that are meaningful to a student. */
-export function eventFacts(event: TraceEvent, words: ProtocolVocabulary = RAFT_VOCABULARY): LabelledValue[] {
+export function listEventFields(
+  event: TraceEvent,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): LabelledValue[] {
   return listFields(event, words, false);
 }
 
-/** Returns the fields that {@link eventFacts} omits because they hold internal values. */
-export function technicalEventFacts(
+/** Returns the fields that {@link listEventFields} omits because they hold internal values. */
+export function listTechnicalEventFields(
   event: TraceEvent,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): LabelledValue[] {

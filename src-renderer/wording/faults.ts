@@ -1,4 +1,4 @@
-import { allLinks, NODE_DOWN_FAULT_TYPES, holdsBackMessages } from '../../src-main/api/index.ts';
+import { listAllLinks, NODE_DOWN_FAULT_TYPES, isMessageHoldingFault } from '../../src-main/api/index.ts';
 import type { ActiveFault, Command, FaultRow, Nanoseconds, NodeState } from '../../src-main/api/index.ts';
 import { formatFaultTargets } from './targets.ts';
 
@@ -29,12 +29,12 @@ export function isClusterFrozen(
   const targetsOf = (isOfType: (type: string) => boolean) =>
     new Set(faults.flatMap(({ type, targets }) => (isOfType(type) ? targets : [])));
   const frozen = targetsOf((type) => type === 'clock-freeze');
-  const stopped = targetsOf(holdsBackMessages);
+  const stopped = targetsOf(isMessageHoldingFault);
   return (
     up.length > 0 &&
     up.every((id) => frozen.has(id)) &&
     faults.some(holdsAll) &&
-    allLinks(up).every((link) => stopped.has(link))
+    listAllLinks(up).every((link) => stopped.has(link))
   );
 }
 
@@ -85,7 +85,7 @@ export function listActiveProblems(
     if (BY_STATUS.has(fault.type) && fault.targets.every((target) => mentioned.has(target))) continue;
     list.push({
       key: fault.id,
-      text: faultTitle(fault),
+      text: formatFaultTitle(fault),
       untilNs: getFaultExpiry(fault),
       fault: fault.id,
       remedy: { title: `Heal ${fault.id}`, command: { kind: 'end-fault', fault: fault.id } },
@@ -114,7 +114,7 @@ type FaultSummary = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
  * Returns a fault's title, including its targets: `kill n1`, `delay 200 ± 40 ms n1 → n2`,
  * `partition n1 | n2 n3`.
  */
-export function faultTitle(fault: FaultSummary): string {
+export function formatFaultTitle(fault: FaultSummary): string {
   const what = describeFaultEffect(fault);
   // For a partition, the description already lists the groups of nodes, which is clearer than listing the
   // blocked links.
@@ -244,15 +244,15 @@ function formatMessageTypes(types: readonly string[]): string {
 }
 
 /** Lists each parameter of a fault under the name that scenarios use for it. */
-export function faultParameterFacts(parameters: object): { name: string; value: string }[] {
+export function listFaultParameters(parameters: object): { name: string; value: string }[] {
   return Object.entries(parameters as Record<string, unknown>).map(([name, value]) => ({
     name,
     value: plain(value),
   }));
 }
 
-export function faultParameterLines(parameters: object): string[] {
-  return faultParameterFacts(parameters).map(({ name, value }) => `${name} ${value}`);
+export function formatFaultParameterLines(parameters: object): string[] {
+  return listFaultParameters(parameters).map(({ name, value }) => `${name} ${value}`);
 }
 
 /** Formats a parameter value: `normal, meanMs 200, deviationMs 40` or `RequestVote, PreVote`. */

@@ -25,7 +25,7 @@ export function pluralize(value: number, one: string, many = `${one}s`): string 
 }
 
 /** Returns the number of decimal places needed to distinguish timestamps at a given playback speed. */
-export function decimalsForSpeed(rate: number): number {
+export function getDecimalsForPlaybackSpeed(rate: number): number {
   return rate >= 1 ? 3 : rate >= 1 / 50 ? 4 : rate >= 1 / 1_000 ? 5 : 6;
 }
 

@@ -3,7 +3,7 @@ import { hasBallots, getVocabulary } from '../../src-main/api/index.ts';
 import type { MessageDetail, NodeState, Term } from '../../src-main/api/index.ts';
 import { formatCount } from './format.ts';
 import { readBooleanField, readNumberField } from './message-fields.ts';
-import { getCarriedEntries, type EntryRun } from './messages.ts';
+import { getMessageEntryRanges, type SameTermEntryRange } from './messages.ts';
 
 export type ReceiverState = Pick<
   NodeState,
@@ -16,7 +16,7 @@ export function predictDeliveryEffect(message: MessageDetail, to: ReceiverState,
   const { from, term, type, body } = message;
   const node = to.id;
   const isLate = term < to.term;
-  const slots = formatPositions(getCarriedEntries(message), words.entry, words.entries);
+  const slots = formatPositions(getMessageEntryRanges(message), words.entry, words.entries);
   switch (type) {
     case 'RequestVote':
       return isLate ? describeStaleRejection(to, protocol) : predictVote(message, to);
@@ -94,7 +94,7 @@ function predictAppend(message: MessageDetail, to: ReceiverState): string {
   const before = readNumberField(body, 'prevLogIndex') ?? 0;
   if (before > to.lastIndex)
     return `${to.id} rejects it: it is missing entry ${formatCount(to.lastIndex + 1)}`;
-  const runs = getCarriedEntries(message);
+  const runs = getMessageEntryRanges(message);
   if (runs.length > 0) {
     const what = formatPositions(runs, 'entry', 'entries');
     if (runs.some((run) => differs(run, to))) return `${to.id} replaces its conflicting entries with ${what}`;
@@ -111,7 +111,7 @@ function describeHeartbeat(from: string, { id }: ReceiverState): string {
 }
 
 /** True if the node has a conflicting entry at one of these indexes. */
-function differs({ first, last, term }: EntryRun, { log }: ReceiverState): boolean {
+function differs({ first, last, term }: SameTermEntryRange, { log }: ReceiverState): boolean {
   return log.some((held) => held.first <= last && held.last >= first && held.term !== term);
 }
 
@@ -122,7 +122,7 @@ function lastTerm({ log, snapshot }: ReceiverState): Term {
 /**
  * Formats a range of log positions: `entry 5`, `entries 5 to 7`. Returns an empty string if there are none.
  */
-function formatPositions(runs: readonly EntryRun[], one: string, several: string): string {
+function formatPositions(runs: readonly SameTermEntryRange[], one: string, several: string): string {
   const [first, last] = [runs[0]?.first, runs.at(-1)?.last];
   if (first === undefined || last === undefined) return '';
   return first === last

@@ -100,7 +100,9 @@ export const TIMELINE_SYMBOLS: readonly LegendSymbol[] = [
 ];
 
 /** Returns the symbols drawn on the line under each timeline lane. */
-export function laneSymbols(words: Pick<ProtocolVocabulary, 'commitRises'>): readonly LegendSymbol[] {
+export function getLaneLegendSymbols(
+  words: Pick<ProtocolVocabulary, 'commitRises'>,
+): readonly LegendSymbol[] {
   return [
     {
       word: words.commitRises,

@@ -42,7 +42,7 @@ const STANDINGS: Record<MembershipStatus, string | null> = {
  * Returns a label for an unusual membership status: `joining`, `leaving`, `left` or `not a member`. Returns
  * null for ordinary voters and learners.
  */
-export function membershipLabel(node: NodeState, active: ActiveConfiguration | null): string | null {
+export function getMembershipLabel(node: NodeState, active: ActiveConfiguration | null): string | null {
   if (active === null) return null;
   const standing = getMembershipStatus(active.configuration, node.id);
   if (standing === 'outsider' && node.lastIndex > 0) return 'left';

@@ -12,10 +12,10 @@ import type { MessageExplanation, LabelledValue, MessageBodyFields } from './mes
  * Returns the labelled fields of a message that belongs to a Raft extension, such as PreVote. Returns
  * undefined for any other type.
  */
-export function extensionMessageFacts({ type, body }: MessageDetail): LabelledValue[] | undefined {
+export function listExtensionMessageFields({ type, body }: MessageDetail): LabelledValue[] | undefined {
   switch (type) {
     case 'PreVote':
-      return voteRequestFacts(body);
+      return listVoteRequestFields(body);
     case 'PreVoteReply':
       return [{ name: 'pre-vote', value: readBooleanField(body, 'granted') ? 'granted' : 'denied' }];
     case 'TimeoutNow':
@@ -45,7 +45,7 @@ export function extensionMessageFacts({ type, body }: MessageDetail): LabelledVa
 }
 
 /** Returns the labelled fields of a RequestVote or PreVote. */
-export function voteRequestFacts(body: object): LabelledValue[] {
+export function listVoteRequestFields(body: object): LabelledValue[] {
   const facts = [
     {
       name: 'last log entry',

@@ -2,20 +2,24 @@
  * Explains a message and its reply, citing the relevant section of the paper. The messages in Figure 2 of the
  * Raft paper are handled here.
  */
-import { hasBallots, protocolName, formatFieldValue, getVocabulary } from '../../src-main/api/index.ts';
+import { hasBallots, getProtocolName, formatFieldValue, getVocabulary } from '../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail } from '../../src-main/api/index.ts';
-import { explainExtensionMessage, extensionMessageFacts, voteRequestFacts } from './message-extensions.ts';
+import {
+  explainExtensionMessage,
+  listExtensionMessageFields,
+  listVoteRequestFields,
+} from './message-extensions.ts';
 import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
-import { explainPaxosMessage, paxosMessageFacts } from './paxos-messages.ts';
+import { explainPaxosMessage, listPaxosMessageFields } from './paxos-messages.ts';
 
 /** Returns a message's fields, labelled with the terms used in the paper. */
-export function messageBodyFacts(message: MessageDetail, protocol = 'raft'): LabelledValue[] {
-  if (hasBallots(protocol)) return paxosMessageFacts(message, getVocabulary(protocol));
+export function listMessageFields(message: MessageDetail, protocol = 'raft'): LabelledValue[] {
+  if (hasBallots(protocol)) return listPaxosMessageFields(message, getVocabulary(protocol));
   const { body } = message;
   switch (message.type) {
     case 'RequestVote':
-      return voteRequestFacts(body);
+      return listVoteRequestFields(body);
     case 'RequestVoteReply':
       return [{ name: 'vote', value: readBooleanField(body, 'granted') ? 'granted' : 'denied' }];
     case 'AppendEntries':
@@ -47,7 +51,7 @@ export function messageBodyFacts(message: MessageDetail, protocol = 'raft'): Lab
       return facts;
     }
     default:
-      return extensionMessageFacts(message) ?? otherFacts(body);
+      return listExtensionMessageFields(message) ?? otherFacts(body);
   }
 }
 
@@ -68,14 +72,14 @@ function otherFacts(body: object): LabelledValue[] {
 }
 
 /** A range of entries with the same term in a message. */
-export interface EntryRun {
+export interface SameTermEntryRange {
   readonly first: number;
   readonly last: number;
   readonly term: number;
 }
 
 /** Returns the ranges of entries in a message. A recorded body holds only their indexes and terms. */
-export function getCarriedEntries(message: MessageDetail): EntryRun[] {
+export function getMessageEntryRanges(message: MessageDetail): SameTermEntryRange[] {
   const entries = (message.body as MessageBodyFields)['entries'];
   if (typeof entries !== 'object' || entries === null) return [];
   const runs = (entries as MessageBodyFields)['terms'];
@@ -121,7 +125,7 @@ export function explainMessage(
 function explainUndelivered(message: MessageDetail, protocol: string): MessageExplanation | null {
   const { from, to, type, reason, fate } = message;
   const because = reason ? `: ${reason}` : '';
-  const harmless = `${protocolName(protocol)} tolerates this: the sender retransmits when necessary, and every request is safe to deliver twice.`;
+  const harmless = `${getProtocolName(protocol)} tolerates this: the sender retransmits when necessary, and every request is safe to deliver twice.`;
   const sections = getVocabulary(protocol).lossSections;
   switch (fate) {
     case 'delivered':

@@ -10,7 +10,7 @@ import { describeBallotStage } from './ballots.ts';
 import { formatCount } from './format.ts';
 
 /** Lists a node's process, vote, log and disk state at a given time, as pairs of label and value. */
-export function nodeFacts(
+export function listNodeDetails(
   node: NodeState,
   atNs: number,
   failed: boolean,

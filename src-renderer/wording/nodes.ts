@@ -10,7 +10,7 @@ export function isNodeDown(node: Pick<NodeState, 'status'>): boolean {
 }
 
 /** Returns a node's role if it is running, and its status otherwise. */
-export function roleOrStatusLabel(
+export function getRoleOrStatusLabel(
   node: Pick<NodeState, 'status' | 'role'>,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
@@ -47,10 +47,10 @@ export function formatWholePercent(part: number, whole: number): string {
 }
 
 /** The label for a leader that cannot reach a quorum. */
-export const CANNOT_COMMIT = 'cannot commit';
+export const CANNOT_COMMIT_LABEL = 'cannot commit';
 
 /** Describes a node's uncommitted entries: `8 entries waiting`. Returns null if there are none. */
-export function describeUncommitted(
+export function describeUncommittedEntries(
   node: Pick<NodeState, 'lastIndex' | 'commit'>,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string | null {
@@ -59,7 +59,7 @@ export function describeUncommitted(
 }
 
 /** Returns the third line of a node's box, which shows the most relevant detail of its current state. */
-export function nodeDetail(
+export function getNodeDetailLine(
   node: NodeState,
   highestIndex: number,
   atNs: number,
@@ -84,14 +84,14 @@ export function nodeDetail(
 }
 
 /** Returns the screen reader label for a node's box. */
-export function nodeAriaLabel(
+export function getNodeAriaLabel(
   node: NodeState,
   highestIndex: number,
   atNs: number,
   standing: string | null = null,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
-  const detail = nodeDetail(node, highestIndex, atNs, words);
+  const detail = getNodeDetailLine(node, highestIndex, atNs, words);
   const term = words.isLed ? words.named(node.term) : null;
-  return [node.id, roleOrStatusLabel(node, words), standing, term, detail].filter(Boolean).join(', ');
+  return [node.id, getRoleOrStatusLabel(node, words), standing, term, detail].filter(Boolean).join(', ');
 }

@@ -5,7 +5,7 @@ import { readBooleanField, readNumberField, readStringField } from './message-fi
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 
 /** Returns the labelled fields of a Paxos message. */
-export function paxosMessageFacts(
+export function listPaxosMessageFields(
   { type, body }: MessageDetail,
   { number }: ProtocolVocabulary,
 ): LabelledValue[] {

@@ -13,6 +13,6 @@ export function getDecimalsForStep(stepNs: number): number {
 }
 
 /** Formats the cursor's time to the precision of one pixel, between a millisecond and a nanosecond. */
-export function formatCursor(atNs: number, nsPerPx: number): string {
+export function formatCursorTime(atNs: number, nsPerPx: number): string {
   return formatTimestamp(atNs, Math.max(3, getDecimalsForStep(nsPerPx)));
 }

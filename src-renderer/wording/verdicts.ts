@@ -1,10 +1,15 @@
 /** The names and descriptions of the rules that checks evaluate. */
-import { LINEARIZABILITY, RULE_BOOK, describeRule, rulesForProtocol } from '../../src-main/api/index.ts';
-import type { RuleOutcome, RuleText } from '../../src-main/api/index.ts';
+import {
+  LINEARIZABILITY_CHECK_ID,
+  RULE_DEFINITIONS,
+  describeRule,
+  listRulesForProtocol,
+} from '../../src-main/api/index.ts';
+import type { RuleOutcome, RuleDescription } from '../../src-main/api/index.ts';
 
-const RULES: Readonly<Record<string, RuleText>> = {
-  ...RULE_BOOK,
-  [LINEARIZABILITY]: {
+const RULES: Readonly<Record<string, RuleDescription>> = {
+  ...RULE_DEFINITIONS,
+  [LINEARIZABILITY_CHECK_ID]: {
     name: 'Linearizability',
     says: 'Every client result is consistent with a single copy of the data.',
     source: 'Herlihy and Wing 1990',
@@ -15,24 +20,24 @@ const RULES: Readonly<Record<string, RuleText>> = {
 export const RULE_IDS: readonly string[] = Object.keys(RULES);
 
 /** Returns the ids of the rules that apply to a protocol, in the same order. */
-export function ruleIdsForProtocol(protocol: string): readonly string[] {
-  return [...rulesForProtocol(protocol), LINEARIZABILITY];
+export function listRuleIdsForProtocol(protocol: string): readonly string[] {
+  return [...listRulesForProtocol(protocol), LINEARIZABILITY_CHECK_ID];
 }
 
 /** Returns a rule's name, description and source in the terms of the given protocol. */
-export function ruleText(id: string, protocol: string): RuleText {
-  if (Object.hasOwn(RULE_BOOK, id)) return describeRule(id as keyof typeof RULE_BOOK, protocol);
-  return { name: ruleName(id), says: RULES[id]?.says ?? '', source: RULES[id]?.source ?? '' };
+export function getRuleDescription(id: string, protocol: string): RuleDescription {
+  if (Object.hasOwn(RULE_DEFINITIONS, id)) return describeRule(id as keyof typeof RULE_DEFINITIONS, protocol);
+  return { name: getRuleName(id), says: RULES[id]?.says ?? '', source: RULES[id]?.source ?? '' };
 }
 
 /** Returns a rule's display name, or its id if the rule is unknown. */
-export function ruleName(id: string): string {
+export function getRuleName(id: string): string {
   return (Object.hasOwn(RULES, id) ? RULES[id]?.name : undefined) ?? id;
 }
 
 /** Returns the anchor of a rule's section in the manual, or undefined if the rule is unknown. */
-export function ruleHelpAnchor(id: string): string | undefined {
-  return Object.hasOwn(RULES, id) ? ruleName(id).toLowerCase().replaceAll(/\s+/g, '-') : undefined;
+export function getRuleHelpAnchor(id: string): string | undefined {
+  return Object.hasOwn(RULES, id) ? getRuleName(id).toLowerCase().replaceAll(/\s+/g, '-') : undefined;
 }
 
 /** The rule outcomes, most important first. */

@@ -1,5 +1,5 @@
 /** Describes the progress and result of the integrity check of an imported trace file. */
-import type { Verification } from '../../src-main/api/index.ts';
+import type { TraceVerificationStatus } from '../../src-main/api/index.ts';
 import { bytes } from './format.ts';
 
 export interface VerificationNotice {
@@ -10,7 +10,7 @@ export interface VerificationNotice {
   showInRunBar: boolean;
 }
 
-export function describeVerification(verification: Verification): VerificationNotice {
+export function describeVerification(verification: TraceVerificationStatus): VerificationNotice {
   switch (verification.state) {
     case 'waiting':
       return {

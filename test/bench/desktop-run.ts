@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { formatLink } from '../../src-main/api/links.ts';
-import { channels } from '../../src-main/desktop/channels.ts';
+import { IPC_CHANNELS } from '../../src-main/desktop/channels.ts';
 import { launchDesktop, type LabWindow } from '../e2e/harness/launch.ts';
 import { descendants, type Groups } from './cpu.ts';
-import type { Ask } from './operations.ts';
+import type { QueryTrace } from './operations.ts';
 
 export interface DesktopRun {
   readonly window: LabWindow;
@@ -16,7 +16,7 @@ export interface DesktopRun {
   /** Navigates to a page that shows no run. */
   leave(): Promise<void>;
   execute(command: object): Promise<void>;
-  readonly ask: Ask;
+  readonly ask: QueryTrace;
   /** Returns Chromium's processes by type, the display server, and the cluster's processes. */
   groups(): Promise<Groups>;
   /** Stops the cluster. Its trace can still be queried afterwards. */
@@ -48,7 +48,7 @@ export async function startDesktopRun(nodes: number, clients: number): Promise<D
     await electron.evaluate(
       ({ BrowserWindow }, [channel, link]) =>
         BrowserWindow.getAllWindows()[0]?.webContents.send(channel, link),
-      [channels.link, formatLink({ runId, view })] as const,
+      [IPC_CHANNELS.link, formatLink({ runId, view })] as const,
     );
     await page
       .locator(`nav [aria-current=page][aria-label=${view[0]!.toUpperCase()}${view.slice(1)}]`)
@@ -65,7 +65,7 @@ export async function startDesktopRun(nodes: number, clients: number): Promise<D
     execute: async (command) => {
       await call('execute', { runId, command });
     },
-    ask: ((query, params) => call('query', { runId, query, params })) as Ask,
+    ask: ((query, params) => call('query', { runId, query, params })) as QueryTrace,
     async groups() {
       const processes = await electron.evaluate(({ app }) =>
         app.getAppMetrics().map(({ pid, type }) => ({ pid, type: String(type) })),

@@ -2,7 +2,7 @@
 import { sortAscending, quantile } from '../../src-main/experiments/statistics/quantiles.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../src-main/trace/model/queries.ts';
 
-export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
+export type QueryTrace = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
 
 /**
  * Marks the start and the end of a measurement. This command has no effect on a healthy cluster, but the
@@ -11,7 +11,7 @@ export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Pro
 export const MARK = { kind: 'heal' } as const;
 
 /** Returns the throughput between each pair of marks, in operations per second. */
-export async function ratesBetweenMarks(ask: Ask): Promise<number[]> {
+export async function ratesBetweenMarks(ask: QueryTrace): Promise<number[]> {
   const { events } = await ask('events', {
     fromNs: 0,
     toNs: Number.MAX_SAFE_INTEGER,

@@ -14,7 +14,7 @@ import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { skipIfMissing } from '../runner/missing.ts';
-import { launchDesktop, obstacleTo } from '../e2e/harness/launch.ts';
+import { launchDesktop, findMissingRequirement } from '../e2e/harness/launch.ts';
 import { recordWork, type FrameWork } from './frame-work.ts';
 import { driveFrames, type Gesture, type Recorded } from './frames.ts';
 
@@ -121,7 +121,7 @@ async function openTimeline(page: Page): Promise<number> {
 }
 
 it('A timeline of a million events pans, zooms and plays without stuttering', async (context) => {
-  skipIfMissing(context, obstacleTo('desktop'));
+  skipIfMissing(context, findMissingRequirement('desktop'));
   const window = await launchDesktop({ open: [traceFile()], size: { width: 1280, height: 800 } });
   onTestFinished(() => window.close());
   const { page, electron } = window;

@@ -10,7 +10,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { startCluster } from '../cluster/a-cluster.ts';
-import { obstacleTo } from '../e2e/harness/launch.ts';
+import { findMissingRequirement } from '../e2e/harness/launch.ts';
 import { skipIfMissing } from '../runner/missing.ts';
 import { cpuUse, descendants, readCpu, type CpuUse, type Groups } from './cpu.ts';
 import { startDesktopRun } from './desktop-run.ts';
@@ -152,7 +152,7 @@ function table(phases: readonly Phase[]): string {
 
 it('A window uses less than half a core, and reduces the throughput of its cluster by less than a fifth', async (context) => {
   if (process.platform !== 'linux') context.skip('this system has no /proc');
-  skipIfMissing(context, obstacleTo('desktop'));
+  skipIfMissing(context, findMissingRequirement('desktop'));
   const phases: Phase[] = [];
   onTestFinished(() => console.log(`cores used, and acknowledged operations per second\n${table(phases)}`));
   for (let round = 1; round <= ROUNDS; round++) {

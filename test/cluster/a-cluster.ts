@@ -10,7 +10,7 @@ import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
 import type { LiveSnapshot } from '../../src-main/trace/model/live-snapshot.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
-import { CALM_TIMERS } from './calm-timers.ts';
+import { RELAXED_TIMERS } from './calm-timers.ts';
 
 export interface TestCluster {
   cluster: Cluster;
@@ -48,7 +48,7 @@ export async function startCluster(
   { protocol = 'raft', ...more }: MoreOfIt = {},
 ): Promise<TestCluster> {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
-  const options = { ...readProfile('raft-paper', protocol).options, ...CALM_TIMERS, ...changed };
+  const options = { ...readProfile('raft-paper', protocol).options, ...RELAXED_TIMERS, ...changed };
   const live = new LiveState<LiveSnapshot>();
   const traceFile = path.join(folder, 'run.qlab');
   const cluster = await Cluster.start(

@@ -2,15 +2,15 @@
 import path from 'node:path';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
 import { ReaderProcess } from '../../src-main/cluster/reader-process.ts';
-import { Reaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
-import type { Restoration } from '../../src-main/node/restore/restore-messages.ts';
+import type { RestoredClusterState } from '../../src-main/node/restore/restore-messages.ts';
 import { prepareFork, type ForkPoint } from '../../src-main/scenarios/fork.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
 
-export const reaper = new Reaper();
+export const reaper = new ChildProcessReaper();
 
-export async function reading<T>(file: string, ask: (reader: ReaderProcess) => Promise<T>): Promise<T> {
+export async function withReader<T>(file: string, ask: (reader: ReaderProcess) => Promise<T>): Promise<T> {
   const reader = await ReaderProcess.open(file, reaper);
   try {
     return await ask(reader);
@@ -19,9 +19,9 @@ export async function reading<T>(file: string, ask: (reader: ReaderProcess) => P
   }
 }
 
-export const momentAt = async (file: string, atNs: number): Promise<ForkPoint> => ({
+export const forkPointAt = async (file: string, atNs: number): Promise<ForkPoint> => ({
   traceFile: file,
-  info: await reading(file, (reader) => reader.query('info', {})),
+  info: await withReader(file, (reader) => reader.query('info', {})),
   atNs,
 });
 
@@ -30,7 +30,7 @@ export interface Forked {
   live: LiveState;
   traceFile: string;
   nodes: string;
-  restoration: Restoration;
+  restoration: RestoredClusterState;
   node(id: string, is: (state: NodeState) => boolean): Promise<NodeState>;
   leader(): Promise<string>;
 }

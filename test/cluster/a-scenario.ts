@@ -5,8 +5,8 @@ import path from 'node:path';
 import { expect } from 'vitest';
 import { isMap, parseDocument } from 'yaml';
 import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
-import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
-import { labFor } from './the-lab.ts';
+import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
+import { runCliWithTimeout } from './the-lab.ts';
 
 /**
  * The longest scenario takes a minute when it runs alone, and on a small machine concurrent scenarios compete
@@ -15,7 +15,7 @@ import { labFor } from './the-lab.ts';
 export const RUN_MS_MAX = 230_000;
 export const SCENARIO_MS_MAX = RUN_MS_MAX + 10_000;
 
-export interface RanScenario {
+export interface ScenarioOutcome {
   readonly code: number;
   readonly result: ScenarioResult;
   readonly stderr: string;
@@ -30,20 +30,28 @@ export class ScenarioFolder {
   }
 
   /** Runs `quorum-lab run SCENARIO …` and waits for it to exit. */
-  async run(scenario: string, flags: readonly string[] = [], name?: string): Promise<RanScenario> {
-    const ran = await labFor(RUN_MS_MAX, 'run', scenario, '--trace', this.trace(name), '--json', ...flags);
+  async run(scenario: string, flags: readonly string[] = [], name?: string): Promise<ScenarioOutcome> {
+    const ran = await runCliWithTimeout(
+      RUN_MS_MAX,
+      'run',
+      scenario,
+      '--trace',
+      this.trace(name),
+      '--json',
+      ...flags,
+    );
     return { code: ran.code, result: JSON.parse(ran.stdout) as ScenarioResult, stderr: ran.stderr };
   }
 
-  /** Runs a bundled scenario with rate-limited clients. See {@link paced}. */
-  runPaced(name: string, flags: readonly string[] = []): Promise<RanScenario> {
-    return this.run(this.write(`${name}.yaml`, paced(shippedScenario(name).text)), flags, name);
+  /** Runs a bundled scenario with rate-limited clients. See {@link withRateLimit}. */
+  runPaced(name: string, flags: readonly string[] = []): Promise<ScenarioOutcome> {
+    return this.run(this.write(`${name}.yaml`, withRateLimit(loadBuiltInScenario(name).text)), flags, name);
   }
 
   /** Calls {@link runPaced} and asserts that the run succeeds and meets all its expectations. */
   async expectMet(name: string): Promise<void> {
     const { code, result } = await this.runPaced(name);
-    expect(complaints(result)).toEqual([]);
+    expect(listFailures(result)).toEqual([]);
     expect(code).toBe(0);
   }
 
@@ -74,7 +82,7 @@ const TIMED_PER_SECOND = 30;
  * @param perSecond Replaces the rate of the top-level workload. The default depends on whether any step
  *   counts operations.
  */
-export function paced(
+export function withRateLimit(
   text: string,
   perSecond = /operations: \d|\d operations/.test(text) ? COUNTED_PER_SECOND : TIMED_PER_SECOND,
 ): string {
@@ -86,7 +94,7 @@ export function paced(
 }
 
 /** Returns the reasons why a scenario failed, or an empty list if it passed. */
-export function complaints({ expectations, failure, findings, ok }: ScenarioResult): string[] {
+export function listFailures({ expectations, failure, findings, ok }: ScenarioResult): string[] {
   const unmet = expectations.filter(({ met }) => !met).map(({ text, measured }) => `${text}: ${measured}`);
   const why = [...unmet, ...(failure === null ? [] : [failure])];
   return ok ? [] : [...why, ...findings.map(({ rule, text }) => `${rule}: ${text}`), 'not ok'];

@@ -1,7 +1,7 @@
 /** Triggers the stale read that the planted bug `stale-read` allows. */
 import { expect } from 'vitest';
 import { findLeader } from '../../src-main/control/live-state.ts';
-import { linksBetween } from '../../src-main/trace/model/faults/links.ts';
+import { listLinksBetween } from '../../src-main/trace/model/faults/links.ts';
 import type { TestCluster } from './a-cluster.ts';
 
 const WAIT_MS_MAX = 60_000;
@@ -32,7 +32,7 @@ async function cutOffLeader({ cluster, live, leader }: TestCluster): Promise<str
   for (;;) {
     const old = await leader();
     const others = NODES.filter((node) => node !== old);
-    const links = [...linksBetween([old], others), ...linksBetween(others, [old])];
+    const links = [...listLinksBetween([old], others), ...listLinksBetween(others, [old])];
     const fault = { type: 'partition', links } as const;
     await cluster.inject(fault, cluster.recordOperator({ kind: 'inject', fault }, 'test'));
     const next = await live.until((seen) => {

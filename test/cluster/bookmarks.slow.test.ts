@@ -2,15 +2,15 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createLab, type Lab } from '../../src-main/lab/lab.ts';
+import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 import type { BookmarkRow } from '../../src-main/trace/model/rows.ts';
 
 let home: string;
-let lab: Lab;
+let lab: AppBackend;
 beforeEach(() => {
   home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
   process.env['QUORUM_LAB_HOME'] = home;
-  lab = createLab({ kind: 'browser', log: () => undefined });
+  lab = createAppBackend({ kind: 'browser', log: () => undefined });
 });
 afterEach(async () => {
   await lab.close();

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { ScenarioFolder } from './a-scenario.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 const folder = new ScenarioFolder();
 afterAll(() => folder.remove());
@@ -11,9 +11,9 @@ it.each([
 ])('quorum-lab check on an etcd-io/raft trace with the bug "%s" exits with %i', async (bug, code) => {
   await folder.run('bugs/commit-old-term', ['--engine', 'simulation', '--bug', bug, '--seed', '1'], bug);
   const [lines, imported] = [`${folder.trace(bug)}.ndjson`, folder.trace(`${bug}-imported`)];
-  await lab('trace', 'export', folder.trace(bug), '--format', 'etcd-ndjson', '--out', lines);
-  await lab('trace', 'import', lines, '--out', imported);
-  const checked = await lab('check', imported);
+  await runCli('trace', 'export', folder.trace(bug), '--format', 'etcd-ndjson', '--out', lines);
+  await runCli('trace', 'import', lines, '--out', imported);
+  const checked = await runCli('check', imported);
   expect(checked.stdout).toMatch(/acknowledged-never-lost +unknown/);
   expect(checked.code).toBe(code);
 });

@@ -4,7 +4,7 @@ import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-
 import type { TestCluster } from './a-cluster.ts';
 
 /** The cluster before a crash: three running voters, one of which is the leader. */
-export interface Stage {
+export interface FailpointSetup {
   readonly run: TestCluster;
   readonly leader: NodeId;
   readonly followers: readonly [NodeId, NodeId];
@@ -13,7 +13,7 @@ export interface Stage {
 }
 
 /** Arms a failpoint and performs the actions that reach it. Resolves with the node that crashed. */
-type Drive = (stage: Stage) => Promise<NodeId>;
+type Drive = (stage: FailpointSetup) => Promise<NodeId>;
 
 const DRIVES: Readonly<Record<FailpointName, Drive>> = {
   receive: writing('follower'),
@@ -52,7 +52,7 @@ const DRIVES: Readonly<Record<FailpointName, Drive>> = {
   'configuration-after-write': changing,
 };
 
-export function drive(point: FailpointName, stage: Stage): Promise<NodeId> {
+export function driveToFailpoint(point: FailpointName, stage: FailpointSetup): Promise<NodeId> {
   return DRIVES[point](stage);
 }
 
@@ -82,7 +82,7 @@ function writing(who: 'leader' | 'follower' | 'either'): Drive {
   };
 }
 
-async function voting(stage: Stage): Promise<NodeId> {
+async function voting(stage: FailpointSetup): Promise<NodeId> {
   const { run, followers, arm } = stage;
   const victim = each(followers);
   await arm(victim);
@@ -90,7 +90,7 @@ async function voting(stage: Stage): Promise<NodeId> {
   return victim;
 }
 
-async function campaigning(stage: Stage): Promise<NodeId> {
+async function campaigning(stage: FailpointSetup): Promise<NodeId> {
   const { run, followers, arm } = stage;
   const victim = each(followers);
   await arm(victim);
@@ -101,7 +101,7 @@ async function campaigning(stage: Stage): Promise<NodeId> {
   return victim;
 }
 
-async function saving({ run, leader, followers, arm }: Stage): Promise<NodeId> {
+async function saving({ run, leader, followers, arm }: FailpointSetup): Promise<NodeId> {
   const victim = each([leader, ...followers]);
   await put(run, 'before the snapshot', 3);
   await arm(victim);
@@ -113,7 +113,7 @@ async function saving({ run, leader, followers, arm }: Stage): Promise<NodeId> {
  * Makes the leader append entries that no follower receives, and pauses it. When it resumes, a new leader has
  * different entries at those indexes.
  */
-async function contradicting(stage: Stage): Promise<NodeId> {
+async function contradicting(stage: FailpointSetup): Promise<NodeId> {
   const { run, arm } = stage;
   const { cluster } = run;
   const { leader, followers, lost } = await writeToOneAlone(stage);
@@ -139,7 +139,7 @@ async function contradicting(stage: Stage): Promise<NodeId> {
  * Kills all followers and writes to the leader. A leader that was deposed before the kills appends nothing,
  * so the function then retries with the next leader.
  */
-async function writeToOneAlone({ run, leader: first, followers: rest }: Stage) {
+async function writeToOneAlone({ run, leader: first, followers: rest }: FailpointSetup) {
   const { cluster } = run;
   for (;;) {
     const leader = await run.leader();
@@ -159,7 +159,7 @@ async function writeToOneAlone({ run, leader: first, followers: rest }: Stage) {
 }
 
 /** Keeps a follower down while the other nodes write and compact their logs, so that it needs a snapshot. */
-async function catchingUp({ run, leader, followers, arm }: Stage): Promise<NodeId> {
+async function catchingUp({ run, leader, followers, arm }: FailpointSetup): Promise<NodeId> {
   const { cluster } = run;
   const victim = each(followers);
   const others = [leader, ...followers].filter((node) => node !== victim);
@@ -182,7 +182,7 @@ async function catchingUp({ run, leader, followers, arm }: Stage): Promise<NodeI
  * Demotes another node to a learner. {@link promoteAll} promotes it again after the crashed node has
  * restarted.
  */
-async function changing({ run, leader, followers, arm }: Stage): Promise<NodeId> {
+async function changing({ run, leader, followers, arm }: FailpointSetup): Promise<NodeId> {
   const victim = each([leader, ...followers]);
   const demoted = followers.find((node) => node !== victim) ?? followers[0];
   await arm(victim);
@@ -240,7 +240,7 @@ function operate(run: TestCluster, node: NodeId, command: OperatorInput): void {
 }
 
 /** Starts an election on a node that is neither the victim nor the current leader. */
-function replaceLeader({ run, leader, followers }: Stage, victim: NodeId): void {
+function replaceLeader({ run, leader, followers }: FailpointSetup, victim: NodeId): void {
   const others = [...followers, leader].filter((node) => node !== victim);
   const candidate = others.find((node) => node !== run.live.leader());
   if (candidate !== undefined) operate(run, candidate, { kind: 'campaign' });

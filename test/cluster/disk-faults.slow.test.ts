@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
 import type { AuditResult } from '../../src-main/node/audit/audit-messages.ts';
-import { Reaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { ClusterOperator } from '../../src-main/control/operator.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
-import { logsOf } from './disks-compared.ts';
+import { readLogTips } from './disks-compared.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
 const LONG_ELECTION_MS = 600;
@@ -103,7 +103,7 @@ async function refusesAndIsReplaced(node: string, sentence: RegExp): Promise<voi
 
 async function audited(of: TestCluster): Promise<AuditResult> {
   const nodes = path.join(of.folder, 'nodes');
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   try {
     return await auditDisks(
       of.traceFile,
@@ -234,7 +234,7 @@ describe('Disk faults in a running cluster', () => {
     expect(acknowledgedWrites).toBeGreaterThan(30);
     expect(lost).toEqual([]);
     const nodes = path.join(run.folder, 'nodes');
-    const logs = logsOf(NODES.map((id) => path.join(nodes, id)));
+    const logs = readLogTips(NODES.map((id) => path.join(nodes, id)));
     expect(new Set(logs).size).toBe(1);
   });
 });

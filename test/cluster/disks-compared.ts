@@ -5,7 +5,7 @@ import Database from 'better-sqlite3';
  * Returns the last index and chain hash of each node's log. The hash covers all earlier entries, so equal
  * results mean equal logs.
  */
-export function logsOf(folders: readonly string[]): string[] {
+export function readLogTips(folders: readonly string[]): string[] {
   return folders.map((folder) => {
     const database = new Database(path.join(folder, 'log.db'));
     try {

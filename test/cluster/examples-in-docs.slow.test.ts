@@ -13,10 +13,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
+import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { sized } from '../full-size.ts';
-import { paced } from './a-scenario.ts';
-import { cli, lab, root } from './the-lab.ts';
+import { withRateLimit } from './a-scenario.ts';
+import { cli, runCli, root } from './the-lab.ts';
 
 const DOCS = path.join(root, 'resources/docs');
 /**
@@ -66,7 +66,7 @@ function writeFiles(folder: string, text: string, commands: readonly string[]): 
   if (steady?.includes('quorum-lab/experiment') === true) expect(steady).toContain('perSecond');
   for (const name of names) writeFileSync(path.join(folder, name), steady ?? '');
   for (const name of ['random', 'leader-crash'])
-    writeFileSync(path.join(folder, `paced-${name}.yml`), paced(shippedScenario(name).text));
+    writeFileSync(path.join(folder, `paced-${name}.yml`), withRateLimit(loadBuiltInScenario(name).text));
 }
 
 function runIn(folder: string, args: readonly string[]): Promise<{ code: number; said: string }> {
@@ -103,7 +103,7 @@ describe('the commands in the manual', () => {
       }
       if (command.includes('sqlite3')) {
         const trace = path.join(folder, 'run.qlab');
-        if (!existsSync(trace)) await lab('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
+        if (!existsSync(trace)) await runCli('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
         query(folder, command);
         continue;
       }

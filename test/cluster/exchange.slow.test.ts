@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IMPORT_LIMITS, startExport, startImport } from '../../src-main/cluster/exchange-process.ts';
-import { Reaper } from '../../src-main/cluster/reaper.ts';
-import { createLab } from '../../src-main/lab/lab.ts';
-import { reading, statesOf } from '../unit/trace/exchange/exchanged.ts';
+import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { createAppBackend } from '../../src-main/lab/lab.ts';
+import { withTrace, sampleStates } from '../unit/trace/exchange/exchanged.ts';
 import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 let run: TestCluster;
 let folder: string;
@@ -25,9 +25,9 @@ beforeAll(async () => {
   await run.cluster.kill(leader);
   await run.acknowledged(40);
   live = at('live.ndjson');
-  const exported = await lab('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', live);
+  const exported = await runCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', live);
   expect(exported).toMatchObject({ code: 0 });
-  const copied = await lab('trace', 'export', run.traceFile, '--format', 'qlab', '--out', at('copy.qlab'));
+  const copied = await runCli('trace', 'export', run.traceFile, '--format', 'qlab', '--out', at('copy.qlab'));
   expect(copied).toMatchObject({ code: 0 });
   await run.stop();
 });
@@ -48,36 +48,36 @@ async function* chunksOf(bytes: Buffer): AsyncGenerator<Uint8Array> {
 describe('a run on real processes', () => {
   it('has the same state at 100 points in time after an NDJSON export and import', async () => {
     const [a, b] = [at('A.ndjson'), at('B.qlab')];
-    expect(await lab('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', a)).toMatchObject({
+    expect(await runCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', a)).toMatchObject({
       code: 0,
     });
-    const imported = await lab('trace', 'import', a, '--out', b, '--json');
+    const imported = await runCli('trace', 'import', a, '--out', b, '--json');
     expect(imported.code).toBe(0);
     const { events, gaps } = JSON.parse(imported.stdout) as { events: number; gaps: number };
     expect(events).toBeGreaterThan(1_000);
     expect(gaps).toBe(0);
-    const states = statesOf(run.traceFile);
+    const states = sampleStates(run.traceFile);
     expect(states.at(-1)?.operations.acknowledged).toBeGreaterThanOrEqual(40);
-    expect(statesOf(b)).toEqual(states);
+    expect(sampleStates(b)).toEqual(states);
     for (const query of ['info', 'totals', 'elections', 'faults'] as const) {
       const [first, second] = [run.traceFile, b].map((file) =>
-        reading(file, (trace) => ({ ...trace.query(query, {}), fileBytes: 0 })),
+        withTrace(file, (trace) => ({ ...trace.query(query, {}), fileBytes: 0 })),
       );
       expect(second).toEqual(first);
     }
   });
 
   it('can be exported while it is live, and the imported trace records this', async () => {
-    const imported = await lab('trace', 'import', live, '--out', at('live.qlab'), '--json');
+    const imported = await runCli('trace', 'import', live, '--out', at('live.qlab'), '--json');
     expect(JSON.parse(imported.stdout)).toMatchObject({ status: 'truncated', format: 'ndjson' });
-    expect(reading(at('live.qlab'), (trace) => trace.query('info', {}).statusReason)).toBe(
+    expect(withTrace(at('live.qlab'), (trace) => trace.query('info', {}).statusReason)).toBe(
       'exported while it was still being recorded',
     );
   });
 
   it('can be copied to a valid trace while it is live, and keeps running', () => {
     const [copy, whole] = [at('copy.qlab'), run.traceFile].map((file) =>
-      reading(file, (trace) => trace.query('info', {})),
+      withTrace(file, (trace) => trace.query('info', {})),
     );
     expect(copy).toMatchObject({
       runId: whole?.runId,
@@ -87,11 +87,19 @@ describe('a run on real processes', () => {
     });
     expect(whole?.status).toBe('complete');
     expect(whole?.events).toBeGreaterThan(copy?.events ?? Infinity);
-    expect(statesOf(at('copy.qlab')).at(-1)?.operations.acknowledged).toBeGreaterThanOrEqual(40);
+    expect(sampleStates(at('copy.qlab')).at(-1)?.operations.acknowledged).toBeGreaterThanOrEqual(40);
   });
 
   it('can be exported to stdout, with no other output', async () => {
-    const { code, stdout } = await lab('trace', 'export', run.traceFile, '--format', 'jepsen', '--out', '-');
+    const { code, stdout } = await runCli(
+      'trace',
+      'export',
+      run.traceFile,
+      '--format',
+      'jepsen',
+      '--out',
+      '-',
+    );
     expect(code).toBe(0);
     expect(stdout.split('\n')[0]).toMatch(/^\{:type :invoke, :process 0, :f :read/);
   });
@@ -100,13 +108,23 @@ describe('a run on real processes', () => {
     const out = at('mine');
     writeFileSync(out, 'mine');
     const refusals = [
-      await lab('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', out),
-      await lab('trace', 'export', run.traceFile, '--format', 'sonnet', '--out', at('x')),
-      await lab('trace', 'export', out, '--format', 'ndjson', '--out', at('x')),
-      await lab('trace', 'export', run.traceFile, '--format', 'csv', '--table', 'secrets', '--out', at('x')),
-      await lab('trace', 'import', out, '--out', at('x')),
-      await lab('trace', 'import', at('missing'), '--out', at('x')),
-      await lab('trace', 'export', run.traceFile, '--format', 'qlab', '--out', '-'),
+      await runCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', out),
+      await runCli('trace', 'export', run.traceFile, '--format', 'sonnet', '--out', at('x')),
+      await runCli('trace', 'export', out, '--format', 'ndjson', '--out', at('x')),
+      await runCli(
+        'trace',
+        'export',
+        run.traceFile,
+        '--format',
+        'csv',
+        '--table',
+        'secrets',
+        '--out',
+        at('x'),
+      ),
+      await runCli('trace', 'import', out, '--out', at('x')),
+      await runCli('trace', 'import', at('missing'), '--out', at('x')),
+      await runCli('trace', 'export', run.traceFile, '--format', 'qlab', '--out', '-'),
     ];
     expect(refusals.map(({ code, stdout }) => [code, stdout])).toEqual(refusals.map(() => [2, '']));
     const said = refusals.map(({ stderr }) => stderr);
@@ -126,7 +144,7 @@ describe('an export or import', () => {
   it('leaves no files behind when it is cancelled', async () => {
     const place = at('cancelled');
     mkdirSync(place);
-    const reaper = new Reaper();
+    const reaper = new ChildProcessReaper();
     const out = path.join(place, 'out');
     const freshId = '01890a5d-ac96-774b-bcce-b302099a8059';
     const asked = { out, force: false, freshId };
@@ -165,7 +183,7 @@ describe('an import that exceeds its limit', () => {
     mkdirSync(place);
     const file = at('greedy.ndjson');
     writeFileSync(file, text());
-    const reaper = new Reaper();
+    const reaper = new ChildProcessReaper();
     const importing = startImport(
       {
         ...{ file, name: 'greedy.ndjson', format: 'auto', out: path.join(place, 'out.qlab'), force: false },
@@ -191,7 +209,7 @@ describe('the lab', () => {
   it('imports an upload, and serves an export for download only once', async () => {
     const home = at('home');
     process.env['QUORUM_LAB_HOME'] = home;
-    const served = createLab({ kind: 'browser', log: () => undefined });
+    const served = createAppBackend({ kind: 'browser', log: () => undefined });
     try {
       const runId = await served.importTrace('A.ndjson', chunksOf(readFileSync(at('A.ndjson'))));
       const asked = { runId, format: 'csv', table: 'election', redact: false };
@@ -217,7 +235,7 @@ describe('the lab', () => {
   it('merges server logs that are opened together into one run, and imports other files as separate runs', async () => {
     const home = at('logs-home');
     process.env['QUORUM_LAB_HOME'] = home;
-    const served = createLab({ kind: 'browser', log: () => undefined });
+    const served = createAppBackend({ kind: 'browser', log: () => undefined });
     const elections = async (runId: string): Promise<unknown> => {
       const answer = await served.call('query', { runId, query: 'elections', params: {} });
       return (answer as { elections: { leader: string }[] }).elections.map(({ leader }) => leader);
@@ -261,7 +279,7 @@ describe('the lab', () => {
     mkdirSync(stored, { recursive: true });
     writeFileSync(path.join(stored, 'history.txt'), '0\t:invoke\t:write\t3\n0\t:ok\t:write\t3\n');
     const ops = ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 3 }));
-    const served = createLab({ kind: 'desktop', log: () => undefined });
+    const served = createAppBackend({ kind: 'desktop', log: () => undefined });
     try {
       const json = Buffer.from(JSON.stringify(ops, undefined, 2));
       const sent = await served.importTrace('history.json', chunksOf(json));

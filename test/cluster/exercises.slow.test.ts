@@ -6,10 +6,10 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AttemptGrade } from '../../src-main/exercises/model/graded.ts';
-import { serializeResults } from '../../src-main/exercises/results-file.ts';
+import { serializeStudentResults } from '../../src-main/exercises/results-file.ts';
 import { itInCampaign } from '../full-size.ts';
 import { ScenarioFolder } from './a-scenario.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 const EXERCISE = 'see-an-election';
 
@@ -18,7 +18,7 @@ beforeAll(() => (folder = new ScenarioFolder()));
 afterAll(() => folder.remove());
 
 async function json<T>(...args: string[]): Promise<{ code: number; said: T }> {
-  const { code, stdout } = await lab(...args, '--json');
+  const { code, stdout } = await runCli(...args, '--json');
   return { code, said: JSON.parse(stdout) as T };
 }
 
@@ -30,8 +30,8 @@ describe('an exercise on real processes', () => {
 
     const text = `${trace}.ndjson`;
     const copy = folder.trace('copy');
-    expect((await lab('trace', 'export', trace, '--format', 'ndjson', '--out', text)).code).toBe(0);
-    expect((await lab('trace', 'import', text, '--out', copy)).code).toBe(0);
+    expect((await runCli('trace', 'export', trace, '--format', 'ndjson', '--out', text)).code).toBe(0);
+    expect((await runCli('trace', 'import', text, '--out', copy)).code).toBe(0);
     for (const file of [trace, copy]) {
       const { code, said } = await json<{ results: AttemptGrade[] }>('exercise', 'grade', file);
       expect(code).toBe(0);
@@ -70,10 +70,10 @@ it('grades a folder of traces and results files into one table that contains no 
   );
   const attempts = [{ ...run.said, solved: false }];
   const handedIn = { seat: 'K7QM', name: '@Ada', lab: '1.0.0', attempts };
-  folder.write('handed-in/ada.json', serializeResults(handedIn));
+  folder.write('handed-in/ada.json', serializeStudentResults(handedIn));
   folder.write('handed-in/other.json', '{"format": "something"}');
   const table = path.join(folder.path, 'table.csv');
-  const { stderr } = await lab('exercise', 'grade', own, '--csv', table);
+  const { stderr } = await runCli('exercise', 'grade', own, '--csv', table);
   expect(stderr).toMatch(/other\.json is not a results file/);
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
@@ -84,11 +84,11 @@ it('grades a folder of traces and results files into one table that contains no 
 
 it('rejects a trace that is not an exercise attempt, and an unknown exercise', async () => {
   const trace = folder.trace('other');
-  expect((await lab('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
-  const graded = await lab('exercise', 'grade', trace);
+  expect((await runCli('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
+  const graded = await runCli('exercise', 'grade', trace);
   expect(graded).toMatchObject({ code: 2, stdout: '' });
   expect(graded.stderr).toContain('is not an exercise attempt');
-  const unknown = await lab('exercise', 'run', 'no-such');
+  const unknown = await runCli('exercise', 'run', 'no-such');
   expect(unknown.code).toBe(2);
   expect(unknown.stderr).toMatch(/Unknown exercise "no-such"\. Available exercises: see-an-election/);
 }, 60_000);

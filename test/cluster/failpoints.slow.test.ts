@@ -2,13 +2,13 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
-import { Reaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { FAILPOINT_NAMES } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import { sized } from '../full-size.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
-import { drive, promoteAll } from './death-drives.ts';
-import { logsOf } from './disks-compared.ts';
+import { driveToFailpoint, promoteAll } from './death-drives.ts';
+import { readLogTips } from './disks-compared.ts';
 
 /** `npm run campaign` sets more rounds than a normal test run has time for. */
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
@@ -47,9 +47,9 @@ describe('A node that crashes at a failpoint', () => {
     expect(deaths).toBeGreaterThan(0);
     const nodes = path.join(run.folder, 'nodes');
     const folders = readdirSync(nodes).map((id) => path.join(nodes, id));
-    const logs = logsOf(folders);
+    const logs = readLogTips(folders);
     expect(logs.every((log) => log === logs[0])).toBe(true);
-    const reaper = new Reaper();
+    const reaper = new ChildProcessReaper();
     try {
       const audit = await auditDisks(run.traceFile, folders, reaper);
       expect(audit.acknowledgedWrites).toBeGreaterThan(deaths);
@@ -68,7 +68,7 @@ async function dieAt(point: FailpointName): Promise<void> {
   const arm = async (node: string): Promise<void> => {
     await cluster.inject({ type: 'kill', node, point });
   };
-  const victim = await drive(point, { run, leader, followers: [one, other], arm });
+  const victim = await driveToFailpoint(point, { run, leader, followers: [one, other], arm });
   expect(cluster.node(victim).error).toBeUndefined();
   const faults = cluster.faults.filter(({ fault }) => 'node' in fault && fault.node === victim);
   expect(faults.map(({ fault }) => fault)).toEqual([{ type: 'kill', node: victim, point }]);

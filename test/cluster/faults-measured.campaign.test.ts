@@ -6,7 +6,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { measureDelay, measureLoss, measureOneWay, measureRate } from '../../src-main/bench/faults.ts';
+import {
+  measureDelay,
+  measureLoss,
+  measureOneWayPartition,
+  measureRateLimit,
+} from '../../src-main/bench/faults.ts';
 
 /** Caps the tolerance, so that even on a noisy machine a missing or constant delay fails the test. */
 const ALLOWED_MS_MAX = 5;
@@ -36,7 +41,7 @@ describe('the measured effect of faults', () => {
   });
 
   it('a one-way partition blocks one direction and does not affect the other', async () => {
-    const { along, back } = await measureOneWay(folder);
+    const { along, back } = await measureOneWayPartition(folder);
     expect(along.messages).toBeGreaterThan(10);
     expect(along.delivered).toBe(0);
     expect(back.messages).toBeGreaterThan(10);
@@ -44,7 +49,7 @@ describe('the measured effect of faults', () => {
   });
 
   it('a rate limit is accurate to within 5%', async () => {
-    const { bytesPerSecond, measuredBytesPerSecond, seconds } = await measureRate(folder);
+    const { bytesPerSecond, measuredBytesPerSecond, seconds } = await measureRateLimit(folder);
     expect(seconds).toBeGreaterThan(1);
     expect(Math.abs(measuredBytesPerSecond / bytesPerSecond - 1)).toBeLessThan(0.05);
   });

@@ -5,7 +5,7 @@ import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import type { RecordedCommand } from '../../src-main/trace/model/commands.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
-import { allLinks } from '../../src-main/trace/model/faults/links.ts';
+import { listAllLinks } from '../../src-main/trace/model/faults/links.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { expectCausalOrder } from '../unit/trace/causal-order.ts';
 import { expectSqlToAgree } from '../unit/trace/independent-sql.ts';
@@ -59,7 +59,7 @@ function reasonsOf({ traceFile }: TestCluster, kind: string, field: string): str
 describe('connection faults', () => {
   it('lose no acknowledged write when bits are flipped and connections are reset, sliced and closed slowly', async () => {
     const test = await start();
-    const links = allLinks(NODES);
+    const links = listAllLinks(NODES);
     write(test, 4);
     const corrupt = await inject(test, { type: 'corrupt', links, share: 0.02 });
     const reset = await inject(test, { type: 'reset', links, everyMs: 150 });

@@ -6,11 +6,11 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ForkResponse } from '../../src-main/api/contract.ts';
-import { createLab } from '../../src-main/lab/lab.ts';
-import { idleScenario } from '../../src-main/scenarios/fork.ts';
+import { createAppBackend } from '../../src-main/lab/lab.ts';
+import { createWorkloadOnlyScenario } from '../../src-main/scenarios/fork.ts';
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
-import { recordSimulated } from '../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../src-main/scenarios/scenario.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
@@ -37,7 +37,7 @@ afterEach(() => {
  * `claimedMs`.
  */
 async function recordScenario(claimedMs: number): Promise<void> {
-  const text = (ms: number): string => idleScenario('Idle', { clients: 1, perSecond: 50 }, ms);
+  const text = (ms: number): string => createWorkloadOnlyScenario('Idle', { clients: 1, perSecond: 50 }, ms);
   const { options } = readProfile('raft-paper');
   const header = createRunHeader({
     title: 'Idle',
@@ -47,7 +47,13 @@ async function recordScenario(claimedMs: number): Promise<void> {
     seed: 5,
     scenario: text(claimedMs),
   });
-  await recordSimulated({ scenario: parseScenario('idle', text(2_000)), header, options, folder, traceFile });
+  await recordSimulatedScenario({
+    scenario: parseScenario('idle', text(2_000)),
+    header,
+    options,
+    folder,
+    traceFile,
+  });
   const trace = openDatabase(traceFile);
   trace.exec('UPDATE run SET seed = 6');
   trace.close();
@@ -99,7 +105,7 @@ it('quorum-lab fork restores a schedule with its planted bug and a killed node, 
 
 it('the window gets a live cluster and the reason why the replay failed', async () => {
   await recordScenario(2_000);
-  const lab = createLab({ kind: 'browser', log: () => undefined });
+  const lab = createAppBackend({ kind: 'browser', log: () => undefined });
   try {
     const runId = await lab.openFile(traceFile);
     const answer = (await lab.call('forkRun', { runId, atNs: 1_000 * MS })) as ForkResponse;

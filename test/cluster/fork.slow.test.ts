@@ -11,7 +11,7 @@ import { auditDisks } from '../../src-main/cluster/audit.ts';
 import { prepareFork } from '../../src-main/scenarios/fork.ts';
 import type { ClusterState } from '../../src-main/trace/model/state.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
-import { fork, momentAt, reading, reaper } from './a-fork.ts';
+import { fork, forkPointAt, withReader, reaper } from './a-fork.ts';
 
 const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 let folder: string;
@@ -75,7 +75,7 @@ beforeAll(async () => {
   }, 30_000);
   if (laterNs === undefined) throw new Error('No new leader was elected');
   await run.stop();
-  [alone, later] = await reading(traceFile, async (reader) => [
+  [alone, later] = await withReader(traceFile, async (reader) => [
     await reader.query('stateAt', { atNs: aloneNs }),
     await reader.query('stateAt', { atNs: laterNs }),
   ]);
@@ -89,7 +89,7 @@ afterAll(() => {
 
 describe('a fork of a run on real processes', () => {
   it('starts with the same logs, terms, snapshots, killed nodes and leader, and makes progress', async () => {
-    const forked = await fork(await momentAt(traceFile, later.atNs), path.join(folder, 'later'));
+    const forked = await fork(await forkPointAt(traceFile, later.atNs), path.join(folder, 'later'));
     try {
       const { cluster } = forked;
       const leader = later.nodes
@@ -97,7 +97,7 @@ describe('a fork of a run on real processes', () => {
         .at(-1);
       const led = await forked.node(leader?.id ?? '', ({ role }) => role === 'leader');
       expect(led.term).toBe((leader?.term ?? 0) + 1);
-      const started = await reading(forked.traceFile, (reader) =>
+      const started = await withReader(forked.traceFile, (reader) =>
         reader.query('events', {
           fromNs: 0,
           toNs: Number.MAX_SAFE_INTEGER,
@@ -147,7 +147,7 @@ describe('a fork of a run on real processes', () => {
   }, 90_000);
 
   it("restores paused nodes and the leader's unreplicated entries, and can be forked again", async () => {
-    const forked = await fork(await momentAt(traceFile, alone.atNs), path.join(folder, 'alone'));
+    const forked = await fork(await forkPointAt(traceFile, alone.atNs), path.join(folder, 'alone'));
     const first = alone.nodes.find(({ role, status }) => role === 'leader' && status === 'running');
     const paused = alone.nodes.filter(({ status }) => status === 'paused').map(({ id }) => id);
     const dead = alone.nodes.find(({ status }) => status === 'killed');
@@ -174,7 +174,7 @@ describe('a fork of a run on real processes', () => {
     } finally {
       await forked.cluster.stop('the test finished');
     }
-    const again = await fork(await momentAt(forked.traceFile, againNs), path.join(folder, 'again'));
+    const again = await fork(await forkPointAt(forked.traceFile, againNs), path.join(folder, 'again'));
     try {
       // The node never started in the first fork.
       expect(again.cluster.node(dead?.id ?? '').alive).toBe(false);
@@ -185,16 +185,16 @@ describe('a fork of a run on real processes', () => {
     } finally {
       await again.cluster.stop('the test finished');
     }
-    const { forkedFrom } = await reading(again.traceFile, (reader) => reader.query('info', {}));
+    const { forkedFrom } = await withReader(again.traceFile, (reader) => reader.query('info', {}));
     expect(forkedFrom).toMatchObject({ atNs: againNs });
   }, 90_000);
 
   it("is rejected with the node and the reason when a node's disk state is unknown", async () => {
-    const before = await momentAt(traceFile, 1_000);
+    const before = await forkPointAt(traceFile, 1_000);
     await expect(prepareFork(before, {}, () => path.join(folder, 'none'), reaper)).rejects.toThrow(
       /^n\d cannot be restored at 0\.000 s: it did not start until \d\.\d{3} s\. Fork the run at that time or later\.$/,
     );
-    const after = await momentAt(traceFile, 1e15);
+    const after = await forkPointAt(traceFile, 1e15);
     await expect(prepareFork(after, {}, () => path.join(folder, 'none'), reaper)).rejects.toThrow(
       'Cannot fork at',
     );

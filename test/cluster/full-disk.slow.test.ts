@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { cli, lab, root, type Ran } from './the-lab.ts';
+import { cli, runCli, root, type CliResult } from './the-lab.ts';
 
 /**
  * The file size limit, in 512-byte blocks. The trace exceeds it within seconds, but the spools and the nodes'
@@ -26,7 +26,7 @@ afterAll(() => {
  * Runs the CLI with a file size limit. The operating system rejects writes beyond the limit, as it does on a
  * full disk.
  */
-function labOnFullDisk(...args: string[]): Promise<Ran> {
+function labOnFullDisk(...args: string[]): Promise<CliResult> {
   const script = `ulimit -f ${FILE_BLOCKS_MAX}; exec "$0" "$@"`;
   return new Promise((resolve) => {
     execFile('sh', ['-c', script, process.execPath, cli, ...args], { cwd: root }, (error, stdout, stderr) => {
@@ -45,7 +45,7 @@ describe('quorum-lab run on a full disk', () => {
     const [waiting] = readdirSync(path.join(folder, 'home/recordings'));
     expect(waiting).toMatch(/\.json$/);
 
-    const shown = await lab('trace', 'info', file, '--json');
+    const shown = await runCli('trace', 'info', file, '--json');
     expect(shown.code).toBe(0);
     const info = JSON.parse(shown.stdout) as {
       status: string;
@@ -57,7 +57,7 @@ describe('quorum-lab run on a full disk', () => {
     expect(info.statusReason).toMatch(why);
     expect(readdirSync(path.join(folder, 'home/recordings'))).toEqual([]);
     // The last event is the end of the run, which the lab records itself.
-    const { stdout } = await lab('trace', 'events', file, '--kind', 'run-stopped');
+    const { stdout } = await runCli('trace', 'events', file, '--kind', 'run-stopped');
     expect(stdout).toMatch(/lab\/1\/\d+ +The run stops/);
     expect(existsSync(`${file}-wal`)).toBe(false);
   });

@@ -7,7 +7,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdir
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { cli, lab, root } from './the-lab.ts';
+import { cli, runCli, root } from './the-lab.ts';
 
 const older = path.join(root, 'test/golden/traces/v4.qlab');
 
@@ -18,7 +18,7 @@ beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'killed-anywhere-'));
   text = at('text.ndjson');
   vi.stubEnv('QUORUM_LAB_HOME', at('home'));
-  await lab('trace', 'export', older, '--format', 'ndjson', '--out', text);
+  await runCli('trace', 'export', older, '--format', 'ndjson', '--out', text);
   mkdirSync(at('temporary'));
   vi.stubEnv('TMPDIR', at('temporary'));
 });
@@ -73,7 +73,7 @@ it.each([
   // Retry, because the children of the killed process may still be exiting.
   await vi.waitFor(
     async () => {
-      await lab('trace', 'events', text);
+      await runCli('trace', 'events', text);
       expect([names('temporary'), names('home', 'recordings'), names('mine')]).toEqual([
         [],
         [],
@@ -84,7 +84,7 @@ it.each([
   );
   if (holds === 'older') expect(readFileSync(out).equals(readFileSync(older))).toBe(true);
   else {
-    const { stdout } = await lab('trace', 'info', out, '--json');
+    const { stdout } = await runCli('trace', 'info', out, '--json');
     expect(JSON.parse(stdout)).toMatchObject({ status: holds });
   }
   rmSync(at('mine'), { recursive: true });

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createLab, type Lab } from '../../src-main/lab/lab.ts';
+import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries.ts';
 
 /** `npm run campaign` sets this to 100. */
@@ -16,11 +16,11 @@ const ROUND_MS_MAX = 60_000;
 const MOMENT_MS_MAX = 1_500;
 
 let home: string;
-let lab: Lab;
+let lab: AppBackend;
 beforeAll(() => {
   home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-killed-'));
   process.env['QUORUM_LAB_HOME'] = home;
-  lab = createLab({ kind: 'browser', log: () => undefined });
+  lab = createAppBackend({ kind: 'browser', log: () => undefined });
 });
 afterAll(async () => {
   await lab.close();

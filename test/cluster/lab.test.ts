@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createLab, type Lab } from '../../src-main/lab/lab.ts';
+import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 import { watchOpenFiles } from '../open-files.ts';
 import { startCluster } from './a-cluster.ts';
 
 let home: string;
-let lab: Lab;
+let lab: AppBackend;
 let stopWatching: () => string[];
 const told: string[] = [];
 
@@ -17,7 +17,7 @@ beforeEach(() => {
   process.env['QUORUM_LAB_HOME'] = home;
   told.length = 0;
   stopWatching = watchOpenFiles(home);
-  lab = createLab({ kind: 'browser', log: (_level, text) => told.push(text) });
+  lab = createAppBackend({ kind: 'browser', log: (_level, text) => told.push(text) });
 });
 afterEach(async () => {
   await lab.close();
@@ -167,8 +167,8 @@ describe('saved runs', () => {
 describe('two labs that share a data folder', () => {
   it("see each other's runs and titles, do not touch each other's recordings, and keep working when one closes", async () => {
     const trace = renamed(await recordedTrace(), runIdOf(1));
-    const other = createLab({ kind: 'browser', log: (_level, text) => told.push(text) });
-    const runsOf = async (asked: Lab) => {
+    const other = createAppBackend({ kind: 'browser', log: (_level, text) => told.push(text) });
+    const runsOf = async (asked: AppBackend) => {
       const { runs } = (await asked.call('listRuns', {})) as {
         runs: { runId: string; title: string; status: string }[];
       };

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/run-scenario.ts';
-import { complaints, paced } from './a-scenario.ts';
+import { listFailures, withRateLimit } from './a-scenario.ts';
 import { recompute, type Recomputed } from './recompute.ts';
-import { cli, lab, root, type Ran } from './the-lab.ts';
+import { cli, runCli, root, type CliResult } from './the-lab.ts';
 
 /**
  * Writes a copy of the bundled scenario that allows time for several elections, because election time on a
@@ -15,21 +15,31 @@ import { cli, lab, root, type Ran } from './the-lab.ts';
 function patient(folder: string): string {
   const file = path.join(folder, 'leader-crash.yaml');
   const shipped = readFileSync(path.join(root, 'resources/scenarios/leader-crash.yaml'), 'utf8');
-  writeFileSync(file, paced(shipped.replace('newLeaderWithin: 2s', 'newLeaderWithin: 20s'), 150));
+  writeFileSync(file, withRateLimit(shipped.replace('newLeaderWithin: 2s', 'newLeaderWithin: 20s'), 150));
   return file;
 }
 
 describe('the leader-crash scenario on real processes', () => {
   let folder: string;
   let result: ScenarioResult;
-  let ran: Ran;
+  let ran: CliResult;
   let independent: Recomputed;
 
   beforeAll(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'leader-crash-'));
     const trace = path.join(folder, 'run.qlab');
     const disks = path.join(folder, 'disks');
-    ran = await lab('run', patient(folder), '--trace', trace, '--keep-disks', disks, '--seed', '7', '--json');
+    ran = await runCli(
+      'run',
+      patient(folder),
+      '--trace',
+      trace,
+      '--keep-disks',
+      disks,
+      '--seed',
+      '7',
+      '--json',
+    );
     result = JSON.parse(ran.stdout) as ScenarioResult;
     independent = recompute(trace, path.join(disks, 'nodes'));
   }, 90_000);
@@ -107,12 +117,12 @@ describe('the leader-crash scenario with all options enabled', () => {
       const trace = path.join(folder, 'run.qlab');
       const disks = path.join(folder, 'disks');
       const flags = options.flatMap((option) => ['--option', option]);
-      const ran = await lab(
+      const ran = await runCli(
         ...['run', patient(folder), ...flags],
         ...['--trace', trace, '--keep-disks', disks, '--json'],
       );
       const result = JSON.parse(ran.stdout) as ScenarioResult;
-      expect(complaints(result)).toEqual([]);
+      expect(listFailures(result)).toEqual([]);
       expect(result).toMatchObject({ ok: true, findings: [], operations: { lost: 0 }, trace: { gaps: 0 } });
       expect(ran.code).toBe(0);
       expect(result.operations.acknowledged).toBeGreaterThan(300);
@@ -158,7 +168,7 @@ describe('a kill from outside the lab', () => {
       });
       const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
       expect(killed).toBeDefined();
-      expect(complaints(JSON.parse(stdout) as ScenarioResult), stderr).toEqual([]);
+      expect(listFailures(JSON.parse(stdout) as ScenarioResult), stderr).toEqual([]);
       expect(code).toBe(0);
       expect(JSON.parse(stdout)).toMatchObject({ ok: true, operations: { lost: 0 } });
       expect(recompute.outsideKills(trace)).toEqual([killed]);

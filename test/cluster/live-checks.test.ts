@@ -5,11 +5,11 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
-import type { LiveRule } from '../../src-main/trace/model/live-snapshot.ts';
+import type { LiveRuleStatus } from '../../src-main/trace/model/live-snapshot.ts';
 import type { NewFinding } from '../../src-main/trace/model/rows.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { readStale } from './a-stale-read.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'live-checks-'))));
@@ -25,7 +25,7 @@ afterEach(async () => {
 const WAIT_MS_MAX = 60_000;
 const NODES = ['n1', 'n2', 'n3'];
 
-function ruleOf(rules: readonly LiveRule[] | undefined, id: string): LiveRule | undefined {
+function ruleOf(rules: readonly LiveRuleStatus[] | undefined, id: string): LiveRuleStatus | undefined {
   return rules?.find((rule) => rule.id === id);
 }
 
@@ -106,7 +106,7 @@ steps:
     );
     const traceFile = path.join(folder, 'stale.qlab');
     const flags = ['--bug', 'stale-read', '--stop-at-finding', '--trace', traceFile, '--json'];
-    const { code, stdout } = await lab('run', scenario, ...flags);
+    const { code, stdout } = await runCli('run', scenario, ...flags);
     const result = JSON.parse(stdout) as ScenarioResult;
     expect(code).toBe(1);
     expect(result.failure).toMatch(/^The run was stopped at a violation of /);
@@ -114,7 +114,7 @@ steps:
     expect(result.rules.find(({ id }) => id === 'lease-and-read-index')?.verdict).toBe('violated');
     expect(findingsIn(traceFile)).toEqual(result.findings);
     // A second check finds the same violations and does not store duplicates.
-    expect((await lab('check', traceFile, '--write')).code).toBe(1);
+    expect((await runCli('check', traceFile, '--write')).code).toBe(1);
     expect(findingsIn(traceFile)).toEqual(result.findings);
   });
 });

@@ -4,17 +4,17 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Command, CommandResult } from '../../src-main/trace/model/commands.ts';
-import { createLab, type Lab } from '../../src-main/lab/lab.ts';
+import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 
 describe('membership commands on a live run', () => {
   let home: string;
-  let lab: Lab;
+  let lab: AppBackend;
   let runId: string;
 
   beforeAll(async () => {
     home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
     process.env['QUORUM_LAB_HOME'] = home;
-    lab = createLab({ kind: 'browser', log: () => undefined });
+    lab = createAppBackend({ kind: 'browser', log: () => undefined });
     const started = await lab.call('startRun', { nodes: 3, profile: 'raft-paper', clients: 2 });
     ({ runId } = started as { runId: string });
   });

@@ -4,14 +4,14 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/run-scenario.ts';
-import { SCENARIO_MS_MAX, ScenarioFolder, type RanScenario } from './a-scenario.ts';
+import { SCENARIO_MS_MAX, ScenarioFolder, type ScenarioOutcome } from './a-scenario.ts';
 import { recompute, type Recomputed } from './recompute.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 describe('the membership scenario on real processes, under load and with all options enabled', () => {
   let folder: ScenarioFolder;
   let trace: Database.Database | undefined;
-  let ran: RanScenario;
+  let ran: ScenarioOutcome;
   let result: ScenarioResult;
   let independent: Recomputed;
   const voters = ['n3', 'n4', 'n5', 'n6', 'n7'];
@@ -152,7 +152,7 @@ expect:
   - acknowledgedWritesLost: 0
 `,
       );
-      const ran = await lab('run', file, '--trace', path.join(folder, 'run.qlab'), '--json');
+      const ran = await runCli('run', file, '--trace', path.join(folder, 'run.qlab'), '--json');
       const step = 'Step 3 (add: [{ node: n4, as: learner }, { node: n5, as: voter }], remove: n3)';
       // If n3 was the leader, it does not know that the other nodes are down.
       const why = /failed: Timed out after 1 s: (no leader is known|the change on n3 is not committed)\.$/;

@@ -13,11 +13,11 @@ import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import type {
   CallResult,
   ClientCall,
-  MessageFromLoad,
+  MessageFromLoadGenerator,
   MessageFromNode,
   NodeStartMessage,
   PeerAddress,
-  MessageToLoad,
+  MessageToLoadGenerator,
   MessageToNode,
 } from '../../src-main/node/node-messages.ts';
 import type { LocalIdentity } from '../../src-main/node/transport/handshake.ts';
@@ -25,13 +25,13 @@ import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { SpoolReader } from '../../src-main/trace/spool/reader.ts';
 import type { Configuration, OperatorInput } from '../../src-main/consensus/replica.ts';
 import type { EventPayload } from '../../src-main/trace/model/events.ts';
-import { CALM_TIMERS } from './calm-timers.ts';
+import { RELAXED_TIMERS } from './calm-timers.ts';
 
 const conditionMsMax = 60_000;
 
-export const calmOptions: RaftOptions = {
+export const relaxedOptions: RaftOptions = {
   ...RAFT_DEFAULTS,
-  ...CALM_TIMERS,
+  ...RELAXED_TIMERS,
   maxEntriesPerMessage: 1024,
 };
 
@@ -63,7 +63,7 @@ export class NodeCluster {
   #load: ChildProcess | undefined;
   #callId = 0;
 
-  static async of(count: number, options: RaftOptions = calmOptions): Promise<NodeCluster> {
+  static async of(count: number, options: RaftOptions = relaxedOptions): Promise<NodeCluster> {
     const ports = await ClusterPorts.claim();
     const members = Array.from({ length: count }, (_, at) => ({ id: `n${at + 1}`, port: ports.next([]) }));
     return new NodeCluster(members, ports, options);
@@ -146,7 +146,7 @@ export class NodeCluster {
     await Promise.all(this.members.map(({ id }) => this.start(id)));
     this.#load = forkEntry('load');
     const ready = new Promise<void>((resolve) => {
-      this.#load?.on('message', (message: MessageFromLoad) => {
+      this.#load?.on('message', (message: MessageFromLoadGenerator) => {
         if (message.kind === 'ready') resolve();
         if (message.kind === 'result') this.#calls.get(message.id)?.(message.result);
       });
@@ -168,7 +168,7 @@ export class NodeCluster {
     await ready;
   }
 
-  tellLoad(message: MessageToLoad): void {
+  tellLoad(message: MessageToLoadGenerator): void {
     this.#load?.send(message);
   }
 

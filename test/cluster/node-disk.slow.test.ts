@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writ
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, describe, expect, it } from 'vitest';
-import { committedWalBytes } from '../../src-main/node/disk/disk-damage.ts';
+import { countCommittedWalBytes } from '../../src-main/node/disk/disk-damage.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 
 let run: TestCluster | undefined;
@@ -67,7 +67,7 @@ describe('a node whose disk is damaged', () => {
     await cluster.kill('n2');
     const wal = path.join(folder, 'nodes/n2/log.db-wal');
     expect(existsSync(wal)).toBe(true);
-    flip(wal, Math.floor(committedWalBytes(readFileSync(wal)) / 2));
+    flip(wal, Math.floor(countCommittedWalBytes(readFileSync(wal)) / 2));
     await expect(cluster.restart('n2')).rejects.toThrow(/log\.db-wal.*(frame|byte|offset).*\. \S/is);
     expect(cluster.node('n2').alive).toBe(false);
     expect(cluster.node('n2').error).toContain('log.db-wal');

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { ClientCall } from '../../src-main/node/node-messages.ts';
-import { NodeCluster, calmOptions, until } from './node-cluster.ts';
+import { NodeCluster, relaxedOptions, until } from './node-cluster.ts';
 
 let cluster: NodeCluster | undefined;
 
@@ -14,7 +14,7 @@ const get: ClientCall = { call: 'get', key: 'lamp' };
 async function lit(
   reads: 'read-index' | 'lease',
 ): Promise<{ nodes: NodeCluster; leader: string; put: string }> {
-  const options = { ...calmOptions, reads, checkQuorum: true, preVote: true };
+  const options = { ...relaxedOptions, reads, checkQuorum: true, preVote: true };
   const nodes = (cluster = await NodeCluster.of(3, options));
   await nodes.startAll();
   const { node, operation } = await nodes.call({ call: 'put', key: 'lamp', value: 'on' });

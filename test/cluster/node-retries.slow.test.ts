@@ -6,7 +6,7 @@ import { createTcpConnectionFactory } from '../../src-main/node/client/tcp-conne
 import type { ClientCall } from '../../src-main/node/node-messages.ts';
 import { JournalRecorder } from '../unit/node/fake-ports.ts';
 import { ClientProxy } from './client-proxy.ts';
-import { NodeCluster, calmOptions, until } from './node-cluster.ts';
+import { NodeCluster, relaxedOptions, until } from './node-cluster.ts';
 
 let cluster: NodeCluster | undefined;
 let proxy: ClientProxy | undefined;
@@ -103,7 +103,7 @@ describe('An operation whose reply is lost', () => {
 
 describe('Clients with retries enabled', () => {
   it('fail over from a paused leader well before their timeout, with no unknown outcomes', async () => {
-    const nodes = (cluster = await NodeCluster.of(3, calmOptions));
+    const nodes = (cluster = await NodeCluster.of(3, relaxedOptions));
     await nodes.startAll();
     nodes.tellLoad({ kind: 'workload', clients: 8, keys: 20, valueBytes: 32, readRatio: 0.2 });
     const ended = () => nodes.events('load').filter((event) => event.kind === 'complete');

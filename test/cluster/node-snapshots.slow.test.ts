@@ -8,11 +8,11 @@ import { createTcpConnectionFactory } from '../../src-main/node/client/tcp-conne
 import type { OperationCompletion } from '../../src-main/node/client/operation.ts';
 import type { ClientCall } from '../../src-main/node/node-messages.ts';
 import { JournalRecorder } from '../unit/node/fake-ports.ts';
-import { NodeCluster, calmOptions, until } from './node-cluster.ts';
+import { NodeCluster, relaxedOptions, until } from './node-cluster.ts';
 import type { SpooledPayload } from './node-cluster.ts';
 
 const compacting: RaftOptions = {
-  ...calmOptions,
+  ...relaxedOptions,
   snapshotEveryEntries: 50,
   snapshotKeepEntries: 10,
   snapshotChunkBytes: 512,

@@ -10,7 +10,7 @@ import { findLeader } from '../../src-main/control/live-state.ts';
 import type { RestoredNode } from '../../src-main/node/restore/restore-messages.ts';
 import { prepareFork } from '../../src-main/scenarios/fork.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
-import { fork, momentAt, reaper } from './a-fork.ts';
+import { fork, forkPointAt, reaper } from './a-fork.ts';
 
 const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-fork-'));
@@ -84,7 +84,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
   it('starts with disks that match those of the original run row for row', async () => {
     const calm = `${own}-calm`;
     const { fork: prepared } = await prepareFork(
-      await momentAt(run.traceFile, calmNs),
+      await forkPointAt(run.traceFile, calmNs),
       {},
       () => calm,
       reaper,
@@ -111,7 +111,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
   });
 
   it('loses no acknowledged write, violates no rule, and can be forked again', async () => {
-    const forked = await fork(await momentAt(run.traceFile, busyNs), own);
+    const forked = await fork(await forkPointAt(run.traceFile, busyNs), own);
     let againNs = 0;
     try {
       const { restoration, cluster, live } = forked;
@@ -151,7 +151,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     expect(rules.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
     expect(linearizability.verdict).toBe('linearizable');
     const again = await prepareFork(
-      await momentAt(forked.traceFile, againNs),
+      await forkPointAt(forked.traceFile, againNs),
       {},
       () => `${own}-again`,
       reaper,

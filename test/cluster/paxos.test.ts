@@ -5,8 +5,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { explainPauseUnsupported } from '../../src-main/runtime/platform.ts';
-import { complaints, ScenarioFolder, type RanScenario } from './a-scenario.ts';
-import { lab } from './the-lab.ts';
+import { listFailures, ScenarioFolder, type ScenarioOutcome } from './a-scenario.ts';
+import { runCli } from './the-lab.ts';
 
 /** Windows cannot pause a node to copy its disk, so the node is stopped there. */
 const COPY_DISK = (
@@ -49,14 +49,14 @@ expect:
 
 describe('a Paxos cluster', () => {
   const folder = new ScenarioFolder();
-  let ran: RanScenario;
+  let ran: ScenarioOutcome;
   beforeAll(async () => {
     ran = await folder.run(folder.write('paxos.yaml', SCENARIO), ['--protocol', 'paxos', '--seed', '7']);
   }, 90_000);
   afterAll(() => folder.remove());
 
   it('loses no writes in a power loss, and detects stale and wiped disks', () => {
-    expect(complaints(ran.result)).toEqual([]);
+    expect(listFailures(ran.result)).toEqual([]);
     expect(ran.result).toMatchObject({ protocol: 'paxos', operations: { lost: 0 }, trace: { gaps: 0 } });
     expect(ran.stderr).toContain('Options ignored because Paxos does not have them: preVote');
   });
@@ -91,7 +91,7 @@ describe('a Paxos cluster', () => {
     [['leader-crash', '--bug', 'ballot-reused'], 'Raft does not support the planted bug ballot-reused'],
     [['leader-crash', '--protocol', 'zab'], 'unknown protocol. Available protocols: raft, paxos'],
   ])('rejects unsupported arguments: %j', async (args, why) => {
-    const { code, stdout, stderr } = await lab('run', ...args, '--json');
+    const { code, stdout, stderr } = await runCli('run', ...args, '--json');
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain(why);
   });

@@ -4,16 +4,16 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import type { ProtocolId } from '../../src-main/consensus/protocols.ts';
-import { resolveClusterSetup, applicableProtocols } from '../../src-main/scenarios/cluster-setup.ts';
+import { resolveClusterSetup, listApplicableProtocols } from '../../src-main/scenarios/cluster-setup.ts';
 import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
-import { runScenario, type ScenarioRun } from '../../src-main/scenarios/run-scenario.ts';
-import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
+import { runScenario, type ScenarioRunOptions } from '../../src-main/scenarios/run-scenario.ts';
+import { runSimulatedScenario } from '../../src-main/scenarios/run-simulated.ts';
 import { appliesToProtocol } from '../../src-main/scenarios/language/expectation.ts';
-import { bugScenarios, type Scenario } from '../../src-main/scenarios/scenario.ts';
-import { withBug } from '../../src-main/scenarios/with-bug.ts';
+import { listPlantedBugScenarios, type Scenario } from '../../src-main/scenarios/scenario.ts';
+import { replacePlantedBug } from '../../src-main/scenarios/with-bug.ts';
 import { isFullSize, sized } from '../full-size.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'planted-bugs-'))));
@@ -29,8 +29,8 @@ interface BugRun {
   readonly rule: string;
 }
 
-const bugs = bugScenarios().flatMap(({ name, scenario, text }): BugRun[] => {
-  return applicableProtocols(scenario).map((protocol) => {
+const bugs = listPlantedBugScenarios().flatMap(({ name, scenario, text }): BugRun[] => {
+  return listApplicableProtocols(scenario).map((protocol) => {
     const [told] = scenario.expect.filter((expectation) => appliesToProtocol(expectation, protocol));
     return { name, protocol, scenario, text, rule: told?.finding?.[0] ?? '' };
   });
@@ -39,7 +39,7 @@ const isSimulated = ({ scenario }: BugRun): boolean => scenario.engines.includes
 const traceOf = ({ bug }: Scenario, protocol: ProtocolId): string =>
   path.join(folder, `${protocol}-${bug ?? 'sound'}.qlab`);
 
-type Engine = (run: ScenarioRun) => Promise<ScenarioResult>;
+type Engine = (run: ScenarioRunOptions) => Promise<ScenarioResult>;
 
 /**
  * Runs a scenario as `quorum-lab run` does, but in this process. Returns the parts of the result that these
@@ -69,7 +69,10 @@ async function run(engine: Engine, scenario: Scenario, { protocol, text, rule }:
 
 /** Runs the same steps concurrently with and without the bug. */
 function withAndWithout(engine: Engine, bug: BugRun): Promise<object[]> {
-  return Promise.all([run(engine, bug.scenario, bug), run(engine, withBug(bug.scenario, 'none'), bug)]);
+  return Promise.all([
+    run(engine, bug.scenario, bug),
+    run(engine, replacePlantedBug(bug.scenario, 'none'), bug),
+  ]);
 }
 
 const sound = { ok: true, failure: null, unmet: [], found: [] };
@@ -118,11 +121,18 @@ describe('The scenario of a planted bug on real processes', () => {
   it('can be run by name with or without the bug, and only the trace with the bug fails the check', async () => {
     const trace = path.join(folder, 'by-name.qlab');
     const flags = ['run', 'bugs/stale-read', '--engine', 'simulation', '--trace', trace];
-    expect((await lab(...flags)).code).toBe(0);
-    expect((await lab('check', trace)).code).toBe(1);
-    expect((await lab(...flags, '--protocol', 'paxos', '--bug', 'none')).code).toBe(0);
-    expect((await lab('check', trace)).code).toBe(0);
-    const onDisks = await lab('run', 'lost-reply', '--engine', 'simulation', '--bug', 'applied-not-atomic');
+    expect((await runCli(...flags)).code).toBe(0);
+    expect((await runCli('check', trace)).code).toBe(1);
+    expect((await runCli(...flags, '--protocol', 'paxos', '--bug', 'none')).code).toBe(0);
+    expect((await runCli('check', trace)).code).toBe(0);
+    const onDisks = await runCli(
+      'run',
+      'lost-reply',
+      '--engine',
+      'simulation',
+      '--bug',
+      'applied-not-atomic',
+    );
     expect(onDisks).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('needs real disks') as unknown,
@@ -134,7 +144,7 @@ describe('The scenario of a planted bug in the simulation', () => {
   it.each(bugs.filter(isSimulated))(
     '$name with $protocol violates $rule, and no rule without the bug',
     async (bug) => {
-      expect(await withAndWithout(runSimulated, bug)).toEqual([broken, sound]);
+      expect(await withAndWithout(runSimulatedScenario, bug)).toEqual([broken, sound]);
     },
   );
 });

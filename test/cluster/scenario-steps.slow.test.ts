@@ -5,8 +5,8 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseScenario } from '../../src-main/scenarios/scenario.ts';
-import { complaints, ScenarioFolder } from './a-scenario.ts';
-import { lab } from './the-lab.ts';
+import { listFailures, ScenarioFolder } from './a-scenario.ts';
+import { runCli } from './the-lab.ts';
 
 let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));
@@ -40,7 +40,7 @@ expect:
 `;
 
   it('rejects a scenario that needs real disks, and starts nothing', async () => {
-    const ran = await lab('run', 'full-disk', '--engine', 'simulation');
+    const ran = await runCli('run', 'full-disk', '--engine', 'simulation');
     expect(ran.code).toBe(2);
     expect(ran.stderr).toContain(
       'needs features that the simulation engine lacks. Run it with --engine process',
@@ -84,7 +84,7 @@ steps:
     async (engine) => {
       const file = folder.write('refused.yaml', `${bad}  - end: run\n`);
       const { code, result } = await folder.run(file, ['--engine', engine]);
-      expect(complaints(result)).toEqual([]);
+      expect(listFailures(result)).toEqual([]);
       expect(code).toBe(0);
       expect(asked(REFUSED)).toEqual([
         expect.stringMatching(/^There is no node n9 in this cluster\. Its nodes are n1, n2, n3/) as string,
@@ -112,7 +112,7 @@ steps:
     'in an invalid file are reported with line and column, and nothing starts (%s)',
     async (engine) => {
       const file = folder.write('negative.yaml', `${bad}  - delay: { on: n1>n3, by: -5ms }\n  - end: run\n`);
-      const ran = await lab('run', file, '--engine', engine, '--trace', folder.trace('never'));
+      const ran = await runCli('run', file, '--engine', engine, '--trace', folder.trace('never'));
       expect(ran).toMatchObject({ code: 2, stdout: '' });
       expect(ran.stderr).toMatch(
         /negative\.yaml:14:29: "-5ms" is negative; a duration must be zero or more \(in steps\.5\.delay\.by\)/,
@@ -172,7 +172,7 @@ expect:
 
   it.each(['process', 'simulation'])('delivers one message at a time (%s)', async (engine) => {
     const { result } = await folder.run(folder.write('stepping.yaml', text), ['--engine', engine]);
-    expect(complaints(result)).toEqual([]);
+    expect(listFailures(result)).toEqual([]);
     expect(
       asked("SELECT count(*) FROM event WHERE kind = 'operator' AND body ->> '$.command.kind' = 'step'"),
     ).toEqual([2]);
@@ -196,7 +196,7 @@ steps:
 
   it('can be met by an event from before a call that was not awaited', async () => {
     const { result } = await folder.run(folder.write('over.yaml', text), ['--engine', 'simulation']);
-    expect(complaints(result)).toEqual([]);
+    expect(listFailures(result)).toEqual([]);
   });
 
   // Up to eight operations may be in flight when the majority is lost, and many more may not have been
@@ -225,7 +225,14 @@ describe('a run converted to a scenario', () => {
   it('reproduces the steps of the run', async () => {
     await folder.runPaced('joint-partition', ['--engine', 'simulation', '--seed', '3']);
     const out = path.join(folder.path, 'again.yaml');
-    const written = await lab('trace', 'scenario', folder.trace('joint-partition'), '--out', out, '--force');
+    const written = await runCli(
+      'trace',
+      'scenario',
+      folder.trace('joint-partition'),
+      '--out',
+      out,
+      '--force',
+    );
     expect(written.code).toBe(0);
     const { steps } = parseScenario(out, readFileSync(out, 'utf8'));
     expect(steps).toMatchObject([
@@ -250,6 +257,6 @@ describe('a run converted to a scenario', () => {
       { end: 'run' },
     ]);
     const { result } = await folder.run(out, ['--engine', 'simulation', '--seed', '4']);
-    expect(complaints(result)).toEqual([]);
+    expect(listFailures(result)).toEqual([]);
   });
 });

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { RunSummary } from '../../src-main/api/contract.ts';
-import { createLab, type Lab } from '../../src-main/lab/lab.ts';
+import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 
 let home: string;
-let lab: Lab;
+let lab: AppBackend;
 beforeAll(() => {
   home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-verdict-'));
   process.env['QUORUM_LAB_HOME'] = home;
-  lab = createLab({ kind: 'browser', log: () => undefined });
+  lab = createAppBackend({ kind: 'browser', log: () => undefined });
 });
 afterAll(async () => {
   await lab.close();

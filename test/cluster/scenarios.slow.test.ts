@@ -3,7 +3,7 @@
  * runs only those that the simulation does not support, and a sample of the others.
  */
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { shippedScenarios } from '../../src-main/scenarios/scenario.ts';
+import { listBuiltInScenarios } from '../../src-main/scenarios/scenario.ts';
 import { isFullSize } from '../full-size.ts';
 import { SCENARIO_MS_MAX, ScenarioFolder } from './a-scenario.ts';
 import { HEAVY } from './heavy-scenarios.ts';
@@ -17,7 +17,7 @@ const ELSEWHERE = ['leader-crash', 'membership', ...HEAVY];
 /** Together they cover held messages, partitions and restarts. `examples-in-docs.slow.test.ts` covers the nemesis. */
 const SAMPLE = ['figure-8', 'partition-and-heal'];
 
-const names = shippedScenarios()
+const names = listBuiltInScenarios()
   .filter(({ name }) => !ELSEWHERE.includes(name))
   .filter(
     ({ name, scenario }) => isFullSize || SAMPLE.includes(name) || !scenario.engines.includes('simulation'),

@@ -10,7 +10,7 @@ export const root = path.resolve(import.meta.dirname, '../..');
 const built = process.env['QUORUM_LAB_CHILDREN'];
 export const cli = built ? path.join(built, 'cli.js') : path.join(root, 'src-main/cli/main.ts');
 
-export interface Ran {
+export interface CliResult {
   code: number;
   stdout: string;
   stderr: string;
@@ -23,12 +23,12 @@ const LAB_MS_MAX = 110_000;
  * Runs `quorum-lab` in the checkout and waits for it to exit. On timeout, kills it along with its children
  * and rejects with its stderr.
  */
-export function lab(...args: string[]): Promise<Ran> {
-  return labFor(LAB_MS_MAX, ...args);
+export function runCli(...args: string[]): Promise<CliResult> {
+  return runCliWithTimeout(LAB_MS_MAX, ...args);
 }
 
 /** Like {@link lab}, with a custom timeout in milliseconds. */
-export function labFor(timeout: number, ...args: string[]): Promise<Ran> {
+export function runCliWithTimeout(timeout: number, ...args: string[]): Promise<CliResult> {
   const options = { cwd: root, maxBuffer: 2 ** 24, timeout, killSignal: 'SIGKILL' } as const;
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [cli, ...args], options, (error, stdout, stderr) => {

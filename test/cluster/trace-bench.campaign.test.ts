@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TraceBenchResult } from '../../src-main/bench/traces.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 let folder: string;
 beforeAll(() => {
@@ -18,7 +18,7 @@ afterAll(() => {
 describe('quorum-lab bench trace', () => {
   it('records a simulated run with the given number of events, queries it at eight zoom levels, verifies it, and keeps the trace at the given path', async () => {
     const file = path.join(folder, 'kept.qlab');
-    const ran = await lab('bench', 'trace', '--events', '20000', '--keep', file, '--json');
+    const ran = await runCli('bench', 'trace', '--events', '20000', '--keep', file, '--json');
     expect(ran).toMatchObject({ code: 0 });
     const result = JSON.parse(ran.stdout) as TraceBenchResult;
     expect(result.events).toBeGreaterThanOrEqual(20_000);
@@ -36,7 +36,7 @@ describe('quorum-lab bench trace', () => {
   });
 
   it('rejects an invalid number of events', async () => {
-    const ran = await lab('bench', 'trace', '--events', 'many');
+    const ran = await runCli('bench', 'trace', '--events', 'many');
     expect(ran).toMatchObject({ code: 2, stderr: expect.stringContaining('--events must be') as string });
   });
 });

@@ -5,19 +5,19 @@
 import { appendFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { CheckSnapshot } from '../../src-main/api/contract.ts';
-import type { TraceCheck } from '../../src-main/checks/model/verdict.ts';
-import { Reaper } from '../../src-main/cluster/reaper.ts';
-import { TraceChecks, type CheckableTrace } from '../../src-main/lab/trace-checks.ts';
-import { Folder } from '../unit/trace/exchange/exchanged.ts';
+import type { TraceCheckStatus } from '../../src-main/api/contract.ts';
+import type { TraceCheckResult } from '../../src-main/checks/model/verdict.ts';
+import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { TraceCheckManager, type CheckableTrace } from '../../src-main/lab/trace-checks.ts';
+import { ExchangeFolder } from '../unit/trace/exchange/exchanged.ts';
 import { brokenTrace } from '../e2e/harness/broken-trace.ts';
 
 const RUN = '0199a0b2-7c1e-7000-8000-000000000001';
 let file: string;
-let reaper: Reaper;
+let reaper: ChildProcessReaper;
 beforeAll(async () => {
   file = await brokenTrace();
-  reaper = new Reaper();
+  reaper = new ChildProcessReaper();
 }, 120_000);
 afterAll(() => {
   reaper.close();
@@ -30,10 +30,10 @@ const found =
     Promise.resolve({ file: of, name: 'a trace', foreign: false });
 
 /** Resolves with the result of the check. */
-function answer(checks: TraceChecks, find = found(), initial?: string): Promise<TraceCheck> {
+function answer(checks: TraceCheckManager, find = found(), initial?: string): Promise<TraceCheckResult> {
   return new Promise((resolve, reject) => {
     const watcher = {
-      update({ check }: CheckSnapshot) {
+      update({ check }: TraceCheckStatus) {
         if (check === null) return;
         resolve(check);
         queueMicrotask(() => leave());
@@ -46,7 +46,7 @@ function answer(checks: TraceChecks, find = found(), initial?: string): Promise<
 
 describe('a check requested by a window', () => {
   it('finds the violated rule, and links the contradiction to operations in the trace', async () => {
-    const checks = new TraceChecks(reaper);
+    const checks = new TraceCheckManager(reaper);
     const { rules, linearizability } = await answer(checks);
     const broken = rules.find(({ id }) => id === 'lease-and-read-index');
     expect(broken?.verdict).toBe('violated');
@@ -57,7 +57,7 @@ describe('a check requested by a window', () => {
   });
 
   it('is served from the cache until the trace changes', async () => {
-    const checks = new TraceChecks(reaper);
+    const checks = new TraceCheckManager(reaper);
     const first = await answer(checks);
     expect(await answer(checks)).toBe(first);
     // Appending bytes after the last page changes the file but not the trace's contents.
@@ -66,11 +66,11 @@ describe('a check requested by a window', () => {
   });
 
   it('accepts the initial value of an imported history', async () => {
-    const folder = new Folder();
+    const folder = new ExchangeFolder();
     const read = (type: string, value: string) => `{:process 0, :type :${type}, :f :read, :value ${value}}`;
     const text = `${read('invoke', 'nil')}\n${read('ok', '0')}`;
     const { out } = await folder.imported(folder.write('edn', text));
-    const checks = new TraceChecks(reaper);
+    const checks = new TraceCheckManager(reaper);
     const { linearizability } = await answer(checks, found(out));
     expect(linearizability).toMatchObject({ verdict: 'not-linearizable', model: 'cas-register' });
     const initial = linearizability.explanation?.missingInitial;
@@ -79,7 +79,7 @@ describe('a check requested by a window', () => {
   });
 
   it('stops when its last watcher leaves, and reports a failure to the remaining watchers', async () => {
-    const checks = new TraceChecks(reaper);
+    const checks = new TraceCheckManager(reaper);
     const told: string[] = [];
     const watcher = { update: () => undefined, failed: (reason: string) => told.push(reason) };
     const leave = checks.watch(RUN, found(), watcher);

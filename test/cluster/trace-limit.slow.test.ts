@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 let folder: string;
 beforeAll(() => {
@@ -19,7 +19,7 @@ const reason = /the trace has reached its size limit \(300 kB\); raise the limit
 describe('quorum-lab run with --trace-size-max', () => {
   it('stops the run gracefully at the limit, reports why, and leaves a trace with the reason and no gaps', async () => {
     const file = path.join(folder, 'run.qlab');
-    const ran = await lab('run', 'leader-crash', '--trace', file, '--trace-size-max', '300KB', '--json');
+    const ran = await runCli('run', 'leader-crash', '--trace', file, '--trace-size-max', '300KB', '--json');
     expect(ran.code).toBe(1);
     expect(ran.stderr).toMatch(reason);
     const result = JSON.parse(ran.stdout) as { ok: boolean; failure: string; trace: { complete: boolean } };
@@ -40,7 +40,7 @@ describe('quorum-lab run with --trace-size-max', () => {
   });
 
   it('rejects an invalid size', async () => {
-    const ran = await lab('run', 'leader-crash', '--trace-size-max', 'large');
+    const ran = await runCli('run', 'leader-crash', '--trace-size-max', 'large');
     expect(ran).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('Use a value such as 500MB or 20GB') as string,

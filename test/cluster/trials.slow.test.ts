@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { parseExperiment } from '../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../src-main/experiments/trials/run-experiment.ts';
-import { trialTracePath } from '../../src-main/experiments/trials/trial.ts';
+import { getTrialTracePath } from '../../src-main/experiments/trials/trial.ts';
 
 const text = `format: quorum-lab/experiment
 version: 1
@@ -40,7 +40,7 @@ it('Trials on real processes record machine noise, keep their traces, and resume
     const ended = new AbortController();
     let isOver = false;
     const running = runExperiment({ ...plan, signal: ended.signal }).finally(() => (isOver = true));
-    const second = path.join(folder, trialTracePath({ point: 0, number: 2 }));
+    const second = path.join(folder, getTrialTracePath({ point: 0, number: 2 }));
     const begun = async (): Promise<void> => {
       while (!isOver && !existsSync(second)) await wait(10);
     };

@@ -2,13 +2,13 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import type { TraceCheck } from '../../src-main/checks/model/verdict.ts';
+import type { TraceCheckResult } from '../../src-main/checks/model/verdict.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries.ts';
 import type { NewFinding } from '../../src-main/trace/model/rows.ts';
 import { openTrace, type OpenTrace } from '../../src-main/trace/reader/open.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { readStale } from './a-stale-read.ts';
-import { lab } from './the-lab.ts';
+import { runCli } from './the-lab.ts';
 
 const WINDOWS = {
   beforeMs: 500,
@@ -74,9 +74,9 @@ it('A run keeps the events around a finding and discards the rest while it is li
     expect(known.query('events', { ...range, limit: 1, filter: { kinds: ['deliver'] } }).total).toBe(0);
 
   // The trace cannot be checked again, so only the results of the live check are available.
-  const { code, stdout } = await lab('check', traceFile, '--json');
+  const { code, stdout } = await runCli('check', traceFile, '--json');
   expect(code).toBe(1);
-  const check = JSON.parse(stdout) as TraceCheck;
+  const check = JSON.parse(stdout) as TraceCheckResult;
   expect(check.isToldLive).toBe(true);
   const told = check.rules.flatMap(({ findings }) => findings.map(({ text }) => text));
   expect(told).toEqual(found.filter(({ rule }) => rule !== 'linearizability').map(({ text }) => text));
@@ -84,7 +84,7 @@ it('A run keeps the events around a finding and discards the rest while it is li
 });
 
 it('A run rejects an invalid --keep value', async () => {
-  const { code, stderr } = await lab('run', 'leader-crash', '--keep', 'some');
+  const { code, stderr } = await runCli('run', 'leader-crash', '--keep', 'some');
   expect(code).toBe(2);
   expect(stderr).toContain('--keep must be all or windows, not "some".');
 });

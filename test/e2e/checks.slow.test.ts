@@ -9,7 +9,7 @@ import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
-import { shoot, shootAll } from './harness/pictures.ts';
+import { takeScreenshot, checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 let clean: string;
@@ -53,23 +53,23 @@ inAnyWindow('the Checks view for a run with a violation', (open) => {
     await expect.poll(() => page.getByTestId('cursor').textContent()).not.toBe(before);
     await page.getByRole('region', { name: 'Event' }).getByRole('heading', { level: 3 }).waitFor();
     await expectAccessible(page);
-    await shootAll(window, 'checks-broken');
+    await checkAllSizes(window, 'checks-broken');
 
     const drawing = page.getByTestId('contradiction');
     await drawing.scrollIntoViewIfNeeded();
     await drawing.getByText('no valid order from here').waitFor();
-    await shoot(window, 'checks-contradiction');
+    await takeScreenshot(window, 'checks-contradiction');
     await page.keyboard.press('T');
     await page.getByRole('region', { name: 'Operations that contradict each other' }).waitFor();
     await expectAccessible(page);
-    await shoot(window, 'checks-contradiction-table');
+    await takeScreenshot(window, 'checks-contradiction-table');
     await page.keyboard.press('T');
 
     const operations = drawing.getByRole('button', { name: /fits no valid order/ });
     await operations.focus();
     await page.keyboard.press('Enter');
     await page.getByRole('region', { name: 'Following' }).waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'checks-followed');
+    await takeScreenshot(window, 'checks-followed');
     // The user can step through the findings from the Timeline.
     await page.keyboard.press('Home');
     await page.keyboard.press('F');
@@ -92,7 +92,7 @@ inWindow('desktop', 'the Checks view for a run without violations', (open) => {
       expect(verdict).toMatch(/^\s*(holds|not exercised)/);
     await expect.poll(() => mark(page).textContent()).toMatch(/1 finding/);
     await expectAccessible(page);
-    await shootAll(window, 'checks-clean');
+    await checkAllSizes(window, 'checks-clean');
     // The name of a rule links to its full description in Help.
     await page.getByRole('button', { name: 'Log matching' }).click();
     await page.getByRole('article', { name: 'Help' }).locator('#log-matching').waitFor();
@@ -113,6 +113,6 @@ inWindow('desktop', 'the Checks view for a run without violations', (open) => {
       .poll(() => verdictOf(page, 'election-safety').textContent(), { timeout: WAIT_MS })
       .toMatch(/holds/);
     await expectAccessible(page);
-    await shoot(window, 'checks-live');
+    await takeScreenshot(window, 'checks-live');
   });
 });

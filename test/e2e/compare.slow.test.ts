@@ -10,8 +10,8 @@ import { openTrace, type OpenTrace } from '../../src-main/trace/reader/open.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
-import { inOneWindow, type Look } from './harness/shared-window.ts';
-import { shoot, shootAll } from './harness/pictures.ts';
+import { inOneWindow, type ShowTrace } from './harness/shared-window.ts';
+import { takeScreenshot, checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 
@@ -34,7 +34,7 @@ const killOf = (trace: OpenTrace): FaultRow => {
 };
 
 /** Opens both files and returns the window, which then shows `b`. */
-async function openBoth(look: Look): Promise<LabWindow> {
+async function openBoth(look: ShowTrace): Promise<LabWindow> {
   await look(files.a);
   const window = await look(files.b);
   // The URL names the run before it has loaded, so wait for the status bar.
@@ -48,7 +48,7 @@ async function compareByKeys(window: LabWindow): Promise<Page> {
   await page.keyboard.press('Shift+D');
   await page.getByRole('dialog', { name: /^Compare/ }).waitFor();
   await page.getByRole('option').first().waitFor();
-  await shoot(window, 'compare-dialog');
+  await takeScreenshot(window, 'compare-dialog');
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: /^Run B/ }).waitFor({ timeout: WAIT_MS });
   await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });
@@ -121,7 +121,7 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
       elections.map((rows) => count(rows.length)),
     );
     await expectAccessible(page);
-    await shootAll(window, 'compare');
+    await checkAllSizes(window, 'compare');
   });
 
   it('can be opened, navigated and closed with the keyboard alone', async () => {
@@ -162,7 +162,7 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
     const boxes = page.getByRole('checkbox', { name: /for comparison$/ });
     await expect.poll(() => boxes.count(), { timeout: WAIT_MS }).toBe(2);
     for (const box of await boxes.all()) await box.check();
-    await shoot(window, 'compare-home');
+    await takeScreenshot(window, 'compare-home');
     await page.getByRole('button', { name: 'Compare selected runs' }).click();
     await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });
   });

@@ -5,14 +5,14 @@ import path from 'node:path';
 import { chromium } from 'playwright';
 import { expect, inject, it } from 'vitest';
 import { skipIfMissing } from '../runner/missing.ts';
-import { serving } from './harness/launch.ts';
+import { startServer } from './harness/launch.ts';
 import './harness/provided.ts';
 
 it('serves the window from source and connects it to a lab', async (context) => {
   const found = inject('chromium');
   if (!found.available) return skipIfMissing(context, found);
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));
-  const server = await serving(home, ['src-main/desktop/launcher/dev.ts']);
+  const server = await startServer(home, ['src-main/desktop/launcher/dev.ts']);
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   const browser = await chromium.launch({ executablePath: found.executable, args });
   try {

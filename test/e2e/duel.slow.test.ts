@@ -8,7 +8,7 @@ import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
-import { shootThemes } from './harness/pictures.ts';
+import { takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 /** Node processes are slow to start on a busy machine with few cores. */
@@ -35,7 +35,7 @@ inAnyWindow('a recorded duel', (open) => {
     await inspector.getByRole('heading', { name: '1.n1: preempted by 1.n2' }).waitFor({ timeout: WAIT_MS });
     await inspector.getByRole('button', { name: 'Show 1.n2, which preempted it' }).click();
     await inspector.getByRole('heading', { name: '1.n2: preempted by 2.n1' }).waitFor({ timeout: WAIT_MS });
-    await shootThemes(window, 'duel');
+    await takeThemeScreenshots(window, 'duel');
 
     await page.keyboard.press('t');
     const table = page.getByRole('grid', { name: 'ballots in the visible time range' });

@@ -3,16 +3,16 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import type { KeyMoments } from '../../src-main/trace/model/queries.ts';
+import type { RunHighlights } from '../../src-main/trace/model/queries.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { shoot, shootThemes } from './harness/pictures.ts';
+import { takeScreenshot, takeThemeScreenshots } from './harness/pictures.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
 
 const WAIT_MS = 30_000;
 
 let file: string;
-let moments: KeyMoments;
+let moments: RunHighlights;
 beforeAll(async () => {
   file = await simulatedTrace();
   const trace = openTrace(file);
@@ -33,10 +33,10 @@ inAnyWindow('a finished run', (open) => {
     await expect.poll(atNs, { timeout: WAIT_MS }).toBe(moments.leaderLost?.atNs);
     expect(await page.getByText('No node is running yet').count()).toBe(0);
     await expectAccessible(page);
-    await shootThemes(window, 'ended');
+    await takeThemeScreenshots(window, 'ended');
     await window.resize(1024, 700);
     await expect.poll(() => page.evaluate(() => innerWidth)).toBe(1024);
-    await shoot(window, 'ended-small');
+    await takeScreenshot(window, 'ended-small');
 
     await moment(/next commit/).click();
     await expect.poll(atNs).toBe(moments.recovered?.atNs);
@@ -47,6 +47,6 @@ inAnyWindow('a finished run', (open) => {
 
     await page.keyboard.press('Shift+H');
     await page.getByRole('row', { name: /A leader cut off.*1 finding/ }).waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'ended-home');
+    await takeScreenshot(window, 'ended-home');
   });
 });

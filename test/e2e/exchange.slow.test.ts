@@ -7,13 +7,13 @@ import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { writeBookmark } from '../../src-main/trace/writer/write-bookmark.ts';
-import { reading } from '../unit/trace/exchange/exchanged.ts';
+import { withTrace } from '../unit/trace/exchange/exchanged.ts';
 import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
-import { shoot } from './harness/pictures.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 20_000;
@@ -89,7 +89,7 @@ async function exportFrom(page: Page, format: string, redact: boolean): Promise<
 
 /** Asserts that the file is a complete trace and includes its notes. */
 function expectWhole(file: string): void {
-  reading(file, (handed) => {
+  withTrace(file, (handed) => {
     expect(handed.query('info', {})).toMatchObject({ title: TITLE, events, status: 'complete' });
     expect(handed.query('bookmarks', {}).bookmarks).toMatchObject([{ note: NOTE }]);
   });
@@ -125,7 +125,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await exportFrom(page, 'qlab', false);
     await page.getByTestId('exported').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await shoot(window, 'hand-over-dialog');
+    await takeScreenshot(window, 'hand-over-dialog');
     expectWhole(out);
     await page.getByRole('button', { name: 'Show in folder' }).click();
     const shown = (): unknown => electron?.evaluate(() => Reflect.get(globalThis, 'shownFile') as unknown);
@@ -149,7 +149,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await exportFrom(page, 'ndjson', false);
     await page.getByTestId('exported').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await shoot(window, 'export-dialog');
+    await takeScreenshot(window, 'export-dialog');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Shift+H');
     const before = await figuresOf(page, TITLE);
@@ -182,7 +182,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       .getByRole('region', { name: 'What happened' })
       .getByText(/^ada probably crashed at .*: its log stops with no shutdown message\./)
       .waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'imported-logs');
+    await takeScreenshot(window, 'imported-logs');
   });
 
   it('imports an external history, and explains why another file cannot be imported', async () => {
@@ -196,7 +196,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await drop(page, history);
     await page.getByRole('heading', { name: 'history.edn (imported)' }).waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+T');
-    await shoot(window, 'imported-history');
+    await takeScreenshot(window, 'imported-history');
     const diary = path.join(folder, 'diary.txt');
     writeFileSync(diary, 'Dear diary\n');
     await page.keyboard.press('Shift+H');

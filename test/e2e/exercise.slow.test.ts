@@ -4,11 +4,11 @@ import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import type { GradedRun } from '../../src-main/exercises/model/graded.ts';
-import { readResults, serializeResults } from '../../src-main/exercises/results-file.ts';
+import { parseStudentResults, serializeStudentResults } from '../../src-main/exercises/results-file.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
-import { keepHandedOut } from './harness/handed-out.ts';
-import { shootThemes } from './harness/pictures.ts';
+import { saveDownload } from './harness/handed-out.ts';
+import { takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
 const PACK = 'format: quorum-lab/pack\nversion: 1\ntitle: An evening\n';
@@ -55,7 +55,7 @@ inAnyWindow('an exercise', (open) => {
       'Correct answer: After a second or more without a heartbeat.',
     );
     await expectAccessible(page);
-    await shootThemes(window, 'exercise-solved');
+    await takeThemeScreenshots(window, 'exercise-solved');
 
     // The saved run shows the same result, with links to the events that solved the exercise.
     await press(page, 'Stop run');
@@ -72,7 +72,7 @@ inAnyWindow('an exercise', (open) => {
     await expect.poll(() => new URL(page.url()).searchParams.get('view')).toBe('timeline');
     await page.getByRole('button', { name: /^Speed \S+: shown \d+× slower/ }).waitFor();
     await page.getByRole('button', { name: 'Pause the view' }).waitFor();
-    await shootThemes(window, 'exercise-slowly');
+    await takeThemeScreenshots(window, 'exercise-slowly');
 
     await press(page, 'Restart exercise');
     await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
@@ -101,19 +101,22 @@ inEveryWindow('exercise packs and results', (open) => {
 
     await page.getByRole('textbox', { name: 'Name (optional)' }).fill('Ada');
     const own = path.join(window.home, 'saved.json');
-    const name = await keepHandedOut(window, () => press(page, 'Save results'), own);
+    const name = await saveDownload(window, () => press(page, 'Save results'), own);
     expect(name).toMatch(/^results-[A-Z0-9]{4}\.json$/);
-    const saved = readResults(name, readFileSync(own, 'utf8'));
+    const saved = parseStudentResults(name, readFileSync(own, 'utf8'));
     expect(saved.name).toBe('Ada');
     // Another student submits the same run as Ada.
-    await give(name, serializeResults({ ...saved, attempts: [SOLVED] }));
-    await give('b.json', serializeResults({ ...saved, seat: 'B', name: '<b>Bo</b>', attempts: [SOLVED] }));
+    await give(name, serializeStudentResults({ ...saved, attempts: [SOLVED] }));
+    await give(
+      'b.json',
+      serializeStudentResults({ ...saved, seat: 'B', name: '<b>Bo</b>', attempts: [SOLVED] }),
+    );
     const table = page.getByRole('region', { name: 'Group results' });
     await table.getByRole('cell', { name: '<b>Bo</b>' }).waitFor();
     await table.getByText('was submitted from several seats').waitFor();
     await table.getByRole('cell', { name: '2 of 2' }).first().waitFor();
     await expectAccessible(page);
-    await shootThemes(window, 'group-results');
+    await takeThemeScreenshots(window, 'group-results');
 
     await press(page, 'Timer');
     await press(page, '8 minutes');

@@ -7,7 +7,7 @@ import { it } from 'vitest';
 import { isFullSize } from '../full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
-import { shootThemes } from './harness/pictures.ts';
+import { takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
 
@@ -139,7 +139,7 @@ inWindow('browser', 'solving an exercise with the mouse', (open) => {
       await press(page, 'Bonus task');
       await pressAll(bonus);
       await expectAccessible(page);
-      await shootThemes(window, 'exercise-bonus');
+      await takeThemeScreenshots(window, 'exercise-bonus');
     },
   );
 });

@@ -8,8 +8,8 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inEveryWindow, inWindow } from './harness/every-window.ts';
-import { keepHandedOut } from './harness/handed-out.ts';
-import { shootAll } from './harness/pictures.ts';
+import { saveDownload } from './harness/handed-out.ts';
+import { checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
 const TRIALS = 4;
@@ -35,19 +35,19 @@ inWindow('desktop', 'an experiment', (open) => {
     await expect.poll(() => points.count(), { timeout: WAIT_MS }).toBe(POINTS + 1);
     await page.getByRole('img', { name: /distributions for 6 configurations/ }).waitFor();
     await expectAccessible(page);
-    await shootAll(window, 'experiment', 1);
+    await checkAllSizes(window, 'experiment', 1);
 
     // The chart can be exported, and the exported data matches it.
     const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-charts-'));
     const kept = (form: string): string => path.join(folder, form);
     const chart = 'Time to elect a new leader';
-    await keepHandedOut(window, () => takeAlong(page, chart, 'SVG'), kept('svg'));
+    await saveDownload(window, () => takeAlong(page, chart, 'SVG'), kept('svg'));
     expect(readFileSync(kept('svg'), 'utf8')).toMatch(/<svg .*<path d="M[^"]+" fill="none" stroke="#/s);
-    await keepHandedOut(window, () => takeAlong(page, chart, 'CSV chart data'), kept('csv'));
+    await saveDownload(window, () => takeAlong(page, chart, 'CSV chart data'), kept('csv'));
     const rows = readFileSync(kept('csv'), 'utf8').trim().split('\r\n');
     expect(rows).toHaveLength(POINTS + 1);
     expect(rows.find((row) => row.startsWith('150-300'))).toMatch(/^150-300,4,\d+/);
-    await keepHandedOut(window, () => takeAlong(page, chart, 'PNG'), kept('png'));
+    await saveDownload(window, () => takeAlong(page, chart, 'PNG'), kept('png'));
     expect(readFileSync(kept('png')).subarray(1, 4).toString()).toBe('PNG');
     rmSync(folder, { recursive: true });
 

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
-import { shootThemes } from './harness/pictures.ts';
+import { takeThemeScreenshots } from './harness/pictures.ts';
 
 inWindow('desktop', 'faults', (open) => {
   it('are drawn on their targets, and all their controls are accessible', async () => {
@@ -19,19 +19,19 @@ inWindow('desktop', 'faults', (open) => {
 
     await window.onNodeForm(a, 'clock-drift');
     await expectAccessible(page);
-    await shootThemes(opened, 'faults-node');
+    await takeThemeScreenshots(opened, 'faults-node');
     await page.locator('[data-fault-form] button[type=submit]').click();
     await page.getByTestId('node-fault').waitFor();
 
     await page.keyboard.press('Shift+X');
     await page.getByTestId('inject-dialog').getByRole('textbox').fill('delay');
-    await shootThemes(opened, 'faults-list');
+    await takeThemeScreenshots(opened, 'faults-list');
     await page.keyboard.press('Enter');
     const box = (name: string) => page.getByRole('checkbox', { name, exact: true });
     await box(`${leader} to ${b}`).check();
     await box(`${b} to ${leader}`).check();
     await expectAccessible(page);
-    await shootThemes(opened, 'faults-dialog');
+    await takeThemeScreenshots(opened, 'faults-dialog');
     await page.locator('[data-fault-form] button[type=submit]').click();
     await page.getByTestId('inject-dialog').waitFor({ state: 'detached' });
 
@@ -45,13 +45,13 @@ inWindow('desktop', 'faults', (open) => {
     await expect.poll(() => page.getByTestId('held').getByRole('listitem').count()).toBeGreaterThan(4);
     await window.load(0);
     await expectAccessible(page);
-    await shootThemes(opened, 'faults-held');
+    await takeThemeScreenshots(opened, 'faults-held');
 
     await page.keyboard.press('Shift+P');
     await page.getByRole('radio', { name: 'Bridge' }).focus();
     await page.keyboard.press('Space');
     await expectAccessible(page);
-    await shootThemes(opened, 'faults-partition-dialog');
+    await takeThemeScreenshots(opened, 'faults-partition-dialog');
     await page.keyboard.press('Escape');
 
     const from = await window.box(d).boundingBox();
@@ -64,21 +64,21 @@ inWindow('desktop', 'faults', (open) => {
     await page.mouse.move(zone.x + 20, zone.y + 10);
     await page.mouse.move(zone.x + zone.width - 90, zone.y + 10);
     await expectAccessible(page);
-    await shootThemes(opened, 'faults-drag');
+    await takeThemeScreenshots(opened, 'faults-drag');
     await page.mouse.up();
     await expect
       .poll(() => page.getByTestId('topology').getAttribute('data-stopped'))
       .toContain(`${d}>${leader}`);
 
     await page.mouse.click(...(Object.values(await window.onLine(`${leader}>${b}`)) as [number, number]));
-    await shootThemes(opened, 'faults-acting');
+    await takeThemeScreenshots(opened, 'faults-acting');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Shift+T');
     await page.getByRole('img', { name: /Timeline from/ }).waitFor();
     await expectAccessible(page);
-    await shootThemes(opened, 'faults-timeline');
+    await takeThemeScreenshots(opened, 'faults-timeline');
     await page.keyboard.press('Shift+L');
-    await shootThemes(opened, 'faults-latency');
+    await takeThemeScreenshots(opened, 'faults-latency');
 
     await page.keyboard.press('Shift+G');
     await page.getByRole('heading', { name: /partition/ }).waitFor();
@@ -90,6 +90,6 @@ inWindow('desktop', 'faults', (open) => {
           .evaluateAll((all) => all.some((one) => one === document.activeElement)),
       )
       .toBe(true);
-    await shootThemes(opened, 'faults-help');
+    await takeThemeScreenshots(opened, 'faults-help');
   });
 });

@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { shoot, shootAll } from './harness/pictures.ts';
+import { takeScreenshot, checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 20_000;
 const TITLE = 'Sample: a leader crashes';
@@ -22,14 +22,14 @@ inAnyWindow('the first launch', (open) => {
     await watch(page).waitFor({ timeout: WAIT_MS });
     expect(await page.getByTestId('data-folder').textContent()).toContain(window.home);
     await expectAccessible(page);
-    await shootAll(window, 'first-run');
+    await checkAllSizes(window, 'first-run');
 
     await watch(page).click();
     await guide(page).getByText('leads five nodes').waitFor({ timeout: WAIT_MS });
     await page.getByRole('heading', { name: TITLE }).waitFor();
     await expect.poll(() => new URL(page.url()).searchParams.get('view')).toBe('timeline');
     await expectAccessible(page);
-    await shoot(window, 'sample');
+    await takeScreenshot(window, 'sample');
 
     await guide(page).getByRole('button', { name: 'Play' }).click();
     for (const caption of [

@@ -6,7 +6,7 @@ import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
-import { shoot } from './harness/pictures.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 let trace: string;
@@ -81,7 +81,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await expect.poll(() => passing(page)).toEqual([2, expect.any(Number)]);
     await filterBy(page, 'fate:dropped node:n3');
     await expect.poll(async () => (await passing(page))[0]).toBeGreaterThan(10);
-    await shoot(window, 'timeline-filtered');
+    await takeScreenshot(window, 'timeline-filtered');
     await filterBy(page, '"partition (f1)"');
     await expect.poll(async () => (await passing(page))[0]).toBeGreaterThan(10);
 
@@ -141,7 +141,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
       .getByText(/sends RequestVote \(term 2\)/)
       .waitFor();
     await page.keyboard.press('z');
-    await shoot(window, 'timeline-chain');
+    await takeScreenshot(window, 'timeline-chain');
     await page.keyboard.press('c');
     await page.getByTestId('followed').waitFor({ state: 'detached' });
   });
@@ -162,7 +162,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     for (const node of ['n1', 'n2', 'n3']) expect(words).toContain(`${node} applied`);
     await page.keyboard.press('j');
     await page.keyboard.press('z');
-    await shoot(window, 'timeline-entry');
+    await takeScreenshot(window, 'timeline-entry');
     await expectAccessible(page);
 
     // Follow an entry from a cell in the logs. Entries that the isolated leader appends are never committed.
@@ -186,7 +186,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
       .getByTestId('outcome')
       .getByText(/^It took effect, and the client got the reply/)
       .waitFor();
-    await shoot(window, 'timeline-entry-lost');
+    await takeScreenshot(window, 'timeline-entry-lost');
   });
 
   it('follows the entry in a message, and a client operation from call to reply, including its retries', async () => {
@@ -237,7 +237,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     expect(words.match(/received/g)?.length).toBeGreaterThan(1);
     await page.keyboard.press('t');
     await page.keyboard.press('j');
-    await shoot(window, 'timeline-operation');
+    await takeScreenshot(window, 'timeline-operation');
   });
 
   it('steps forwards and backwards by event, message, term change, election, fault and finding', async () => {
@@ -326,7 +326,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await page.keyboard.press('n');
     await page.getByRole('textbox', { name: 'Title' }).fill('The leader is isolated');
     await page.getByRole('textbox', { name: 'Note' }).fill('It keeps accepting writes.');
-    await shoot(window, 'bookmark-dialog');
+    await takeScreenshot(window, 'bookmark-dialog');
     await page.keyboard.press('Control+Enter');
     const panel = page.getByRole('list', { name: 'Bookmarks' });
     await panel.getByText('It keeps accepting writes.').waitFor();
@@ -342,7 +342,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await page.getByRole('textbox', { name: 'Title' }).fill('The end');
     await page.keyboard.press('Enter');
     await panel.getByText('The end').waitFor();
-    await shoot(window, 'timeline-bookmarks');
+    await takeScreenshot(window, 'timeline-bookmarks');
     await expectAccessible(page);
 
     await page.reload();

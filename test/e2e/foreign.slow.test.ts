@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { TraceRecording } from '../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, writeSampleRun } from '../unit/trace/sample-run.ts';
 import type { LabWindow } from './harness/launch.ts';
-import { shoot } from './harness/pictures.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 30_000;
@@ -91,7 +91,7 @@ inOneWindow('desktop', 'an external trace', (look) => {
     await expect
       .poll(() => mark.innerText().catch(() => ''), { timeout: WAIT_MS })
       .toMatch(/^damaged: .*malformed row.*The displayed data may be incomplete\.$/);
-    await shoot(window, 'foreign-damaged');
+    await takeScreenshot(window, 'foreign-damaged');
   });
 
   it('with an unexpected schema is rejected with the reason, and the next trace still opens', async () => {
@@ -102,7 +102,7 @@ inOneWindow('desktop', 'an external trace', (look) => {
       .getByText(/hostile\.qlab is damaged: its tables do not match the trace schema/)
       .first()
       .waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'foreign-refused');
+    await takeScreenshot(window, 'foreign-refused');
     await openByDialog(window, sound);
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
   });

@@ -14,7 +14,7 @@ import { createFaultAction, MS, plainSchedule } from '../unit/simulation/plain-s
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
-import { shoot } from './harness/pictures.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 let folder: string;
@@ -52,7 +52,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await page.keyboard.press('Shift+B');
     const dialog = page.getByRole('dialog', { name: 'Fork from here' });
     await dialog.getByText(`n${dead} stays down.`).waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'fork-dialog');
+    await takeScreenshot(window, 'fork-dialog');
     await expectAccessible(page);
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });
@@ -61,7 +61,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await expect
       .poll(() => answer.textContent())
       .toMatch(/committed in the original run, (is|are) identical on n\d/);
-    await shoot(window, 'fork-answer');
+    await takeScreenshot(window, 'fork-answer');
     await answer.getByRole('button', { name: 'Continue' }).click();
     await expect.poll(() => new URL(page.url()).searchParams.get('run')).not.toBe(first);
     await killed.waitFor({ timeout: WAIT_MS });
@@ -74,7 +74,7 @@ inWindow('desktop', 'forking a run', (open) => {
       .getByText(/^forked from “5 nodes, workshop” at/)
       .first()
       .waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'fork-home');
+    await takeScreenshot(window, 'fork-home');
   });
 
   // `test/cluster/paxos-fork.slow.test.ts` covers these forks, and the test above covers the dialog.
@@ -113,7 +113,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await dialog.getByLabel('to', { exact: true }).fill('10');
     await dialog.getByRole('alert').waitFor();
     await dialog.getByLabel('to', { exact: true }).fill('900');
-    await shoot(window, 'fork-simulation-dialog');
+    await takeScreenshot(window, 'fork-simulation-dialog');
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });
     await answer
@@ -122,6 +122,6 @@ inWindow('desktop', 'forking a run', (open) => {
     await page.keyboard.press('Escape');
     await answer.waitFor({ state: 'detached' });
     await page.getByText(/^forked from “A leader dies” at 2\.500 s$/).waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'fork-simulation');
+    await takeScreenshot(window, 'fork-simulation');
   });
 });

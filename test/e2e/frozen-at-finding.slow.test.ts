@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
-import { shoot, shootThemes } from './harness/pictures.ts';
+import { takeScreenshot, takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 
@@ -16,16 +16,16 @@ inWindow('desktop', 'a run that is set to freeze at the first finding', (open) =
     const note = page.getByTestId('frozen');
     await note.getByText('Frozen at a finding: Lease and ReadIndex.').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await shootThemes(window, 'frozen-at-finding');
+    await takeThemeScreenshots(window, 'frozen-at-finding');
 
     await note.getByRole('button', { name: 'Show finding' }).click();
     const finding = page.locator('[data-finding="lease-and-read-index"]').first();
     await finding.waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'frozen-checks');
+    await takeScreenshot(window, 'frozen-checks');
     const shown = finding.getByRole('listitem').last().getByRole('button');
     await shown.click();
     await page.getByRole('region', { name: 'Event' }).getByRole('heading', { level: 3 }).waitFor();
-    await shoot(window, 'frozen-evidence');
+    await takeScreenshot(window, 'frozen-evidence');
 
     await page.getByRole('button', { name: 'Cluster', exact: true }).first().click();
     await page.keyboard.press('End');

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
-import { LIVE_LOOKS_MAX, shoot, shootAll } from './harness/pictures.ts';
+import { LIVE_ATTEMPTS_MAX, takeScreenshot, checkAllSizes } from './harness/pictures.ts';
 
 const LONG_NAME =
   'A workshop run with a very long name that describes all of its partitions and elections in great detail';
@@ -22,19 +22,19 @@ inWindow('desktop', 'the gallery', (open) => {
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await shootAll(window, 'cluster-live-nine', LIVE_LOOKS_MAX);
+    await checkAllSizes(window, 'cluster-live-nine', LIVE_ATTEMPTS_MAX);
     await leader.click();
     await page.keyboard.press('K');
     await boxes
       .filter({ hasText: /killed/ })
       .first()
       .waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'cluster-electing-nine', LIVE_LOOKS_MAX);
+    await takeScreenshot(window, 'cluster-electing-nine', LIVE_ATTEMPTS_MAX);
     await expect.poll(() => boxes.filter({ hasText: 'leader' }).count(), { timeout: WAIT_MS }).toBe(1);
-    await shootAll(window, 'cluster-elected-nine', LIVE_LOOKS_MAX);
+    await checkAllSizes(window, 'cluster-elected-nine', LIVE_ATTEMPTS_MAX);
     await page.getByRole('button', { name: 'Timeline', exact: true }).first().click();
-    await shootAll(window, 'timeline-live-nine', LIVE_LOOKS_MAX);
+    await checkAllSizes(window, 'timeline-live-nine', LIVE_ATTEMPTS_MAX);
     await page.getByRole('button', { name: 'Latency', exact: true }).first().click();
-    await shootAll(window, 'latency-live-nine', LIVE_LOOKS_MAX);
+    await checkAllSizes(window, 'latency-live-nine', LIVE_ATTEMPTS_MAX);
   });
 });

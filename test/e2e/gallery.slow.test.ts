@@ -12,7 +12,7 @@ import { itInCampaign } from '../full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
-import { shootAll } from './harness/pictures.ts';
+import { checkAllSizes } from './harness/pictures.ts';
 import { cli, recordedCrash } from './harness/recorded-crash.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
@@ -68,7 +68,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
   // The desktop app opens files by path, and a file that the page created has no path.
   const reason = window.kind === 'desktop' ? /Only local files/ : /no-trace\.qlab/;
   await page.getByRole('alert').filter({ hasText: reason }).waitFor({ timeout: WAIT_MS });
-  await shootAll(window, 'home-refused');
+  await checkAllSizes(window, 'home-refused');
   await page.getByRole('heading', { name: 'Watch a cluster lose its leader' }).waitFor();
 }
 
@@ -79,7 +79,7 @@ inOneWindow('desktop', 'the gallery', (look) => {
     await window.page
       .getByRole('heading', { name: 'Watch a cluster lose its leader' })
       .waitFor({ timeout: WAIT_MS });
-    await shootAll(window, 'home-empty');
+    await checkAllSizes(window, 'home-empty');
     await refusesNotes(window);
   });
 
@@ -93,16 +93,16 @@ inOneWindow('desktop', 'the gallery', (look) => {
       await page.keyboard.press('E');
       await page.keyboard.press('E');
       await expectAccessible(page);
-      await shootAll(window, `${view.toLowerCase()}-replay`);
+      await checkAllSizes(window, `${view.toLowerCase()}-replay`);
     }
     await page.keyboard.press('Control+K');
     await page.getByRole('listbox', { name: 'Results' }).waitFor();
-    await shootAll(window, 'palette');
+    await checkAllSizes(window, 'palette');
     await page.keyboard.press('Escape');
     await page.keyboard.press('?');
     await page.getByRole('article', { name: 'Help' }).waitFor();
     await expectAccessible(page);
-    await shootAll(window, 'help');
+    await checkAllSizes(window, 'help');
     await page.getByRole('button', { name: 'Getting started' }).click();
     await page.getByRole('heading', { name: 'Getting started' }).waitFor();
     await page.getByRole('searchbox', { name: 'Search Help' }).fill('clock-drift');
@@ -116,7 +116,7 @@ inOneWindow('desktop', 'the gallery', (look) => {
       .waitFor();
     await page.getByRole('searchbox', { name: 'Search Help' }).fill('');
     await go(page, 'Home');
-    await shootAll(window, 'home');
+    await checkAllSizes(window, 'home');
   });
 
   it('marks a truncated run as truncated', async () => {
@@ -125,7 +125,7 @@ inOneWindow('desktop', 'the gallery', (look) => {
     await page.getByText('TRUNCATED', { exact: true }).waitFor({ timeout: WAIT_MS });
     await go(page, 'Timeline');
     await expectAccessible(page);
-    await shootAll(window, 'timeline-cut-off');
+    await checkAllSizes(window, 'timeline-cut-off');
   });
 });
 

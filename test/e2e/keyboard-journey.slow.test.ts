@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { lab } from '../cluster/the-lab.ts';
+import { runCli } from '../cluster/the-lab.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { keepHandedOut } from './harness/handed-out.ts';
+import { saveDownload } from './harness/handed-out.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
-import { shoot } from './harness/pictures.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 
 inAnyWindow('the main workflow', (open) => {
   it('can be completed with the keyboard alone, and saved as a scenario that reproduces it', async () => {
@@ -26,7 +26,7 @@ inAnyWindow('the main workflow', (open) => {
       .poll(() => page.getByRole('status').textContent(), { timeout: WAIT_MS })
       .toMatch(/^\d.*n\d.* term \d|n\d is elected/);
     expect(person.actions).toBeLessThanOrEqual(ACTIONS_MAX);
-    await shoot(window, 'journey-end');
+    await takeScreenshot(window, 'journey-end');
 
     await page.keyboard.press('Alt+f');
     const dialog = page.getByTestId('by-hand');
@@ -35,13 +35,13 @@ inAnyWindow('the main workflow', (open) => {
       .getByText(`kill: n${first.number}`)
       .waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await shoot(window, 'by-hand');
+    await takeScreenshot(window, 'by-hand');
     const scenario = path.join(window.home, 'again.yaml');
     const save = dialog.getByRole('button', { name: 'Save as scenario…' });
-    const name = await keepHandedOut(window, () => person.enterOn(save), scenario);
+    const name = await saveDownload(window, () => person.enterOn(save), scenario);
     expect(name).toMatch(/\.yaml$/);
     const trace = path.join(window.home, 'again.qlab');
-    const again = await lab('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
+    const again = await runCli('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
     const result = JSON.parse(again.stdout) as { elections: { leader: string }[] };
     expect(result).toMatchObject({ ok: true, failure: null, nodes: 5 });
     // The scenario kills the leader again. Whether a new one is elected before the run ends depends on the

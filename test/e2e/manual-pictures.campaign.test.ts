@@ -8,7 +8,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
 import { inWindow } from './harness/every-window.ts';
-import { framesPass } from './harness/frames.ts';
+import { waitForFrames } from './harness/frames.ts';
 import { leaderAfter } from './harness/person.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../resources/docs/images');
@@ -35,7 +35,7 @@ async function takeTimeline(page: Page, name: string): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
   for (const theme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme: theme });
-    await framesPass(page, 10);
+    await waitForFrames(page, 10);
     const picture = await page.screenshot({ clip: { ...box, height: Math.min(box.height, HEIGHT_MAX) } });
     writeFileSync(path.join(FOLDER, `${name}${theme === 'dark' ? '-dark' : ''}.png`), picture);
   }

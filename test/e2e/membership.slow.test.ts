@@ -11,7 +11,7 @@ import { TraceRecording } from '../../src-main/trace/recorder/recording.ts';
 import { writeMembershipRun } from '../unit/trace/membership-run.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { shoot, shootThemes } from './harness/pictures.ts';
+import { takeScreenshot, takeThemeScreenshots } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 30_000;
@@ -54,7 +54,7 @@ inOneWindow('desktop', 'a trace with membership changes', (look) => {
       .poll(() => inspector.locator('[data-follower="n4"]').getAttribute('data-state'))
       .toBe('snapshot');
     await expectAccessible(page);
-    await shootThemes(window, 'membership-learner');
+    await takeThemeScreenshots(window, 'membership-learner');
 
     await goTo(page, /commits the joint configuration/);
     await box(page, 'n4').click();
@@ -63,12 +63,12 @@ inOneWindow('desktop', 'a trace with membership changes', (look) => {
       .toMatch(/old voters\s+n1\s+n2\s+n3\s+new voters\s+n2\s+n3\s+n4/);
     await expect.poll(() => box(page, 'n1').getAttribute('data-standing')).toBe('leaving');
     await expect.poll(() => box(page, 'n4').getAttribute('data-standing')).toBe('joining');
-    await shootThemes(window, 'membership-joint');
+    await takeThemeScreenshots(window, 'membership-joint');
 
     await page.keyboard.press('End');
     await expect.poll(() => box(page, 'n1').getAttribute('data-standing')).toBe('left');
     await expect.poll(() => box(page, 'n4').getAttribute('data-role')).toBe('leader');
-    await shootThemes(window, 'membership-left');
+    await takeThemeScreenshots(window, 'membership-left');
   });
 
   it('shows the changes on the Timeline, and the compacted entries in the logs', async () => {
@@ -84,13 +84,13 @@ inOneWindow('desktop', 'a trace with membership changes', (look) => {
       .poll(() => blocks.last().getAttribute('title'))
       .toMatch(/entries 1 to 12 .*snapshot at entry 12/);
     await expectAccessible(page);
-    await shootThemes(window, 'membership-timeline');
+    await takeThemeScreenshots(window, 'membership-timeline');
     await window.zoom(1.5);
-    await shootThemes(window, 'membership-timeline-zoom150');
+    await takeThemeScreenshots(window, 'membership-timeline-zoom150');
     await window.zoom(1);
     await page.keyboard.press('T');
     await page.getByLabel('Event kind').selectOption('snapshots');
     await page.getByText('n4 installs the snapshot at entry 12').first().waitFor({ timeout: WAIT_MS });
-    await shoot(window, 'membership-table');
+    await takeScreenshot(window, 'membership-table');
   });
 });

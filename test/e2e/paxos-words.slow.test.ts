@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { EventDetail } from '../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { wordsOfRaft } from '../unit/trace/words-of-raft.ts';
+import { listRaftOnlyWords } from '../unit/trace/words-of-raft.ts';
 import { paxosTrace, type PaxosTrace } from './harness/paxos-trace.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
@@ -43,7 +43,7 @@ async function findRaftTerms(page: Page, sign: Locator): Promise<string[]> {
       ),
     ]),
   );
-  return [...new Set(texts.flatMap(wordsOfRaft))];
+  return [...new Set(texts.flatMap(listRaftOnlyWords))];
 }
 
 inOneWindow('desktop', 'a Paxos run', (look) => {

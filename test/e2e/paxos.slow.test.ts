@@ -7,7 +7,7 @@ import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { paxosTrace, type PaxosTrace } from './harness/paxos-trace.ts';
-import { LIVE_LOOKS_MAX, shoot, shootThemes } from './harness/pictures.ts';
+import { LIVE_ATTEMPTS_MAX, takeScreenshot, takeThemeScreenshots } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 30_000;
@@ -41,7 +41,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     const marks = slots.getByRole('list', { name: 'Slot legend' });
     expect(await marks.getByRole('listitem').count()).toBeGreaterThan(5);
     await expectAccessible(page);
-    await shootThemes(window, 'paxos-slots');
+    await takeThemeScreenshots(window, 'paxos-slots');
   });
 
   it('describes the slots in words in the table view', async () => {
@@ -61,7 +61,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     await row.getByRole('cell', { name: /^nothing; does not know/ }).waitFor({ timeout: WAIT_MS });
     expect(await row.getByRole('cell').first().innerText()).toMatch(/^put k c\d\/\d+$/);
     await expectAccessible(page);
-    await shootThemes(window, 'paxos-slots-in-words');
+    await takeThemeScreenshots(window, 'paxos-slots-in-words');
     await page.keyboard.press('t');
   });
 
@@ -79,7 +79,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     const told = await steps.getByRole('listitem').allInnerTexts();
     for (const step of ['re-proposed in', 'accepted in', 'chosen', 'applied'])
       expect(told.join('\n')).toContain(step);
-    await shootThemes(window, 'paxos-followed');
+    await takeThemeScreenshots(window, 'paxos-followed');
   });
 
   it('shows in the inspector which node won a ballot, and its progress as the cursor moves', async () => {
@@ -107,7 +107,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
       .first()
       .waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await shootThemes(window, 'paxos-ballot');
+    await takeThemeScreenshots(window, 'paxos-ballot');
   });
 
   it('shows the progress of a ballot when one of its events is selected', async () => {
@@ -151,6 +151,6 @@ inAnyWindow('a live Paxos cluster', (open) => {
       .filter({ hasText: 'acceptances' })
       .getByRole('button', { name: /^for slot/ })
       .waitFor({ timeout: LIVE_MS });
-    await shoot(window, 'paxos-live', LIVE_LOOKS_MAX);
+    await takeScreenshot(window, 'paxos-live', LIVE_ATTEMPTS_MAX);
   }, 300_000);
 });

@@ -9,7 +9,7 @@ import { inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
 import { inOneWindow } from './harness/shared-window.ts';
-import { shoot, shootPage } from './harness/pictures.ts';
+import { takeScreenshot, takePageScreenshot } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 const NOTE = 'The leader is killed here.\nNobody notices for a while: <b>detection</b>.';
@@ -68,7 +68,7 @@ inOneWindow('desktop', 'a report', (look) => {
     const dialog = page.getByRole('dialog', { name: 'Report' });
     await dialog.waitFor();
     await expectAccessible(page);
-    await shoot(window, 'report-dialog');
+    await takeScreenshot(window, 'report-dialog');
     await page.keyboard.press('Enter');
     await expect.poll(() => offered(window), { timeout: WAIT_MS }).toBe('leader-crash-report.html');
     await expect.poll(() => dialog.getByRole('status').textContent(), { timeout: WAIT_MS }).toBe('');
@@ -145,7 +145,7 @@ inWindow('browser', 'a report', (open) => {
     );
     expect(wide).toBeLessThanOrEqual(0);
     await expectAccessible(shown);
-    await shootPage(shown, 'report-page');
+    await takePageScreenshot(shown, 'report-page');
     await shown.close();
   });
 });

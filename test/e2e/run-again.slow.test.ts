@@ -8,13 +8,13 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { resolveClusterSetup } from '../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
-import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
+import { runSimulatedScenario } from '../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../src-main/scenarios/scenario.ts';
 import { sized } from '../full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import type { WindowKind } from './harness/launch.ts';
-import { shoot, shootAll, shootThemes } from './harness/pictures.ts';
+import { takeScreenshot, checkAllSizes, takeThemeScreenshots } from './harness/pictures.ts';
 import { inSharedWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 60_000;
@@ -39,7 +39,7 @@ beforeAll(async () => {
   const { title, cluster } = scenario;
   const plan = { title, protocol, profile: cluster.profile, options, nodes: cluster.nodes, seed: 5 };
   const header = createRunHeader({ ...plan, scenario: SCENARIO });
-  await runSimulated({ scenario, header, options, folder, traceFile: simulated });
+  await runSimulatedScenario({ scenario, header, options, folder, traceFile: simulated });
 }, 60_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -56,7 +56,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
         .getByText(/^Options ignored because Paxos does not have them: .*preVote/)
         .waitFor({ timeout: WAIT_MS });
       await expectAccessible(page);
-      await shootThemes(window, 'again-dialog');
+      await takeThemeScreenshots(window, 'again-dialog');
       await dialog.getByRole('button', { name: 'Run again' }).click();
       const figures = page.getByTestId('figures');
       await figures.waitFor({ timeout: WAIT_MS });
@@ -69,7 +69,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
         .toMatch(/round trips per write\s+1\s+1\s+same/);
       expect(await cost.innerText()).toMatch(/^Cost\s+messages per command/);
       await expectAccessible(page);
-      await shootAll(window, 'again-compare');
+      await checkAllSizes(window, 'again-compare');
     });
 
     if (kind === 'browser') return;
@@ -87,7 +87,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
         .poll(() => page.getByTestId('run-notice').textContent(), { timeout: WAIT_MS })
         .toContain('Options ignored because Paxos does not have them: preVote');
       await page.getByRole('button', { name: /^n\d.*\bleader\b/ }).waitFor({ timeout: WAIT_MS });
-      await shoot(window, 'again-notice');
+      await takeScreenshot(window, 'again-notice');
       await page.keyboard.press('Shift+S');
       await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
 
@@ -97,7 +97,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await expect.poll(() => rows.count()).toBe(1);
       await page.getByRole('searchbox').fill('paxos');
       await expect.poll(() => rows.count()).toBe(2);
-      await shootThemes(window, 'again-home');
+      await takeThemeScreenshots(window, 'again-home');
       await page.getByRole('button', { name: /^More actions for 3 Paxos nodes/ }).press('Enter');
       await page.getByRole('menuitem', { name: 'Run again with…' }).press('Enter');
       const dialog = page.getByRole('dialog', { name: 'Run again with…' });
@@ -109,7 +109,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await page.keyboard.press('Shift+H');
       const offer = page.getByRole('button', { name: 'Compare runs' });
       await offer.waitFor({ timeout: WAIT_MS });
-      await shoot(window, 'again-offer');
+      await takeScreenshot(window, 'again-offer');
       await offer.click();
       await page
         .getByText('These runs use different protocols (Paxos and Raft)')

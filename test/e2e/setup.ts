@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { ensureBuilt } from '../../src-main/desktop/launcher/build.ts';
-import { checkDisplay, thisMachine } from '../../src-main/desktop/launcher/startup-checks.ts';
+import { checkDisplay, localSystemInfo } from '../../src-main/desktop/launcher/startup-checks.ts';
 import { FILES_AT_ONCE } from '../runner/files-at-once.ts';
 import { startDisplay } from './harness/display.ts';
 import './harness/provided.ts';
@@ -24,7 +24,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
   // Windows on one display take the focus from each other, so each parallel file gets its own. The quick suite has one window, which can
   // also open on the user's desktop.
   const displays = await Promise.all(Array.from({ length: isQuick ? 1 : FILES_AT_ONCE }, startDisplay));
-  const hasDesktop = isQuick && checkDisplay(thisMachine) === undefined;
+  const hasDesktop = isQuick && checkDisplay(localSystemInfo) === undefined;
   const noDisplay = hasDesktop ? undefined : displays.find((display) => !display.available);
   const electron = runtime.available ? (noDisplay ?? runtime) : runtime;
   if (electron.available) say(`testing in ${electron.origin}`);

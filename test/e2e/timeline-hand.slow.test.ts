@@ -6,10 +6,10 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { framesPass } from './harness/frames.ts';
+import { waitForFrames } from './harness/frames.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { simulatedTrace } from './harness/simulated-trace.ts';
-import { shoot } from './harness/pictures.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 /** The width of the gutter to the left of the plot. */
@@ -45,7 +45,7 @@ async function onTimeline({ page }: LabWindow): Promise<Page> {
 /** Waits until the Timeline has drawn the data for the visible range and is no longer changing. */
 async function drawn(page: Page): Promise<Shown> {
   // The last action is drawn in a later frame.
-  await framesPass(page, 2);
+  await waitForFrames(page, 2);
   const look = () =>
     page.evaluate(() => {
       const frame = window.timelineFrames?.at(-1);
@@ -189,7 +189,7 @@ inOneWindow('desktop', 'the Timeline canvas', (look) => {
     const page = await onTimeline(window);
     // There are two successive leaders, so two lanes have a lease line.
     await expect.poll(async () => (await leaseLines(page)).length).toBe(2);
-    await shoot(window, 'timeline-leases');
+    await takeScreenshot(window, 'timeline-leases');
     const lost = await find(page, /lease lost/, { fromY: 60, toY: 500 });
     expect(lost.text).toMatch(/n\d: lease lost.*at [01]\.\d+ s/s);
     const other = await onTimeline(await look(plain));

@@ -6,9 +6,9 @@ import { skipIfMissing } from '../runner/missing.ts';
 import type { DrawnFrame } from '../../src-renderer/features/timeline/frame-log.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
-import { framesPass } from './harness/frames.ts';
-import { launchDesktop, obstacleTo, type LabWindow } from './harness/launch.ts';
-import { shoot } from './harness/pictures.ts';
+import { waitForFrames } from './harness/frames.ts';
+import { launchDesktop, findMissingRequirement, type LabWindow } from './harness/launch.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
 
 const WAIT_MS = 30_000;
@@ -29,7 +29,7 @@ async function nextRight(page: Page, act: () => Promise<unknown>): Promise<Drawn
   });
   await act();
   // The action is drawn in a later frame. Frames before that still show the previous state.
-  await framesPass(page, 2);
+  await waitForFrames(page, 2);
   const found = await page.waitForFunction(
     () => window.timelineFrames?.findLast(({ isRight }) => isRight),
     undefined,
@@ -59,19 +59,19 @@ describe('the Timeline of a saved run (desktop)', () => {
   let page: Page;
 
   beforeAll(async () => {
-    if (obstacleTo('desktop')) return;
+    if (findMissingRequirement('desktop')) return;
     lab = await launchDesktop({ open: [await recordedCrash(3)] });
     page = lab.page;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
     await openTimeline(page);
   }, 120_000);
   afterAll(async () => {
-    if (obstacleTo('desktop')) return;
+    if (findMissingRequirement('desktop')) return;
     const complaints = await lab.problems.all();
     await lab.close();
     expect(complaints, 'the window reported problems').toEqual([]);
   });
-  beforeEach((context) => skipIfMissing(context, obstacleTo('desktop')));
+  beforeEach((context) => skipIfMissing(context, findMissingRequirement('desktop')));
 
   /**
    * Zooms to the last election of the run, which contains every kind of item, and moves the cursor to its
@@ -115,7 +115,7 @@ describe('the Timeline of a saved run (desktop)', () => {
       .poll(() => timelineOf(page).getAttribute('aria-description'))
       .toMatch(/entries drawn as shading/);
     await page.getByText(/messages with entries drawn as shading; zoom in to see arrows/).waitFor();
-    await shoot(lab, 'timeline-whole');
+    await takeScreenshot(lab, 'timeline-whole');
   });
 
   it('draws individual messages when zoomed in, and shows the fate of the selected message', async () => {
@@ -123,7 +123,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await expect
       .poll(() => timelineOf(page).getAttribute('aria-description'))
       .toMatch(/^[1-9]\d* messages drawn as arrows/);
-    await shoot(lab, 'timeline-election');
+    await takeScreenshot(lab, 'timeline-election');
     await page.keyboard.press('Shift+ArrowRight');
     await page
       .getByText(/^(delivered|arrived|dropped|lost|in flight)$/i)
@@ -136,9 +136,9 @@ describe('the Timeline of a saved run (desktop)', () => {
     await page.getByRole('radio', { name: 'Causal' }).click();
     await expect.poll(() => timelineOf(page).getAttribute('aria-label')).toMatch(/^Timeline in causal order/);
     await expectAccessible(page);
-    await shoot(lab, 'timeline-causal');
+    await takeScreenshot(lab, 'timeline-causal');
     await page.emulateMedia({ colorScheme: 'light' });
-    await shoot(lab, 'timeline-causal-light');
+    await takeScreenshot(lab, 'timeline-causal-light');
     await page.emulateMedia({ colorScheme: 'dark' });
     await timelineOf(page).focus();
     await page.keyboard.press('M');
@@ -151,7 +151,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await expect.poll(from).toMatch(/^\d+\.\d+ s$/);
     await page.keyboard.press('S');
     await expect.poll(from).toMatch(/^[+−]\d+(\.\d+)? (s|ms|µs|ns)$/);
-    await shoot(lab, 'timeline-relative');
+    await takeScreenshot(lab, 'timeline-relative');
     await page.keyboard.press('S');
     await expect.poll(from).toMatch(/^\d\d:\d\d:\d\d\.\d+$/);
     await page.getByRole('radio', { name: 'Run', exact: true }).click();
@@ -204,7 +204,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     });
     expect(spanOf(closest)).toBeLessThan(1_001);
     await expect.poll(() => timelineOf(page).getAttribute('aria-label')).toMatch(/from \d+\.\d{9} s to/);
-    await shoot(lab, 'timeline-microsecond');
+    await takeScreenshot(lab, 'timeline-microsecond');
     const whole = await nextRight(page, () => page.keyboard.press('0'));
     expect(whole.fromNs).toBe(0);
     expect(spanOf(whole)).toBeGreaterThan(5e9);
@@ -236,7 +236,7 @@ inWindow('desktop', 'the Timeline of a live run', (open) => {
         return window.timelineFrames.at(-1)?.toNs ?? 0;
       });
     const first = await lastTo();
-    await shoot(live, 'timeline-live');
+    await takeScreenshot(live, 'timeline-live');
     await expect.poll(lastTo, { timeout: WAIT_MS }).toBeGreaterThan(first);
     // Zoom in first, because a run that has just started has no earlier range to pan to.
     await page.keyboard.press('+');

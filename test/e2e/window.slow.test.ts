@@ -4,8 +4,8 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { skipIfMissing } from '../runner/missing.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { launchDesktop, obstacleTo } from './harness/launch.ts';
-import { shoot } from './harness/pictures.ts';
+import { launchDesktop, findMissingRequirement } from './harness/launch.ts';
+import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 for (const kind of ['desktop', 'browser'] as const)
@@ -14,7 +14,7 @@ for (const kind of ['desktop', 'browser'] as const)
       const window = await look();
       expect(await window.page.title()).toContain('Quorum Lab');
       await expectAccessible(window.page);
-      await shoot(window, 'home-empty');
+      await takeScreenshot(window, 'home-empty');
     });
 
     it('exposes no Node or Electron globals, only the bridge', async () => {
@@ -99,7 +99,7 @@ for (const kind of ['desktop', 'browser'] as const)
   });
 
 it('saves the size and background of the window', async (context) => {
-  skipIfMissing(context, obstacleTo('desktop'));
+  skipIfMissing(context, findMissingRequirement('desktop'));
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));
   try {
     const first = await launchDesktop({ home });

@@ -2,11 +2,17 @@
  * The in-memory cluster behind a golden transcript: its servers, messages in flight, partitions, one clock,
  * and the output lines.
  */
-import { InvariantBroken } from '../../src-main/consensus/invariant.ts';
+import { InvariantViolationError } from '../../src-main/consensus/invariant.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../src-main/consensus/configuration.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
-import type { Effects, Input, Message, NodeId, Reply } from '../../src-main/consensus/replica.ts';
-import { Server, type World, type Write } from '../unit/consensus/server.ts';
+import type {
+  ReplicaEffects,
+  ReplicaInput,
+  Message,
+  NodeId,
+  ReplicaReply,
+} from '../../src-main/consensus/replica.ts';
+import { Server, type ServerEnvironment, type Write } from '../unit/consensus/server.ts';
 import type { GoldenProtocol, Settings } from './golden-protocol.ts';
 import { entryText } from './raft-lines.ts';
 
@@ -32,7 +38,7 @@ interface InFlight {
 
 const DELIVERIES_MAX = 2000;
 
-export class GoldenCluster implements World {
+export class GoldenCluster implements ServerEnvironment {
   readonly protocol: GoldenProtocol;
   now = 0;
   readonly servers = new Map<NodeId, Server>();
@@ -114,13 +120,13 @@ export class GoldenCluster implements World {
     this.#subject = before;
   }
 
-  step(id: NodeId, input: Input): void {
+  step(id: NodeId, input: ReplicaInput): void {
     this.replica(id);
     this.as(id, () => {
       try {
         this.server(id).step(input);
       } catch (error) {
-        if (!(error instanceof InvariantBroken)) throw error;
+        if (!(error instanceof InvariantViolationError)) throw error;
         this.say(`halts. ${error.message}`);
         this.server(id).crash();
       }
@@ -189,9 +195,9 @@ export class GoldenCluster implements World {
     server.wipe(this.#setup.disks ? diskOf(id, count) : undefined);
   }
 
-  // The following methods implement `World`.
+  // The following methods implement `ServerEnvironment`.
 
-  stepped(server: Server, input: Input, before: ReplicaStatus, effects: Effects): void {
+  stepped(server: Server, input: ReplicaInput, before: ReplicaStatus, effects: ReplicaEffects): void {
     this.#about(server, () => {
       const { replica, prompt } = server;
       if (replica === undefined) return;
@@ -282,7 +288,7 @@ export class GoldenCluster implements World {
   }
 }
 
-function replyText(reply: Reply): string {
+function replyText(reply: ReplicaReply): string {
   switch (reply.kind) {
     case 'redirect':
       return `replies to the client of ${reply.id}: ${reply.leader === undefined ? 'try another node' : `try ${reply.leader}`} (${reply.reason})`;

@@ -2,10 +2,16 @@
  * The interface between golden transcripts and a protocol: how to create its replicas and format their
  * output.
  */
-import type { Effects, Message, PersistRequest, Row, Transition } from '../../src-main/consensus/replica.ts';
-import type { LogView, ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
-import type { Telling } from './raft-lines.ts';
-import type { Found } from '../unit/consensus/server.ts';
+import type {
+  ReplicaEffects,
+  Message,
+  PersistRequest,
+  StorageRow,
+  ReplicaTransition,
+} from '../../src-main/consensus/replica.ts';
+import type { ReadonlyLog, ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
+import type { TransitionContext } from './raft-lines.ts';
+import type { ReplicaStartupState } from '../unit/consensus/server.ts';
 
 /** The parsed options of the `cluster` command. */
 export interface Settings {
@@ -14,7 +20,7 @@ export interface Settings {
 }
 
 export interface GoldenProtocol {
-  create(found: Found, settings: Settings): InspectableReplica;
+  create(found: ReplicaStartupState, settings: Settings): InspectableReplica;
   /** Describes the initial state of every node, such as `term 0`. */
   readonly beginning: string;
   /**
@@ -25,14 +31,14 @@ export interface GoldenProtocol {
   /** Parses an option that is neither a flag nor a number. Returns undefined for an unknown name. */
   optionOf(name: string, value: string): object | undefined;
   /** Converts the arguments of `history` to disk rows. */
-  rowsOf(words: readonly string[]): Row[];
+  rowsOf(words: readonly string[]): StorageRow[];
 
   messageText(message: Message): string;
-  persistText(persist: PersistRequest, log: LogView): string;
+  persistText(persist: PersistRequest, log: ReadonlyLog): string;
   /** Formats the transitions of a step, one per line. */
-  transitionTexts(effects: Effects, replica: InspectableReplica): string[];
+  transitionTexts(effects: ReplicaEffects, replica: InspectableReplica): string[];
   /** Formats one transition, or returns undefined to omit it. */
-  transitionText(each: Transition, telling: Telling): string | undefined;
+  transitionText(each: ReplicaTransition, telling: TransitionContext): string | undefined;
   /** True if the line only repeats the message that was just delivered. */
   isSaidBy(message: Message, text: string): boolean;
   /** Formats the changes in a leader's view of its followers. */

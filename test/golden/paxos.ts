@@ -2,15 +2,21 @@
  * The Multi-Paxos adapter for golden transcripts. It prints ballots as encoded numbers, so 203 is round 2 of
  * n3.
  */
-import { proposerOf } from '../../src-main/consensus/paxos/ballots.ts';
+import { getBallotProposer } from '../../src-main/consensus/paxos/ballots.ts';
 import type { AcceptedEntry, PaxosMessage, SlotRange } from '../../src-main/consensus/paxos/messages.ts';
 import type { PaxosOptionsInput } from '../../src-main/consensus/paxos/options.ts';
 import { PAXOS_BUGS } from '../../src-main/consensus/paxos/planted-bugs.ts';
 import { createPaxos } from '../../src-main/consensus/paxos/replica.ts';
-import type { Entry, Message, PersistRequest, Row, Transition } from '../../src-main/consensus/replica.ts';
-import type { LogView, ReplicaStatus } from '../../src-main/consensus/status.ts';
+import type {
+  Entry,
+  Message,
+  PersistRequest,
+  StorageRow,
+  ReplicaTransition,
+} from '../../src-main/consensus/replica.ts';
+import type { ReadonlyLog, ReplicaStatus } from '../../src-main/consensus/status.ts';
 import type { GoldenProtocol } from './golden-protocol.ts';
-import { entryText, rangeText, transitionText, type Telling } from './raft-lines.ts';
+import { entryText, rangeText, transitionText, type TransitionContext } from './raft-lines.ts';
 
 export const GOLDEN_PAXOS: GoldenProtocol = {
   create(found, { options, bug }) {
@@ -43,7 +49,7 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
   persistText,
   transitionTexts({ transitions, send, sendAfterPersist, replies }, { status, log }) {
     const said = JSON.stringify([...send, ...sendAfterPersist, ...replies]);
-    const telling: Telling = {
+    const telling: TransitionContext = {
       id: status.id,
       leads: status.role === 'leader',
       step: transitions,
@@ -68,11 +74,11 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
  * `x@101/203` is one that was accepted again in ballot 203, and `-` is an empty slot. `promise 303` and
  * `chosen 1` may follow.
  */
-function rowsOf(words: readonly string[]): Row[] {
+function rowsOf(words: readonly string[]): StorageRow[] {
   const at = words.indexOf('promise');
   const chosen = words.indexOf('chosen');
   const end = words.findIndex((word) => word === 'promise' || word === 'chosen');
-  const rows: Row[] = [];
+  const rows: StorageRow[] = [];
   let promise = at === -1 ? 0 : Number(words[at + 1]);
   words.slice(0, end === -1 ? undefined : end).forEach((word, place) => {
     const [, data = '', first = '', last = first] = /^(\w+)@(\d+)(?:\/(\d+))?$/.exec(word) ?? [];
@@ -86,7 +92,7 @@ function rowsOf(words: readonly string[]): Row[] {
     });
   });
   if (chosen !== -1) rows.push({ space: 'chosen', key: 0, value: Number(words[chosen + 1]) });
-  return [...rows, { space: 'meta', key: 0, value: { term: promise, votedFor: proposerOf(promise) } }];
+  return [...rows, { space: 'meta', key: 0, value: { term: promise, votedFor: getBallotProposer(promise) } }];
 }
 
 /** Formats an entry as `3@101 "x"`, or as `3@101 "x" accepted in 203` if a later ballot accepted it again. */
@@ -151,7 +157,7 @@ function slotsText(slots: readonly SlotRange[]): string {
 }
 
 /** Formats a disk write, such as `slot 3; promise 203`. */
-function persistText({ deletes, puts }: PersistRequest, _log: LogView): string {
+function persistText({ deletes, puts }: PersistRequest, _log: ReadonlyLog): string {
   const removed = deletes.filter(({ space }) => space === 'log');
   const parts = removed.map(({ from, to }) => `the removal of ${rangeText(from, to)}`);
   for (const { space, value } of puts)
@@ -167,7 +173,7 @@ function persistText({ deletes, puts }: PersistRequest, _log: LogView): string {
 }
 
 /** Formats a transition in Paxos terms, and falls back to the Raft wording for the shared kinds. */
-function changeText(each: Transition, telling: Telling): string | undefined {
+function changeText(each: ReplicaTransition, telling: TransitionContext): string | undefined {
   switch (each.kind) {
     case 'term':
       return `promise ${each.from} → ${each.to} (${each.reason})`;
@@ -201,7 +207,7 @@ function ballotText({
   by,
   pauseMs = 0,
   reason,
-}: Extract<Transition, { kind: 'ballot' }>): string {
+}: Extract<ReplicaTransition, { kind: 'ballot' }>): string {
   const what = `ballot ${ballot} for slot ${slot}`;
   switch (stage) {
     case 'begun':
@@ -217,7 +223,7 @@ function ballotText({
   }
 }
 
-function textAt(log: LogView, index: number): string {
+function textAt(log: ReadonlyLog, index: number): string {
   const entry: Entry | undefined = index <= log.start.index ? undefined : log.entryAt(index);
   return entry === undefined ? String(index) : entryText(entry);
 }

@@ -1,16 +1,16 @@
 /** Formats Raft messages, transitions, writes and states for golden transcripts. */
 import { describeConfiguration, readConfiguration } from '../../src-main/consensus/configuration.ts';
-import type { LogView } from '../../src-main/consensus/status.ts';
+import type { ReadonlyLog } from '../../src-main/consensus/status.ts';
 import type { RaftMessage } from '../../src-main/consensus/raft/messages.ts';
 import type { ReplicationProgress } from '../../src-main/consensus/raft/progress.ts';
 import type { RaftReplica, RaftStatus } from '../../src-main/consensus/raft/replica.ts';
 import type {
-  Effects,
+  ReplicaEffects,
   Entry,
   Message,
   NodeId,
   PersistRequest,
-  Transition,
+  ReplicaTransition,
 } from '../../src-main/consensus/replica.ts';
 
 /** Formats an entry. `3@2 "x"` is entry 3 of term 2, with the command x. */
@@ -77,7 +77,7 @@ export function messageText(unread: Message): string {
 }
 
 /** Formats a disk write, such as `entries 3–4; term 2, vote n1`. */
-export function persistText({ deletes, puts }: PersistRequest, log: LogView): string {
+export function persistText({ deletes, puts }: PersistRequest, log: ReadonlyLog): string {
   const parts: string[] = [];
   for (const { from, to } of deletes) parts.push(`the removal of ${rangeText(from, to)}`);
   for (const { space, value } of puts) {
@@ -104,9 +104,9 @@ export function rangeText(from: number, to: number): string {
  * Formats the transitions of a step, one per line. Omits timers, and rejections whose reason is already in an
  * outgoing message.
  */
-export function transitionTexts(effects: Effects, { log, status }: RaftReplica): string[] {
+export function transitionTexts(effects: ReplicaEffects, { log, status }: RaftReplica): string[] {
   const { transitions } = effects;
-  const telling: Telling = {
+  const telling: TransitionContext = {
     id: status.id,
     leads: status.role === 'leader',
     step: transitions,
@@ -125,13 +125,13 @@ export function transitionTexts(effects: Effects, { log, status }: RaftReplica):
 }
 
 /** The context for formatting a transition: its node, and the rest of its step. */
-export interface Telling {
+export interface TransitionContext {
   readonly id: NodeId;
   readonly leads: boolean;
   /** All transitions of the same step. */
   readonly step: readonly TransitionSummary[];
   /** Formats the entries in the range that a transition covers. */
-  entries(each: Extract<Transition, { kind: 'append' | 'accept' | 'choose' }>): string;
+  entries(each: Extract<ReplicaTransition, { kind: 'append' | 'accept' | 'choose' }>): string;
 }
 
 /** The fields needed to detect that one transition repeats another. */
@@ -141,7 +141,10 @@ interface TransitionSummary {
 }
 
 /** Formats one transition, or returns undefined to omit it. */
-export function transitionText(each: Transition, { id, leads, step, entries }: Telling): string | undefined {
+export function transitionText(
+  each: ReplicaTransition,
+  { id, leads, step, entries }: TransitionContext,
+): string | undefined {
   switch (each.kind) {
     case 'term':
       return `term ${each.from} → ${each.to} (${each.reason})`;
@@ -204,7 +207,7 @@ export function transitionText(each: Transition, { id, leads, step, entries }: T
   }
 }
 
-function snapshotText(each: Extract<Transition, { kind: 'snapshot' }>): string {
+function snapshotText(each: Extract<ReplicaTransition, { kind: 'snapshot' }>): string {
   const which = `snapshot ${each.index}@${each.term}`;
   const why = each.reason === undefined ? '' : ` (${each.reason})`;
   switch (each.stage) {

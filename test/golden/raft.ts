@@ -1,9 +1,9 @@
 /** The Raft adapter for golden transcripts. */
-import { chainHash } from '../../src-main/consensus/chain-hash.ts';
+import { extendChainHash } from '../../src-main/consensus/chain-hash.ts';
 import { RAFT_BUGS } from '../../src-main/consensus/raft/planted-bugs.ts';
 import type { RaftOptionsInput } from '../../src-main/consensus/raft/options.ts';
 import { createRaft, type RaftReplica, type RaftStatus } from '../../src-main/consensus/raft/replica.ts';
-import type { NodeId, Row } from '../../src-main/consensus/replica.ts';
+import type { NodeId, StorageRow } from '../../src-main/consensus/replica.ts';
 import type { ReplicaStatus } from '../../src-main/consensus/status.ts';
 import type { GoldenProtocol } from './golden-protocol.ts';
 import {
@@ -69,17 +69,17 @@ function progressOf(status: ReplicaStatus): RaftStatus['progress'] {
  * Parses the arguments of `history`, such as `1 1 2 term 3 vote n2`. As in the Raft paper's figures, each
  * entry is written as its term.
  */
-function rowsOf(words: readonly string[]): Row[] {
+function rowsOf(words: readonly string[]): StorageRow[] {
   const at = words.indexOf('term');
   const terms = words.slice(0, at === -1 ? undefined : at).map(Number);
   const term = at === -1 ? (terms.at(-1) ?? 0) : Number(words[at + 1]);
   const vote = words.indexOf('vote');
   const votedFor = vote === -1 ? null : (words[vote + 1] ?? null);
-  const rows: Row[] = [{ space: 'meta', key: 0, value: { term, votedFor } }];
+  const rows: StorageRow[] = [{ space: 'meta', key: 0, value: { term, votedFor } }];
   let hash = 0;
   terms.forEach((of, place) => {
     const entry = { term: of, kind: 'command' as const, data: String(of) };
-    hash = chainHash(hash, entry);
+    hash = extendChainHash(hash, entry);
     rows.push({ space: 'log', key: place + 1, value: { ...entry, hash } });
   });
   return rows;

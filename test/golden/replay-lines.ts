@@ -1,16 +1,23 @@
 /** Formats the recorded events of a simulated run as a golden transcript. */
 import { describeCommand } from '../../src-main/consensus/kv/command.ts';
-import type { Entry, LogIndex, Message, NodeId, Term, Transition } from '../../src-main/consensus/replica.ts';
-import type { RecordedEntries } from '../../src-main/node/host/recorded-body.ts';
+import type {
+  Entry,
+  LogIndex,
+  Message,
+  NodeId,
+  Term,
+  ReplicaTransition,
+} from '../../src-main/consensus/replica.ts';
+import type { LogEntriesSummary } from '../../src-main/node/host/recorded-body.ts';
 import type { ProtocolId } from '../../src-main/consensus/protocols.ts';
 import { runSchedule } from '../../src-main/simulation/run.ts';
 import type { Schedule } from '../../src-main/simulation/schedule/schedule.ts';
-import { eventId, type EventId, type TraceEvent } from '../../src-main/trace/model/events.ts';
+import { formatEventId, type EventId, type TraceEvent } from '../../src-main/trace/model/events.ts';
 import { GOLDEN_BASIC_PAXOS } from './basic-paxos.ts';
 import type { GoldenProtocol } from './golden-protocol.ts';
 import { GOLDEN_PAXOS } from './paxos.ts';
 import { GOLDEN_RAFT } from './raft.ts';
-import { entryText, rangeText, type Telling } from './raft-lines.ts';
+import { entryText, rangeText, type TransitionContext } from './raft-lines.ts';
 
 export const GOLDEN: Readonly<Record<ProtocolId, GoldenProtocol>> = {
   raft: GOLDEN_RAFT,
@@ -55,7 +62,7 @@ class Replay {
 
   #tell(step: readonly TraceEvent[]): void {
     for (const event of step) {
-      const id = eventId(event);
+      const id = formatEventId(event);
       const text = this.#text(event, step);
       if (text === undefined) continue;
       const [head, body] = text;
@@ -72,10 +79,10 @@ class Replay {
     const { source } = event;
     switch (event.kind) {
       case 'send':
-        this.#sent.set(eventId(event), this.#protocol.messageText(this.#messageOf(event)));
+        this.#sent.set(formatEventId(event), this.#protocol.messageText(this.#messageOf(event)));
         // An unmarked message is shown only when it is delivered.
-        return this.#marked.has(eventId(event))
-          ? [false, `${source} → ${event.to}  ${this.#sent.get(eventId(event)) ?? ''}`]
+        return this.#marked.has(formatEventId(event))
+          ? [false, `${source} → ${event.to}  ${this.#sent.get(formatEventId(event)) ?? ''}`]
           : undefined;
       case 'deliver':
         return [true, `${source} ← ${event.from}  ${this.#sent.get(event.message) ?? event.type}`];
@@ -149,13 +156,16 @@ class Replay {
         return undefined;
       default: {
         if (event.kind === 'role') this.#roles.set(source, event.to);
-        const text = this.#protocol.transitionText(event satisfies Transition, this.#telling(source, step));
+        const text = this.#protocol.transitionText(
+          event satisfies ReplicaTransition,
+          this.#telling(source, step),
+        );
         return text === undefined ? undefined : [false, `${source} ${text}`];
       }
     }
   }
 
-  #telling(id: NodeId, step: readonly TraceEvent[]): Telling {
+  #telling(id: NodeId, step: readonly TraceEvent[]): TransitionContext {
     return {
       id,
       leads: this.#roles.get(id) === 'leader',
@@ -171,7 +181,7 @@ class Replay {
    * Only the node that creates an entry records its contents. Other nodes record just the index and term,
    * which identify it (Log Matching).
    */
-  #learn({ first, term, entries }: Extract<Transition, { kind: 'append' | 'accept' }>): void {
+  #learn({ first, term, entries }: Extract<ReplicaTransition, { kind: 'append' | 'accept' }>): void {
     entries?.forEach(({ data }, at) => {
       const kind = data === '' ? 'no-op' : data.startsWith('{"voters"') ? 'configuration' : 'command';
       const shown = kind === 'command' ? describeCommand(data) : data;
@@ -188,7 +198,7 @@ class Replay {
 
   /** Reconstructs a sent message from its recorded body. */
   #messageOf({ source, to, type, term, body }: TraceEvent & { readonly kind: 'send' }): Message {
-    const { entries, data } = body as { entries?: RecordedEntries; data?: number };
+    const { entries, data } = body as { entries?: LogEntriesSummary; data?: number };
     const runs = entries?.terms ?? [];
     return {
       type,

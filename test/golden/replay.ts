@@ -3,7 +3,7 @@
  * transcript.
  */
 import { readFileSync } from 'node:fs';
-import { readSchedule } from '../../src-main/simulation/schedule/read.ts';
+import { parseSchedule } from '../../src-main/simulation/schedule/read.ts';
 import { replay } from './replay-lines.ts';
 
 const [file] = process.argv.slice(2);
@@ -13,5 +13,5 @@ if (file === undefined) {
   );
   process.exitCode = 2;
 } else {
-  for (const line of replay(readSchedule(readFileSync(file, 'utf8')))) console.log(line);
+  for (const line of replay(parseSchedule(readFileSync(file, 'utf8')))) console.log(line);
 }

@@ -6,9 +6,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { homedir, hostname, tmpdir, type } from 'node:os';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
-import { packSample, samplesFolder } from '../../src-main/lab/sample.ts';
+import { compressSampleTrace, getSamplesFolder } from '../../src-main/lab/sample.ts';
 import { changeBookmarks } from '../../src-main/trace/bookmarks.ts';
-import { tableNames } from '../../src-main/trace/schema.ts';
+import { listTableNames } from '../../src-main/trace/schema.ts';
 import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -31,7 +31,7 @@ interface Story {
 }
 
 function record(trace: string, home: string): void {
-  const scenario = path.join(samplesFolder(), 'leader-crash.yaml');
+  const scenario = path.join(getSamplesFolder(), 'leader-crash.yaml');
   const command = ['src-main/cli/main.ts', 'run', scenario, '--trace', trace];
   const { status } = spawnSync(process.execPath, command, {
     cwd: root,
@@ -121,7 +121,7 @@ function forgetThisMachine(database: SqliteDatabase): void {
 function requireNothingOfThisMachine(database: SqliteDatabase): void {
   const ours = [hostname(), homedir(), tmpdir(), root].map((word) => word.replaceAll(/\W/g, '\\$&'));
   const named = new RegExp(`(?<![\\w-])(${ours.join('|')})(?![\\w-])`);
-  for (const table of tableNames())
+  for (const table of listTableNames())
     for (const row of database.prepare(`SELECT * FROM ${table}`).iterate()) {
       const text = JSON.stringify(row);
       if (named.test(text)) throw new Error(`The sample names this machine in its table ${table}: ${text}`);
@@ -139,12 +139,12 @@ try {
   requireNothingOfThisMachine(database);
   database.exec('VACUUM');
   database.close();
-  const packed = packSample(readFileSync(trace));
+  const packed = compressSampleTrace(readFileSync(trace));
   if (packed.length > PACKED_BYTES_MAX) throw new Error(`The sample is too large: ${packed.length} bytes.`);
-  for (const old of readdirSync(samplesFolder()).filter((file) => file.endsWith('.br')))
-    rmSync(path.join(samplesFolder(), old));
+  for (const old of readdirSync(getSamplesFolder()).filter((file) => file.endsWith('.br')))
+    rmSync(path.join(getSamplesFolder(), old));
   const name = `leader-crash.${runId}.qlab.br`;
-  writeFileSync(path.join(samplesFolder(), name), packed);
+  writeFileSync(path.join(getSamplesFolder(), name), packed);
   console.log(`resources/samples/${name}  ${(packed.length / 1000).toFixed(0)} KB`);
 } finally {
   rmSync(folder, { recursive: true, force: true });

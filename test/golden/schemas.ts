@@ -4,18 +4,21 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { claimJsonSchema } from '../../src-main/experiments/claims/json-schema.ts';
-import { scenarioJsonSchema } from '../../src-main/scenarios/language/json-schema.ts';
-import { exerciseJsonSchema, packJsonSchema } from '../../src-main/exercises/json-schema.ts';
-import { experimentJsonSchema } from '../../src-main/experiments/trials/json-schema.ts';
-import { formatted } from './formatted.ts';
+import { buildClaimJsonSchema } from '../../src-main/experiments/claims/json-schema.ts';
+import { buildScenarioJsonSchema } from '../../src-main/scenarios/language/json-schema.ts';
+import {
+  buildExerciseJsonSchema,
+  buildExercisePackJsonSchema,
+} from '../../src-main/exercises/json-schema.ts';
+import { buildExperimentJsonSchema } from '../../src-main/experiments/trials/json-schema.ts';
+import { formatGeneratedFile } from './formatted.ts';
 
 const SCHEMAS = {
-  scenario: scenarioJsonSchema,
-  experiment: experimentJsonSchema,
-  claim: claimJsonSchema,
-  exercise: exerciseJsonSchema,
-  pack: packJsonSchema,
+  scenario: buildScenarioJsonSchema,
+  experiment: buildExperimentJsonSchema,
+  claim: buildClaimJsonSchema,
+  exercise: buildExerciseJsonSchema,
+  pack: buildExercisePackJsonSchema,
 } as const;
 export type SchemaName = keyof typeof SCHEMAS;
 
@@ -25,7 +28,7 @@ function fileOf(name: SchemaName): string {
 
 /** Returns the expected contents of a schema file. */
 export function schemaText(name: SchemaName): Promise<string> {
-  return formatted(fileOf(name), JSON.stringify(SCHEMAS[name](), null, 2));
+  return formatGeneratedFile(fileOf(name), JSON.stringify(SCHEMAS[name](), null, 2));
 }
 
 export function schemaInFile(name: SchemaName): string {

@@ -1,7 +1,7 @@
 /** Starts the installed app as the desktop does, and drives it as a user would. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { chromium, type Browser, type Page } from 'playwright';
-import { demand, HOME, until, type AppProcess, type Machine } from './machine.ts';
+import { reportCheck, HOME, until, type AppProcess, type Machine } from './machine.ts';
 
 const ENTRY = '/usr/share/applications/quorum-lab.desktop';
 const OWN_ENTRIES = `${HOME}/.local/share/applications`;
@@ -11,7 +11,7 @@ export const PAINTED_MS_MAX = 10_000;
 const COLOURS_MIN = 50;
 const ELECTED_MS_MAX = 10_000;
 
-export interface Opened {
+export interface OpenedApp {
   readonly browser: Browser;
   readonly page: Page;
   readonly paintedMs: number;
@@ -34,7 +34,7 @@ export async function startFromMenu(machine: Machine): Promise<void> {
   machine.asUser(launch(ENTRY));
   await until('a painted window', () => machine.coloursShown() > COLOURS_MIN);
   const paintedMs = Math.round(performance.now() - startedMs);
-  demand(`the menu entry shows a window after ${paintedMs} ms`, paintedMs < PAINTED_MS_MAX);
+  reportCheck(`the menu entry shows a window after ${paintedMs} ms`, paintedMs < PAINTED_MS_MAX);
   await end(machine);
 }
 
@@ -48,7 +48,7 @@ export async function startFromMenu(machine: Machine): Promise<void> {
 export async function open(
   machine: Machine,
   start = launch(`${OWN_ENTRIES}/quorum-lab.desktop`),
-): Promise<Opened> {
+): Promise<OpenedApp> {
   const entry = readFileSync(machine.path(ENTRY), 'utf8');
   machine.asUser(`mkdir -p ${OWN_ENTRIES}`);
   const driven = entry.replace(' %U', ` --remote-debugging-port=${PORT} %U`);
@@ -81,8 +81,8 @@ async function end(machine: Machine): Promise<void> {
   await until("the app's processes to exit", () => machine.appProcesses().length === 0, 20_000);
 }
 
-export async function quit(machine: Machine, { browser, errors }: Opened): Promise<void> {
-  demand(`the page's console has no errors ${errors.join('; ')}`.trim(), errors.length === 0);
+export async function quit(machine: Machine, { browser, errors }: OpenedApp): Promise<void> {
+  reportCheck(`the page's console has no errors ${errors.join('; ')}`.trim(), errors.length === 0);
   await end(machine);
   await browser.close().catch(() => undefined);
 }
@@ -91,12 +91,12 @@ export async function quit(machine: Machine, { browser, errors }: Opened): Promi
  * Checks that renderer processes are sandboxed: restricted by seccomp to a few safe system calls, and in
  * their own PID namespace.
  */
-export function demandSandbox(machine: Machine): void {
+export function checkSandbox(machine: Machine): void {
   const pages = machine.appProcesses().filter(({ args }) => args.includes('--type=renderer'));
   const isConfined = ({ pid }: AppProcess) =>
     /^Seccomp:\s*2$/m.test(readFileSync(`/proc/${pid}/status`, 'utf8')) &&
     /^NSpid:\s*\d+\s+\d+/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
-  demand("the page is in Chromium's sandbox", pages.length > 0 && pages.every(isConfined));
+  reportCheck("the page is in Chromium's sandbox", pages.length > 0 && pages.every(isConfined));
 }
 
 const LEADER = 'button[data-role="leader"][data-status="running"]';
@@ -117,7 +117,7 @@ export async function killLeader(page: Page, when = ''): Promise<void> {
   const killedMs = performance.now();
   await page.locator(`${LEADER}:not([data-node="${first}"])`).first().waitFor({ timeout: ELECTED_MS_MAX });
   const tookMs = Math.round(performance.now() - killedMs);
-  demand(`${when}the leader ${first} was killed, and a new leader was elected after ${tookMs} ms`, true);
+  reportCheck(`${when}the leader ${first} was killed, and a new leader was elected after ${tookMs} ms`, true);
 }
 
-export const runShown = (page: Page) => new URL(page.url()).searchParams.get('run') ?? '';
+export const currentRunId = (page: Page) => new URL(page.url()).searchParams.get('run') ?? '';

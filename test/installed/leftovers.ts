@@ -1,5 +1,5 @@
 /** Checks which files remain after the package is removed. */
-import { demand, HOME, USER, type Machine } from './machine.ts';
+import { reportCheck, HOME, USER, type Machine } from './machine.ts';
 
 /**
  * Files that may remain: the user's data, the URL handler registration, and caches that libraries share
@@ -16,7 +16,7 @@ const THE_PERSONS = [
 
 const lines = (text: string) => text.split('\n').filter((line) => line !== '');
 
-export function demandNothingLeft(machine: Machine): void {
+export function checkNoLeftovers(machine: Machine): void {
   const places = ['/usr', '/etc', '/var/lib', '/opt'];
   const named = ['-name', '*quorum-lab*', '-not', '-path', '/var/lib/dpkg/*'];
   const left = lines(machine.asRoot('find', ...places, '-xdev', ...named));
@@ -25,5 +25,5 @@ export function demandNothingLeft(machine: Machine): void {
   const skeleton = ['-not', '-name', '.bash*', '-not', '-name', '.profile'];
   const files = lines(machine.asRoot('find', ...written, ...own, ...skeleton));
   left.push(...files.filter((file) => !THE_PERSONS.some((known) => file.startsWith(known))));
-  demand(`only the user's data remains after the purge ${left.join(' ')}`.trim(), left.length === 0);
+  reportCheck(`only the user's data remains after the purge ${left.join(' ')}`.trim(), left.length === 0);
 }

@@ -18,7 +18,7 @@ const INSTALLED = '/usr/lib/quorum-lab/';
  * Prints the result of a check. A failed check makes the campaign fail at the end, but the remaining checks
  * still run.
  */
-export function demand(what: string, holds: boolean): void {
+export function reportCheck(what: string, holds: boolean): void {
   console.log(`${holds ? 'ok ' : 'NOT'} ${what}`);
   if (!holds) process.exitCode = 1;
 }

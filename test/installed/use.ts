@@ -5,80 +5,83 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import {
-  demandSandbox,
+  checkSandbox,
   killLeader,
   open,
   PAINTED_MS_MAX,
   quit,
-  runShown,
+  currentRunId,
   startCluster,
   startFromMenu,
 } from './app.ts';
-import { demand, until, type Machine } from './machine.ts';
+import { reportCheck, until, type Machine } from './machine.ts';
 import { nextVersion } from './next-version.ts';
 
-export async function useIt(machine: Machine): Promise<void> {
+export async function checkInstalledApp(machine: Machine): Promise<void> {
   await startFromMenu(machine);
   const opened = await open(machine);
   const { page } = opened;
-  demand(`the window is painted after ${Math.round(opened.paintedMs)} ms`, opened.paintedMs < PAINTED_MS_MAX);
-  demandSandbox(machine);
+  reportCheck(
+    `the window is painted after ${Math.round(opened.paintedMs)} ms`,
+    opened.paintedMs < PAINTED_MS_MAX,
+  );
+  checkSandbox(machine);
   await startCluster(page);
   await killLeader(page);
 
-  const run = runShown(page);
-  demand(
+  const run = currentRunId(page);
+  reportCheck(
     'a second instance defers to the first and exits with code 0',
     machine.asUser('quorum-lab; echo $?').endsWith('0'),
   );
   machine.asUser('quorum-lab run leader-crash --engine simulation --trace ~/incident.qlab --json 2>>~/said');
   machine.asUser('gio open incident.qlab >>~/said 2>&1');
   await until('the trace to open', () => !page.url().includes(run));
-  demand('a double-click on a trace opens it in the window', true);
+  reportCheck('a double-click on a trace opens it in the window', true);
   machine.asUser(`gio open 'quorum-lab://run/${run}/cluster' >>~/said 2>&1`);
   await until('the link to open', () => page.url().includes(run));
-  demand('a link opens its run', true);
+  reportCheck('a link opens its run', true);
   await quit(machine, opened);
-  demand('no process remains after quitting', true);
+  reportCheck('no process remains after quitting', true);
 
   const withTrace = await open(machine, 'gio open incident.qlab >>~/said 2>&1');
-  await until('the trace to open', () => runShown(withTrace.page) !== '');
-  demand('a double-click on a trace starts the app with it', runShown(withTrace.page) !== run);
+  await until('the trace to open', () => currentRunId(withTrace.page) !== '');
+  reportCheck('a double-click on a trace starts the app with it', currentRunId(withTrace.page) !== run);
   await quit(machine, withTrace);
 }
 
 /** Upgrades the package while a cluster is running, and checks that the open window keeps working. */
-export async function upgradeUnderIt(machine: Machine, file: string): Promise<void> {
+export async function checkUpgradeWhileRunning(machine: Machine, file: string): Promise<void> {
   const work = mkdtempSync(path.join(tmpdir(), 'quorum-lab-next-'));
   try {
     const opened = await open(machine);
     const { page } = opened;
     await startCluster(page);
-    const before = runShown(page);
+    const before = currentRunId(page);
     const next = await nextVersion(file, work);
     cpSync(next.file, machine.path('/tmp/quorum-lab-next.deb'));
     machine.install('/tmp/quorum-lab-next.deb');
-    demand(`${next.version} is installed`, machine.asUser('quorum-lab --version') === next.version);
+    reportCheck(`${next.version} is installed`, machine.asUser('quorum-lab --version') === next.version);
     await killLeader(page, 'after the upgrade ');
     await page.getByRole('button', { name: 'Stop run' }).click();
     await page.getByText('REPLAY', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Home' }).click();
     await startCluster(page);
-    demand('the window from before the upgrade starts another cluster', runShown(page) !== before);
-    const second = runShown(page);
+    reportCheck('the window from before the upgrade starts another cluster', currentRunId(page) !== before);
+    const second = currentRunId(page);
     machine.asUser('gio open incident.qlab >>~/said 2>&1');
-    await until('the trace to open', () => ![before, second].includes(runShown(page)));
+    await until('the trace to open', () => ![before, second].includes(currentRunId(page)));
     for (const view of ['Timeline', 'Latency', 'Experiments', 'Checks', 'Help'])
       await page.getByRole('button', { name: view, exact: true }).first().click();
     await page.getByRole('button', { name: 'Getting started' }).click();
     await page.getByRole('heading', { name: 'Getting started' }).first().waitFor();
-    demand('the same window opens a trace and every view', true);
+    reportCheck('the same window opens a trace and every view', true);
     await quit(machine, opened);
 
     const again = await open(machine, `gio open 'quorum-lab://run/${before}/timeline' >>~/said 2>&1`);
-    await until('the run from before the upgrade', () => runShown(again.page) === before);
+    await until('the run from before the upgrade', () => currentRunId(again.page) === before);
     const log = machine.asUser('cat ~/.local/share/quorum-lab/logs/*');
-    demand(
+    reportCheck(
       'the next start runs the new version, which has the runs of the old one',
       log.includes(next.version),
     );

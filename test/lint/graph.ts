@@ -81,7 +81,7 @@ export async function importsOf(root: string, file: string): Promise<ImportFound
  * Finds import cycles among the direct children of `folder`. Returns one example import for each edge of a
  * cycle.
  */
-export function circlesAmong(
+export function findImportCycles(
   imports: readonly (readonly [from: string, to: string])[],
   folder: string,
 ): string[] {

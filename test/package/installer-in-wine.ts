@@ -5,8 +5,8 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
-import { packInstaller, packWindowsApp } from '../../src-main/desktop/packaging/windows.ts';
-import { demand, until } from '../installed/machine.ts';
+import { packWindowsInstaller, packWindowsApp } from '../../src-main/desktop/packaging/windows.ts';
+import { reportCheck, until } from '../installed/machine.ts';
 import { windowsElectron } from './stand-ins.ts';
 import { inWine, type Wine } from './wine.ts';
 
@@ -18,7 +18,7 @@ async function main(wine: Wine): Promise<void> {
   stagePackageFiles(root, staged);
   const app = await packWindowsApp(root, staged, folder, windowsElectron(folder));
   // Installers are normally 32-bit programs, which `wine64` alone cannot run.
-  const installer = packInstaller(root, app, '1.2.3', folder, ['-XTarget amd64-unicode']);
+  const installer = packWindowsInstaller(root, app, '1.2.3', folder, ['-XTarget amd64-unicode']);
   const home = wine
     .run('cmd', '/c', 'echo %USERPROFILE%')
     .stdout.trim()
@@ -33,11 +33,14 @@ async function main(wine: Wine): Promise<void> {
   mkdirSync(path.dirname(kept), { recursive: true });
   writeFileSync(kept, '');
 
-  demand('the installer installs the app', wine.run(installer, '/S').status === 0 && has('Quorum Lab.exe'));
+  reportCheck(
+    'the installer installs the app',
+    wine.run(installer, '/S').status === 0 && has('Quorum Lab.exe'),
+  );
   const command = `%LOCALAPPDATA%\\Microsoft\\WindowsApps\\quorum-lab.cmd`;
   wine.run('cmd', '/c', command, 'run', 'leader-crash');
   const started = readFileSync(path.join(installed, 'started.txt'), 'utf8');
-  demand(
+  reportCheck(
     'the command starts the CLI',
     started.endsWith('\\resources\\app.asar\\out\\main\\cli.js" run leader-crash'),
   );
@@ -46,24 +49,24 @@ async function main(wine: Wine): Promise<void> {
     'query',
     'HKCU\\Software\\Classes\\QuorumLab.Trace\\shell\\open\\command',
   ).stdout;
-  demand('traces open in the window', opener.includes('\\Quorum Lab.exe" "%1"'));
+  reportCheck('traces open in the window', opener.includes('\\Quorum Lab.exe" "%1"'));
 
   writeFileSync(path.join(installed, 'stay.txt'), '');
   rmSync(path.join(installed, 'started.txt'));
   const running = wine.start([path.join(installed, 'Quorum Lab.exe')]);
   await until('the app to start', () => has('started.txt'));
-  demand(
+  reportCheck(
     'the installer changes nothing while the app is running',
     wine.run(installer, '/S').status === 3 && has('stay.txt'),
   );
   await until('the app to exit', () => running.exitCode !== null);
-  demand('an upgrade removes the old files', wine.run(installer, '/S').status === 0 && !has('stay.txt'));
+  reportCheck('an upgrade removes the old files', wine.run(installer, '/S').status === 0 && !has('stay.txt'));
 
   wine.run(path.join(installed, 'uninstall.exe'), '/S');
   await until('the uninstaller to finish', () => !existsSync(installed));
   const classes = wine.run('reg', 'query', 'HKCU\\Software\\Classes', '/s').stdout;
   const left = existsSync(path.join(commands, 'quorum-lab.cmd')) || /qlab|quorum/i.test(classes);
-  demand("uninstalling leaves only the user's runs", !left && existsSync(kept));
+  reportCheck("uninstalling leaves only the user's runs", !left && existsSync(kept));
 }
 
 await inWine(main);

@@ -4,7 +4,7 @@
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { LocalElectronArchive } from '../../src-main/desktop/packaging/local-electron.ts';
-import { runTool } from '../../src-main/desktop/packaging/tool.ts';
+import { runExternalProgram } from '../../src-main/desktop/packaging/tool.ts';
 
 const VERSION = '33.2.1';
 /** The fuse wire: the sentinel, the version, the number of fuses, and Electron's default for each fuse. */
@@ -21,7 +21,7 @@ function archive(folder: string, platform: string, files: Readonly<Record<string
   }
   const arch = platform === 'win32' ? 'x64' : process.arch;
   const zip = path.join(folder, `electron-v${VERSION}-${platform}-${arch}.zip`);
-  runTool('zip', ['-r', '-q', zip, '.'], content);
+  runExternalProgram('zip', ['-r', '-q', zip, '.'], content);
   rmSync(content, { recursive: true });
   return { version: VERSION, zipFolder: folder };
 }
@@ -53,7 +53,7 @@ export function windowsElectron(folder: string): LocalElectronArchive {
     'SectionEnd',
   ];
   writeFileSync(script, lines.join('\n'));
-  runTool('makensis', ['-V2', '-XTarget amd64-unicode', script]);
+  runExternalProgram('makensis', ['-V2', '-XTarget amd64-unicode', script]);
   return archive(folder, 'win32', {
     'electron.exe': Buffer.concat([readFileSync(program), FUSES]),
     'locales/en-US.pak': '',

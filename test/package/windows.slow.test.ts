@@ -9,7 +9,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
-import { packInstaller, packWindowsApp, packWindowsZip } from '../../src-main/desktop/packaging/windows.ts';
+import {
+  packWindowsInstaller,
+  packWindowsApp,
+  packWindowsZip,
+} from '../../src-main/desktop/packaging/windows.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
 import { windowsElectron } from './stand-ins.ts';
@@ -61,7 +65,7 @@ afterAll(() => {
 
 describe('the Windows packages', () => {
   it('install the whole app, with a command and an uninstaller', () => {
-    const file = packInstaller(root, app, '1.2.3-beta.4', folder);
+    const file = packWindowsInstaller(root, app, '1.2.3-beta.4', folder);
     expect(path.basename(file)).toBe('quorum-lab-1.2.3-beta.4-windows-x64-setup.exe');
     unpack(file);
     const packed = filesOf(path.join(folder, 'unpacked'));

@@ -3,7 +3,7 @@
  * command.
  */
 import type { TestContext } from 'vitest';
-import { hasTool } from '../../src-main/desktop/packaging/tool.ts';
+import { isProgramInstalled } from '../../src-main/desktop/packaging/tool.ts';
 
 export interface Missing {
   readonly reason: string;
@@ -34,7 +34,7 @@ export function skipIfMissing(context: TestContext, missing: Missing | undefined
  * @param tools Maps each program that the test runs to its Debian package.
  */
 export function missingTools(tools: Readonly<Record<string, string>>): Missing | undefined {
-  const absent = Object.entries(tools).filter(([tool]) => !hasTool(tool));
+  const absent = Object.entries(tools).filter(([tool]) => !isProgramInstalled(tool));
   if (absent.length === 0) return undefined;
   const names = absent.map(([tool]) => tool).join(', ');
   return { reason: `not installed: ${names}`, packages: absent.map(([, name]) => name) };

@@ -4,10 +4,10 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { Cluster, type Reported } from './cluster.ts';
-import { importedLogs, type Imported } from './imported.ts';
+import { Cluster, type ReportedLeader } from './cluster.ts';
+import { importLogs, type ImportResult } from './imported.ts';
 import type { Member, Program } from './program.ts';
-import { shifted, type Clock } from './shifted-logs.ts';
+import { shiftTimestamps, type Clock } from './shifted-logs.ts';
 
 /** One clock per member, in the order of the members. */
 const CLOCKS: readonly Clock[] = [
@@ -17,7 +17,7 @@ const CLOCKS: readonly Clock[] = [
 ];
 
 /** Prints the result of a check, and throws if it failed, which ends the campaign. */
-export function demand(what: string, holds: boolean, instead = ''): void {
+export function assertCheck(what: string, holds: boolean, instead = ''): void {
   console.log(`${holds ? 'ok ' : 'NOT'} ${what}`);
   if (!holds) throw new Error(instead);
 }
@@ -28,13 +28,13 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
   const reported = cluster.reported.toSorted((a, b) => a.term - b.term);
   const logs = new Map(members.map((member, at) => [member, otherwiseClocked(member, CLOCKS[at])]));
   const out = path.join(folder, 'imported.qlab');
-  demandLeaders('all logs', await importedLogs(members.map(Cluster.logOf), out), reported);
-  const whole = await importedLogs([...logs.values()], out);
+  demandLeaders('all logs', await importLogs(members.map(Cluster.logOf), out), reported);
+  const whole = await importLogs([...logs.values()], out);
   demandLeaders('three time zones, and one clock 3 s ahead', whole, reported);
   for (const missing of members) {
     const others = members.filter((member) => member !== missing);
     const files = others.map((member) => logs.get(member) ?? '');
-    const imported = await importedLogs(files, out);
+    const imported = await importLogs(files, out);
     const called = demandMissing(
       missing,
       imported,
@@ -43,7 +43,7 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
     const leaders = imported.leaders.map((one) =>
       one.leader === called ? { ...one, leader: missing.name } : one,
     );
-    const isTold = ({ leader, term }: Reported): boolean =>
+    const isTold = ({ leader, term }: ReportedLeader): boolean =>
       program.tells.terms || leader !== missing.name || leaders.some((one) => one.term === term);
     const told = reported.filter(isTold);
     demandLeaders(`without the log of ${missing.name}`, { ...imported, leaders }, told);
@@ -56,10 +56,10 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
  * Checks that the import reports the member's log as missing. Returns the name that the import uses for the
  * member, which is its id if the name is unknown.
  */
-function demandMissing({ name }: Member, { notes }: Imported, isNamed: boolean): string {
+function demandMissing({ name }: Member, { notes }: ImportResult, isNamed: boolean): string {
   const missing = notes.flatMap((note) => /^No log was provided for (\S+)\. /.exec(note)?.[1] ?? []);
   const [called = 'nobody'] = missing;
-  demand(
+  assertCheck(
     `${name} is reported as missing${called === name ? '' : `, as ${called}`}`,
     missing.length === 1 && (called === name || !isNamed),
     notes.join('\n'),
@@ -72,18 +72,22 @@ function otherwiseClocked(member: Member, clock: Clock | undefined): string {
   if (clock === undefined) return log;
   const file = log.replace(/\.log$/, '.shifted.log');
   const lines = readFileSync(log, 'utf8').split('\n');
-  writeFileSync(file, lines.map((line) => shifted(line, clock)).join('\n'));
+  writeFileSync(file, lines.map((line) => shiftTimestamps(line, clock)).join('\n'));
   return file;
 }
 
-function demandLeaders(what: string, { leaders, notes }: Imported, reported: readonly Reported[]): void {
-  const words = (all: readonly Reported[]): string =>
+function demandLeaders(
+  what: string,
+  { leaders, notes }: ImportResult,
+  reported: readonly ReportedLeader[],
+): void {
+  const words = (all: readonly ReportedLeader[]): string =>
     all
       // Ignore terms that ended before the members could be polled.
       .filter(({ term }) => term >= (reported[0]?.term ?? 0))
       .map(({ leader, term }) => `${leader} ${term}`)
       .join(', ');
-  demand(
+  assertCheck(
     `${what}: ${words(reported)}`,
     words(leaders) === words(reported),
     [`The import found: ${words(leaders)}.`, ...notes].join('\n'),

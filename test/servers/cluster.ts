@@ -6,7 +6,7 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ClusterPorts } from '../../src-main/cluster/ports.ts';
-import { Reaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { Links } from './links.ts';
 import { WORK_MS_MAX, type Member, type Program } from './program.ts';
 import { until } from './waiting.ts';
@@ -15,7 +15,7 @@ const NAMES = ['alpha', 'beta', 'gamma'];
 const ASKED_EVERY_MS = 50;
 
 /** A member's own report that it is the leader in a term. */
-export interface Reported {
+export interface ReportedLeader {
   readonly leader: string;
   readonly term: number;
 }
@@ -23,7 +23,7 @@ export interface Reported {
 export class Cluster {
   readonly members: readonly Member[];
   /** The leaders, in the order in which they were first reported. */
-  readonly reported: Reported[] = [];
+  readonly reported: ReportedLeader[] = [];
   readonly #startedMs = performance.now();
   /** The time from the cluster's start to its end. */
   lastedMs = 0;
@@ -31,7 +31,7 @@ export class Cluster {
   readonly #ports: ClusterPorts;
   readonly #processes = new Map<Member, ChildProcess>();
   /** None of these programs exits when its parent dies. */
-  readonly #reaper = new Reaper();
+  readonly #reaper = new ChildProcessReaper();
   /**
    * The latest reply of each responding member: the term in which it is the leader, or null if it is not the
    * leader.
@@ -184,7 +184,7 @@ export class Cluster {
     }
   }
 
-  #report({ leader, term }: Reported): void {
+  #report({ leader, term }: ReportedLeader): void {
     const isKnown = this.reported.some((one) => one.leader === leader && one.term === term);
     if (!isKnown) this.reported.push({ leader, term });
   }

@@ -1,5 +1,5 @@
 import { configFile } from './config-file.ts';
-import { leadsByStats, type Program } from './program.ts';
+import { readLeaderTermFromStats, type Program } from './program.ts';
 
 export const consul: Program = {
   name: 'consul',
@@ -26,5 +26,5 @@ export const consul: Program = {
     };
     return ['agent', '-config-file', configFile(member, config)];
   },
-  leadsIn: leadsByStats,
+  leadsIn: readLeaderTermFromStats,
 };

@@ -1,4 +1,4 @@
-import { asked, type Program } from './program.ts';
+import { requestJson, type Program } from './program.ts';
 
 interface DebugVars {
   readonly 'raft.status'?: { readonly raftState: string; readonly term: number };
@@ -19,7 +19,7 @@ export const etcd: Program = {
     ...(logsJson ? ['--logger', 'zap'] : []),
   ],
   async leadsIn(member) {
-    const vars = (await asked(member, '/debug/vars')) as DebugVars | undefined;
+    const vars = (await requestJson(member, '/debug/vars')) as DebugVars | undefined;
     const raft = vars?.['raft.status'];
     if (raft === undefined) return undefined;
     return raft.raftState === 'StateLeader' ? raft.term : null;

@@ -3,13 +3,13 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import type { Reported } from './cluster.ts';
+import type { ReportedLeader } from './cluster.ts';
 
 const LAB = path.resolve(import.meta.dirname, '../../src-main/cli/main.ts');
 const LOOK_MS = 50;
 
-export interface Imported {
-  readonly leaders: readonly Reported[];
+export interface ImportResult {
+  readonly leaders: readonly ReportedLeader[];
   readonly notes: readonly string[];
   readonly tookMs: number;
   /** The sum of the peak memory use of the import's processes. */
@@ -19,7 +19,7 @@ export interface Imported {
 }
 
 /** Imports the logs. Rejects with the command's error output if the import fails. */
-export async function importedLogs(logs: readonly string[], out: string): Promise<Imported> {
+export async function importLogs(logs: readonly string[], out: string): Promise<ImportResult> {
   const startedMs = performance.now();
   const args = [LAB, 'trace', 'import', ...logs, '--out', out, '--force', '--json'];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
@@ -44,7 +44,7 @@ export async function importedLogs(logs: readonly string[], out: string): Promis
   };
 }
 
-function leadersIn(file: string): Reported[] {
+function leadersIn(file: string): ReportedLeader[] {
   const trace = openTrace(file);
   try {
     return trace

@@ -3,10 +3,10 @@ import { closeSync, copyFileSync, openSync, readFileSync, writeSync } from 'node
 import path from 'node:path';
 import { LogLineParser } from '../../src-main/trace/exchange/server-logs/log-line.ts';
 import { parseLogFacts, detectLogSystem } from '../../src-main/trace/exchange/server-logs/log-system.ts';
-import { demand } from './checks.ts';
+import { assertCheck } from './checks.ts';
 import { Cluster } from './cluster.ts';
-import { importedLogs, type Imported } from './imported.ts';
-import { shifted } from './shifted-logs.ts';
+import { importLogs, type ImportResult } from './imported.ts';
+import { shiftTimestamps } from './shifted-logs.ts';
 
 const MIB = 2 ** 20;
 const WHOLE_MIB = 300;
@@ -18,14 +18,14 @@ const SLOWER_MAX = 6;
 export async function checkLongLogs(cluster: Cluster, folder: string): Promise<void> {
   const short = await importedMib(WHOLE_MIB / 3, cluster, folder);
   const long = await importedMib(WHOLE_MIB, cluster, folder);
-  const seconds = ({ tookMs }: Imported): string => `${(tookMs / 1_000).toFixed(1)} s`;
-  demand(
+  const seconds = ({ tookMs }: ImportResult): string => `${(tookMs / 1_000).toFixed(1)} s`;
+  assertCheck(
     `importing ${WHOLE_MIB} MiB uses ${Math.round(long.peakMib)} MiB of memory`,
     long.peakMib < MEMORY_MIB_MAX,
     `The limit is ${MEMORY_MIB_MAX} MiB.`,
   );
-  demand(`progress is reported ${long.told} times`, long.told > 0, 'The import reported no progress.');
-  demand(
+  assertCheck(`progress is reported ${long.told} times`, long.told > 0, 'The import reported no progress.');
+  assertCheck(
     `a third of the logs takes ${seconds(short)}, and all of them take ${seconds(long)}`,
     long.tookMs < SLOWER_MAX * short.tookMs,
     'The import time grows faster than the size of the logs.',
@@ -33,7 +33,11 @@ export async function checkLongLogs(cluster: Cluster, folder: string): Promise<v
 }
 
 /** Pads the logs to `mib` MiB by repeating the lines that are unrelated to Raft, and imports them. */
-async function importedMib(mib: number, { members, lastedMs }: Cluster, folder: string): Promise<Imported> {
+async function importedMib(
+  mib: number,
+  { members, lastedMs }: Cluster,
+  folder: string,
+): Promise<ImportResult> {
   const texts = members.map((member) => readFileSync(Cluster.logOf(member), 'utf8').split(/(?<=\n)/));
   const system = detectLogSystem(texts.flat().map((text) => text.trim()));
   const logs = members.map((member, at) => {
@@ -48,9 +52,9 @@ async function importedMib(mib: number, { members, lastedMs }: Cluster, folder: 
     if (idle.length === 0) throw new Error(`${log} has no lines unrelated to Raft to use as padding.`);
     const out = openSync(file, 'a');
     for (let bytes = 0, aheadMs = lastedMs; bytes < (mib / members.length) * MIB; aheadMs += lastedMs)
-      bytes += writeSync(out, idle.map((line) => shifted(line, { zoneMin: 0, aheadMs })).join(''));
+      bytes += writeSync(out, idle.map((line) => shiftTimestamps(line, { zoneMin: 0, aheadMs })).join(''));
     closeSync(out);
     return file;
   });
-  return importedLogs(logs, path.join(folder, 'imported.qlab'));
+  return importLogs(logs, path.join(folder, 'imported.qlab'));
 }

@@ -1,5 +1,5 @@
 import { configFile } from './config-file.ts';
-import { leadsByStats, type Program } from './program.ts';
+import { readLeaderTermFromStats, type Program } from './program.ts';
 
 export const nomad: Program = {
   name: 'nomad',
@@ -38,5 +38,5 @@ export const nomad: Program = {
     };
     return ['agent', '-config', configFile(member, config)];
   },
-  leadsIn: leadsByStats,
+  leadsIn: readLeaderTermFromStats,
 };

@@ -64,7 +64,7 @@ export const WORK_MS_MAX = 30_000;
 /**
  * Sends a request to a member's HTTP API. Returns undefined if the request fails or the response is not JSON.
  */
-export async function asked(
+export async function requestJson(
   { apiPort }: Member,
   path: string,
   how: { method?: string; body?: object; headers?: Record<string, string>; msMax?: number } = {},
@@ -84,8 +84,8 @@ export async function asked(
 }
 
 /** Reads the leader's term from the Raft statistics of a Consul or Nomad agent. */
-export async function leadsByStats(member: Member): Promise<number | null | undefined> {
-  const answer = (await asked(member, '/v1/agent/self')) as AgentSelf | undefined;
+export async function readLeaderTermFromStats(member: Member): Promise<number | null | undefined> {
+  const answer = (await requestJson(member, '/v1/agent/self')) as AgentSelf | undefined;
   const raft = answer?.Stats?.raft ?? answer?.stats?.raft;
   if (raft === undefined) return undefined;
   return raft.state === 'Leader' ? Number(raft.term) : null;

@@ -17,7 +17,7 @@ const STAMP = /(\d{4})([-/])(\d\d)\2(\d\d)([ T])(\d\d:\d\d:\d\d)((?:\.\d+)?)(Z|[
  * Shifts the timestamps in a log line, in both text and JSON logs. Writes a time zone only if the original
  * had one.
  */
-export function shifted(line: string, { zoneMin, aheadMs }: Clock): string {
+export function shiftTimestamps(line: string, { zoneMin, aheadMs }: Clock): string {
   return line.replace(
     STAMP,
     (

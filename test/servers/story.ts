@@ -6,7 +6,7 @@ import type { Program } from './program.ts';
 /** How long a leader stays frozen after it has been replaced, like a virtual machine during migration. */
 const FROZEN_MS = 3_000;
 
-export async function suffer({ noticesLoss }: Program, cluster: Cluster): Promise<void> {
+export async function injectFaults({ noticesLoss }: Program, cluster: Cluster): Promise<void> {
   const killed = await cluster.agreed();
   await losing(cluster, () => cluster.crash(killed));
   await cluster.startAgain(killed);

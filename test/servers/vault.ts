@@ -1,5 +1,5 @@
 import { configFile } from './config-file.ts';
-import { asked, WORK_MS_MAX, type Member, type Program } from './program.ts';
+import { requestJson, WORK_MS_MAX, type Member, type Program } from './program.ts';
 import { until } from './waiting.ts';
 
 interface Opened {
@@ -13,7 +13,7 @@ const opened = new Map<Member, Opened>();
 async function unseal(member: Member): Promise<void> {
   const key = opened.get(member)?.keys[0];
   await until(`${member.name} is unsealed`, async () => {
-    const answer = (await asked(member, '/v1/sys/unseal', {
+    const answer = (await requestJson(member, '/v1/sys/unseal', {
       method: 'PUT',
       body: { key },
       msMax: WORK_MS_MAX,
@@ -29,7 +29,7 @@ interface Autopilot {
 
 async function autopilot(member: Member): Promise<Autopilot | undefined> {
   const headers = { 'X-Vault-Token': opened.get(member)?.root_token ?? '' };
-  const answer = await asked(member, '/v1/sys/storage/raft/autopilot/state', { headers });
+  const answer = await requestJson(member, '/v1/sys/storage/raft/autopilot/state', { headers });
   return (answer as { data: Autopilot } | undefined)?.data;
 }
 
@@ -71,7 +71,7 @@ export const vault: Program = {
     if (first === undefined) return;
     const keys = await until('Vault is initialized', async () => {
       const body = { secret_shares: 1, secret_threshold: 1 };
-      return (await asked(first, '/v1/sys/init', { method: 'PUT', body, msMax: WORK_MS_MAX })) as
+      return (await requestJson(first, '/v1/sys/init', { method: 'PUT', body, msMax: WORK_MS_MAX })) as
         | Opened
         | undefined;
     });
@@ -85,7 +85,7 @@ export const vault: Program = {
   },
   reopen: unseal,
   async leadsIn(member) {
-    const leader = (await asked(member, '/v1/sys/leader')) as { is_self?: boolean } | undefined;
+    const leader = (await requestJson(member, '/v1/sys/leader')) as { is_self?: boolean } | undefined;
     if (leader === undefined) return undefined;
     if (leader.is_self !== true) return null;
     return (await autopilot(member))?.servers[member.name]?.last_term;

@@ -1,5 +1,5 @@
 /** Explains an operation that saw the value of a write which was reported as failed. */
-import type { Explanation } from '../model/linearizability/explain.ts';
+import type { ViolationExplanation } from '../model/linearizability/explain.ts';
 import { splitByRegister } from '../model/linearizability/models/rw-register.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { formatOperationWithClient } from '../model/linearizability/describe-contradiction.ts';
@@ -31,10 +31,10 @@ export function findObservedFailedWrite(
 
 /** Appends a hint about the failed write to the explanation. */
 export function addFailedWriteHint(
-  explanation: Explanation,
+  explanation: ViolationExplanation,
   write: Operation,
   formatTime: (at: number) => string,
-): Explanation {
+): ViolationExplanation {
   const when = write.completed === null ? '' : ` at ${formatTime(write.completed)}`;
   const hint = `${formatValue(write.value ?? null)} was written by ${formatOperationWithClient(write)} [${write.id}], which returned :fail${when}. A failed operation must have no effect. If its outcome was unknown, record it as :info.`;
   return { ...explanation, story: [...explanation.story, hint], text: `${explanation.text}\n${hint}` };

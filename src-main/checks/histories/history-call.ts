@@ -56,6 +56,6 @@ const CALLS: Readonly<Record<string, string>> = {
   recv: 'dequeue',
 };
 
-export function canonicalCallName({ f }: Pick<HistoryCall, 'f'>): string {
+export function getCanonicalCallName({ f }: Pick<HistoryCall, 'f'>): string {
   return Object.hasOwn(CALLS, f) ? (CALLS[f] ?? f) : f;
 }

@@ -3,9 +3,9 @@
  * made and the results they received.
  */
 import { findModel } from '../model/linearizability/models/index.ts';
-import { canonicalCallName, UnsupportedCallError, type HistoryCall } from './history-call.ts';
-import { isTransactional, parseStepCall, transactionSteps } from './transactions.ts';
-import { elementsOf } from './values.ts';
+import { getCanonicalCallName, UnsupportedCallError, type HistoryCall } from './history-call.ts';
+import { isTransactional, parseTransactionStepType, getTransactionSteps } from './transactions.ts';
+import { toModelValueList } from './values.ts';
 
 /**
  * The models that can be distinguished by their calls. If several support all calls, the first one is chosen.
@@ -23,7 +23,7 @@ export function inferModel(calls: readonly HistoryCall[]): string {
   if (isTransactional(calls)) return inferTransactionalModel(calls);
   let kinds: readonly string[] = KINDS;
   for (const call of firstOfEachName(calls)) {
-    const supporting = kinds.filter((kind) => findModel(kind)?.calls.includes(canonicalCallName(call)));
+    const supporting = kinds.filter((kind) => findModel(kind)?.calls.includes(getCanonicalCallName(call)));
     if (supporting.length === 0)
       throw new UnsupportedCallError(call, `calls ${call.f}, which ${describeUnsupported(call)}`);
     kinds = supporting;
@@ -37,8 +37,8 @@ export function inferModel(calls: readonly HistoryCall[]): string {
 export function inferTransactionalModel(calls: readonly HistoryCall[]): string {
   let model: string | undefined;
   for (const call of calls) {
-    for (const [f = null, , value = null] of transactionSteps(call)) {
-      const does = parseStepCall(f);
+    for (const [f = null, , value = null] of getTransactionSteps(call)) {
+      const does = parseTransactionStepType(f);
       // A read that returns nil could be from a register or a list.
       if (does === undefined || (does === 'read' && value === null)) continue;
       const isOfList = does === 'append' || (does === 'read' && Array.isArray(value));
@@ -56,12 +56,13 @@ export function inferTransactionalModel(calls: readonly HistoryCall[]): string {
 
 function firstOfEachName(calls: readonly HistoryCall[]): Iterable<HistoryCall> {
   const first = new Map<string, HistoryCall>();
-  for (const call of calls) if (!first.has(canonicalCallName(call))) first.set(canonicalCallName(call), call);
+  for (const call of calls)
+    if (!first.has(getCanonicalCallName(call))) first.set(getCanonicalCallName(call), call);
   return first.values();
 }
 
 function describeUnsupported(call: HistoryCall): string {
-  return KINDS.some((kind) => findModel(kind)?.calls.includes(canonicalCallName(call)))
+  return KINDS.some((kind) => findModel(kind)?.calls.includes(getCanonicalCallName(call)))
     ? 'no model supports together with the earlier calls'
     : 'no model supports';
 }
@@ -69,11 +70,11 @@ function describeUnsupported(call: HistoryCall): string {
 /** Chooses between `set` and `counter`. Both use `add`, so only their reads distinguish them. */
 function inferSetOrCounter(calls: readonly HistoryCall[]): string {
   const reads = calls.filter(
-    (call) => canonicalCallName(call) === 'read' && call.outcome === 'ok' && call.gave !== null,
+    (call) => getCanonicalCallName(call) === 'read' && call.outcome === 'ok' && call.gave !== null,
   );
   const number = reads.find(({ gave }) => typeof gave === 'number');
   if (number === undefined) return 'set';
-  if (reads.some(({ gave }) => elementsOf(gave) !== undefined))
+  if (reads.some(({ gave }) => toModelValueList(gave) !== undefined))
     throw new UnsupportedCallError(
       number,
       'reads a number while other operations read a set, and no model supports both',

@@ -2,8 +2,8 @@
  * Converts the calls of a client history into operations on a model (the sequential data type that the
  * history is checked against).
  */
-import { commandText } from '../../runtime/command-text.ts';
-import { canonicalEdn } from '../../trace/exchange/edn.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
+import { toCanonicalEdn } from '../../trace/exchange/edn.ts';
 import { isPair, hasKeyInValue, ednToPlainText, extractKey } from '../../trace/exchange/history-line.ts';
 import type { Model } from '../model/linearizability/model.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
@@ -11,13 +11,13 @@ import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { formatValue } from '../model/linearizability/value-text.ts';
 import { inferModel, inferTransactionalModel } from './infer-model.ts';
 import {
-  canonicalCallName,
+  getCanonicalCallName,
   MalformedCallError,
   UnsupportedCallError,
   type HistoryCall,
 } from './history-call.ts';
 import { isTransactional, parseTransaction } from './transactions.ts';
-import { elementsOf, toModelValue } from './values.ts';
+import { toModelValueList, toModelValue } from './values.ts';
 
 export interface InterpretedHistory {
   readonly model: Model;
@@ -56,7 +56,7 @@ export function interpretHistory(
   if (lost !== undefined)
     throw new UnsupportedCallError(
       lost,
-      `has values that are too long to store in a trace; run "${commandText('check-history')}" on the original file`,
+      `has values that are too long to store in a trace; run "${formatCliCommand('check-history')}" on the original file`,
     );
   const calls = withKeys(written, asked !== undefined && findModel(asked)?.isKeyed === true);
   const hasTransactions = isTransactional(calls) && (asked === undefined || REGISTERS.has(asked));
@@ -78,10 +78,12 @@ export function interpretHistory(
  * pairs. The argument of a delete is always a key, with or without a value.
  */
 function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly HistoryCall[] {
-  const isDelete = (call: HistoryCall): boolean => canonicalCallName(call) === 'delete';
+  const isDelete = (call: HistoryCall): boolean => getCanonicalCallName(call) === 'delete';
   const hasKeys =
     isKeyed ||
-    calls.every((call) => isDelete(call) || hasKeyInValue({ f: canonicalCallName(call), value: call.asked }));
+    calls.every(
+      (call) => isDelete(call) || hasKeyInValue({ f: getCanonicalCallName(call), value: call.asked }),
+    );
   if (!hasKeys) return calls;
   return calls.map((call) => {
     const { key, asked, gave } = call;
@@ -100,7 +102,7 @@ function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly His
 function operationOf(call: HistoryCall, model: Model): Operation | undefined {
   const { id, process, key, outcome, isUnequal, invoked, completed } = call;
   const hasTransactions = model.calls.includes('txn');
-  const name = hasTransactions ? 'txn' : canonicalCallName(call);
+  const name = hasTransactions ? 'txn' : getCanonicalCallName(call);
   if (!model.calls.includes(name))
     throw new UnsupportedCallError(
       call,
@@ -125,7 +127,7 @@ function operationOf(call: HistoryCall, model: Model): Operation | undefined {
 }
 
 function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'value' | 'expected'>> {
-  switch (canonicalCallName(call)) {
+  switch (getCanonicalCallName(call)) {
     case 'cas': {
       const [expected, value] = pairOf(call);
       return { expected, value };
@@ -134,7 +136,7 @@ function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, '
       if (model.name === 'counter' && !Number.isSafeInteger(call.asked))
         throw new UnsupportedCallError(
           call,
-          `adds ${canonicalEdn(call.asked)}, but a counter accepts only integers`,
+          `adds ${toCanonicalEdn(call.asked)}, but a counter accepts only integers`,
         );
       return { value: toModelValue(call.asked) };
     case 'write':
@@ -153,14 +155,14 @@ function pairOf(call: HistoryCall): readonly [Value, Value] {
 }
 
 function resultOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'result' | 'elements'>> {
-  const name = canonicalCallName(call);
+  const name = getCanonicalCallName(call);
   if (name === 'cas') return { result: call.outcome === 'ok' };
   if (name !== 'read' && name !== 'dequeue') return {};
   return model.name === 'set' ? { elements: requireSet(call) } : { result: requireResult(call, model) };
 }
 
 function requireSet(call: HistoryCall): readonly Value[] {
-  const elements = elementsOf(call.gave);
+  const elements = toModelValueList(call.gave);
   if (elements === undefined) throw new UnsupportedCallError(call, 'reads a value that is not a set');
   return elements;
 }

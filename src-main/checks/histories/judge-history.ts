@@ -1,6 +1,6 @@
 /** Checks a client history for linearizability against a model, and explains any violation. */
 import { checkLinearizability, type LinearizabilityResult, type SearchLimits } from '../judge/judge.ts';
-import { explainViolation, type Explanation } from '../model/linearizability/explain.ts';
+import { explainViolation, type ViolationExplanation } from '../model/linearizability/explain.ts';
 import type { Model } from '../model/linearizability/model.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
 import { groupBySharedRegisters, splitByRegister } from '../model/linearizability/models/rw-register.ts';
@@ -14,7 +14,7 @@ export interface HistoryCheckResult extends LinearizabilityResult {
   /** The name of the model used, or null if no model fits the history. */
   readonly model: string | null;
   /** The explanation for the first object found to be non-linearizable. */
-  readonly explanation: Explanation | null;
+  readonly explanation: ViolationExplanation | null;
 }
 
 interface HistoryCheckOptions {
@@ -33,7 +33,7 @@ const RETRY_MS_MAX = 5_000;
  * @throws UnsupportedCallError for a call that the requested model does not support, MalformedCallError for
  *   an invalid call, or InitialValueError.
  */
-export async function checkHistoryCalls(
+export async function checkHistoryLinearizability(
   calls: readonly HistoryCall[],
   asked: ModelOptions,
   judging: HistoryCheckOptions,
@@ -163,7 +163,7 @@ function firstUnexplained(operations: readonly Operation[]): Value | undefined {
     .find(({ found, completed }) => (puts.get(found) ?? Infinity) > completed)?.found;
 }
 
-function withInitial(explanation: Explanation, initial: Value): Explanation {
+function withInitial(explanation: ViolationExplanation, initial: Value): ViolationExplanation {
   const hint = `Only the initial value is missing: the history is linearizable if the initial value was ${formatValue(initial)}.`;
   return {
     ...explanation,

@@ -6,7 +6,7 @@ import { ExchangeError } from '../../trace/exchange/output-file.ts';
 import {
   isClientOp,
   InvocationMatcher,
-  type OpenInvocation,
+  type PendingInvocation,
 } from '../../trace/exchange/invocation-matcher.ts';
 import { detectHistoryFormat } from '../../trace/exchange/detect-format.ts';
 import type { HistoryFormat as ReadFormat } from '../../trace/model/exchange-formats.ts';
@@ -34,7 +34,7 @@ export const HISTORY_FORMAT_DESCRIPTIONS: Readonly<Record<HistoryFormat, string>
     'the `operations.json` files of etcd’s robustness tests; pass the folder that contains `client-1` and the other clients',
 };
 
-export interface History {
+export interface ClientHistory {
   /** The calls, in invocation order. */
   readonly calls: readonly HistoryCall[];
   /** The path of the history file, or of the first file if there are several. */
@@ -62,7 +62,7 @@ interface CallPosition {
  * @param format If undefined, the format is detected from the contents.
  * @throws ExchangeError with the file, the line and a suggested fix.
  */
-export function openHistory(named: string, format?: HistoryFormat): History {
+export function openHistory(named: string, format?: HistoryFormat): ClientHistory {
   const { files, taken } = resolveHistoryFiles(named);
   const [file] = files;
   const read = detectHistoryFormat(file, format === undefined ? undefined : FORMATS[format]);
@@ -127,7 +127,7 @@ class CallCollector {
   }
 
   #callOf(
-    { op, line, note }: OpenInvocation<CallPosition>,
+    { op, line, note }: PendingInvocation<CallPosition>,
     end: HistoryOp | undefined,
     completed: number | null,
   ): HistoryCall {

@@ -3,7 +3,7 @@ import type { Edn } from '../../trace/exchange/edn.ts';
 import { isTransaction, ednToPlainText } from '../../trace/exchange/history-line.ts';
 import type { TransactionStep } from '../model/linearizability/operation.ts';
 import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
-import { elementsOf, toModelValue } from './values.ts';
+import { toModelValueList, toModelValue } from './values.ts';
 
 const STEPS: Readonly<Record<string, TransactionStep['call']>> = {
   r: 'read',
@@ -13,7 +13,7 @@ const STEPS: Readonly<Record<string, TransactionStep['call']>> = {
   append: 'append',
 };
 
-export function parseStepCall(f: Edn): TransactionStep['call'] | undefined {
+export function parseTransactionStepType(f: Edn): TransactionStep['call'] | undefined {
   const name = ednToPlainText(f);
   return Object.hasOwn(STEPS, name) ? STEPS[name] : undefined;
 }
@@ -27,7 +27,7 @@ export function isTransactional(calls: readonly HistoryCall[]): boolean {
 }
 
 /** Returns the steps of a transaction, including the values read if the call succeeded. */
-export function transactionSteps({ asked, gave, outcome }: HistoryCall): readonly (readonly Edn[])[] {
+export function getTransactionSteps({ asked, gave, outcome }: HistoryCall): readonly (readonly Edn[])[] {
   if (outcome === 'ok' && isTransaction(gave)) return gave;
   return isTransaction(asked) ? asked : [];
 }
@@ -44,14 +44,14 @@ export function parseTransaction(call: HistoryCall, usesLists: boolean): readonl
       call,
       `calls ${f} without steps, but the other operations are transactions`,
     );
-  return transactionSteps(call).map((step): TransactionStep => {
+  return getTransactionSteps(call).map((step): TransactionStep => {
     const [what = null, object = null, value = null] = step;
-    const does = parseStepCall(what);
+    const does = parseTransactionStepType(what);
     if (does === undefined || step.length > 3)
       throw new UnsupportedCallError(call, `has the step ${ednToPlainText(what)}, which no model supports`);
     const key = of === undefined ? ednToPlainText(object) : `${of}/${ednToPlainText(object)}`;
     if (does !== 'read' || !usesLists) return { call: does, key, value: toModelValue(value) };
-    const list = elementsOf(value);
+    const list = toModelValueList(value);
     if (list === undefined)
       throw new UnsupportedCallError(
         call,

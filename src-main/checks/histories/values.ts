@@ -1,5 +1,5 @@
 /** Converts the EDN values of a history to the primitive values that models compare. */
-import { canonicalEdn, EdnSet, EdnKeyword, EdnNumeral, readEdn } from '../../trace/exchange/edn.ts';
+import { toCanonicalEdn, EdnSet, EdnKeyword, EdnNumeral, readEdn } from '../../trace/exchange/edn.ts';
 import type { Edn } from '../../trace/exchange/edn.ts';
 import type { Value } from '../model/linearizability/operation.ts';
 
@@ -15,13 +15,13 @@ const LOOKS_LIKE_EDN = /^(?:[:"#[{(\\]|[+-]?\d|(?:nil|true|false)$)/;
  */
 export function toModelValue(value: Edn): Value {
   if (value === null || typeof value === 'number' || typeof value === 'boolean') return value;
-  if (typeof value === 'string') return LOOKS_LIKE_EDN.test(value) ? canonicalEdn(value) : value;
+  if (typeof value === 'string') return LOOKS_LIKE_EDN.test(value) ? toCanonicalEdn(value) : value;
   if (value instanceof EdnKeyword) return `:${value.name}`;
-  return value instanceof EdnNumeral ? value.text : canonicalEdn(value);
+  return value instanceof EdnNumeral ? value.text : toCanonicalEdn(value);
 }
 
 /** Returns the elements of a list or set, or undefined for other values. `nil` counts as empty. */
-export function elementsOf(value: Edn): readonly Value[] | undefined {
+export function toModelValueList(value: Edn): readonly Value[] | undefined {
   if (value === null) return [];
   if (value instanceof EdnSet) return value.items.map(toModelValue);
   return Array.isArray(value) ? value.map(toModelValue) : undefined;

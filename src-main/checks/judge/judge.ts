@@ -8,7 +8,7 @@ import { Worker } from 'node:worker_threads';
 import type { Model } from '../model/linearizability/model.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
 import { findLinearization, type SearchResult, type SearchVerdict } from '../model/linearizability/search.ts';
-import type { SearchDone, SearchTask } from './search-messages.ts';
+import type { SearchTaskResult, SearchTask } from './search-messages.ts';
 
 export interface SearchLimits {
   /** The total time limit. Objects that are still undecided when it expires are reported as unknown. */
@@ -153,7 +153,7 @@ function searchInWorkers(
     for (let at = 0; at < count; at++) {
       const worker = new Worker(workerFile());
       workers.push(worker);
-      worker.on('message', ({ task, result }: SearchDone) => {
+      worker.on('message', ({ task, result }: SearchTaskResult) => {
         running--;
         const object = objects[task];
         if (object !== undefined) judged.push({ ...object, result });

@@ -13,7 +13,7 @@ export interface SearchTask {
   readonly cacheBytesMax: number;
 }
 
-export interface SearchDone {
+export interface SearchTaskResult {
   readonly task: number;
   readonly result: SearchResult;
 }

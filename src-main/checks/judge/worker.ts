@@ -2,7 +2,7 @@
 import { parentPort } from 'node:worker_threads';
 import { findModel } from '../model/linearizability/models/index.ts';
 import { findLinearization } from '../model/linearizability/search.ts';
-import type { SearchDone, SearchTask } from './search-messages.ts';
+import type { SearchTaskResult, SearchTask } from './search-messages.ts';
 
 parentPort?.on(
   'message',
@@ -13,6 +13,6 @@ parentPort?.on(
       isOver: () => Date.now() > untilMs,
       cacheBytesMax,
     });
-    parentPort?.postMessage({ task, result } satisfies SearchDone);
+    parentPort?.postMessage({ task, result } satisfies SearchTaskResult);
   },
 );

@@ -1,7 +1,7 @@
 /** The messages between the supervisor and the process that checks a live run. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/rows.ts';
-import type { ProtocolFacts } from '../model/rule.ts';
+import type { ProtocolSettings } from '../model/rule.ts';
 import type { RuleStatus } from './run-checks.ts';
 
 export interface LiveCheckRequest {
@@ -12,10 +12,10 @@ export interface LiveCheckRequest {
    * checker's findings cover the deleted part.
    */
   spoolFolder: string;
-  facts: ProtocolFacts;
+  facts: ProtocolSettings;
 }
 
-export type ToLiveChecker =
+export type MessageToLiveChecker =
   | LiveCheckRequest
   /** All sources have ended. The checker reads the remaining events, sends `finished` and exits. */
   | { kind: 'finish' };
@@ -30,7 +30,7 @@ export interface LiveCheckStatus {
   behindMs: number;
 }
 
-export type FromLiveChecker =
+export type MessageFromLiveChecker =
   /** Sent at least once per second, and sooner if there is a new finding. */
   | { kind: 'standing'; standing: LiveCheckStatus; findings: readonly NewFinding[] }
   /** The last message before the checker exits. */

@@ -3,9 +3,9 @@
  * blocks the run and can be killed safely.
  */
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import type { LiveCheckRequest, FromLiveChecker, LiveCheckStatus } from './live-check-messages.ts';
-import { RunChecks } from './run-checks.ts';
-import { SpooledEvents } from './spooled-events.ts';
+import type { LiveCheckRequest, MessageFromLiveChecker, LiveCheckStatus } from './live-check-messages.ts';
+import { IncrementalRunChecker } from './run-checks.ts';
+import { SpooledEventReader } from './spooled-events.ts';
 
 /**
  * The interval between polls of the spools. An event becomes available two polls after it happens. If the
@@ -16,9 +16,9 @@ const BEHIND_MS = 4 * POLL_MS;
 const REPORT_MS = 1_000;
 
 export class LiveChecker {
-  readonly #events: SpooledEvents;
-  readonly #checks: RunChecks;
-  readonly #send: (message: FromLiveChecker) => void;
+  readonly #events: SpooledEventReader;
+  readonly #checks: IncrementalRunChecker;
+  readonly #send: (message: MessageFromLiveChecker) => void;
   #reportedMs = -Infinity;
   #isEnding = false;
   #timer: NodeJS.Timeout | undefined;
@@ -28,9 +28,9 @@ export class LiveChecker {
    *
    * @throws If the spool folder cannot be read.
    */
-  constructor({ spoolFolder, facts }: LiveCheckRequest, send: (message: FromLiveChecker) => void) {
-    this.#checks = new RunChecks(facts);
-    this.#events = new SpooledEvents(spoolFolder, this.#checks);
+  constructor({ spoolFolder, facts }: LiveCheckRequest, send: (message: MessageFromLiveChecker) => void) {
+    this.#checks = new IncrementalRunChecker(facts);
+    this.#events = new SpooledEventReader(spoolFolder, this.#checks);
     this.#send = send;
     this.#poll();
   }

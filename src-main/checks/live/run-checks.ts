@@ -4,18 +4,18 @@
  */
 import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../../trace/model/events.ts';
-import { eventId } from '../../trace/model/events.ts';
+import { formatEventId } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/rows.ts';
-import { createChecks, type Checks, type RuleReport } from '../model/checks.ts';
+import { createInvariantChecker, type InvariantChecker, type RuleReport } from '../model/checks.ts';
 import type { EventRef } from '../model/finding.ts';
-import { LINEARIZABILITY } from '../model/rule-book.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../model/rule-book.ts';
 import { explainCoverageGap } from '../model/rule-needs.ts';
-import type { ProtocolFacts } from '../model/rule.ts';
-import { WindowedHistory, type HistoryFinding } from '../model/linearizability/windowed-history.ts';
+import type { ProtocolSettings } from '../model/rule.ts';
+import { IncrementalHistoryChecker, type HistoryFinding } from '../model/linearizability/windowed-history.ts';
 import { InheritedState } from './inherited-state.ts';
-import type { WantedEvents } from './spooled-events.ts';
+import type { CheckedEventFilter } from './spooled-events.ts';
 
-/** The current status of a rule. `rule` is an id from {@link RULE_BOOK}, or `linearizability`. */
+/** The current status of a rule. `rule` is an id from {@link RULE_DEFINITIONS}, or `linearizability`. */
 export type RuleStatus = Omit<RuleReport, 'rule'> & { readonly rule: string };
 
 const WINDOW = { callsAtOnce: 1_000, callsMax: 50_000, openMax: 256 };
@@ -24,20 +24,20 @@ const SEARCH_BYTES_MAX = 64 * 1024 * 1024;
 /** The maximum number of linearizability findings to keep. Further findings add little. */
 const FINDINGS_MAX = 16;
 
-export class RunChecks implements WantedEvents {
+export class IncrementalRunChecker implements CheckedEventFilter {
   readonly kinds: ReadonlySet<EventKind>;
   readonly evidence: readonly string[];
-  readonly #checks: Checks;
-  readonly #history: WindowedHistory;
+  readonly #checks: InvariantChecker;
+  readonly #history: IncrementalHistoryChecker;
   readonly #before: InheritedState;
   readonly #coverage: Coverage;
   #historyFindings: NewFinding[] = [];
   #reportedCount = 0;
 
-  constructor(facts: ProtocolFacts) {
+  constructor(facts: ProtocolSettings) {
     const { clientSessions, coverage = FULL_COVERAGE } = facts;
     this.#coverage = coverage;
-    this.#checks = createChecks({ facts });
+    this.#checks = createInvariantChecker({ facts });
     this.evidence = this.#checks.evidence;
     this.kinds = new Set<EventKind>([...this.#checks.kinds, 'invoke', 'complete', 'inherited', 'operator']);
     this.#before = new InheritedState(clientSessions);
@@ -45,7 +45,7 @@ export class RunChecks implements WantedEvents {
       const untilMs = performance.now() + SEARCH_MS_MAX;
       return { isOver: () => performance.now() > untilMs, cacheBytesMax: SEARCH_BYTES_MAX };
     };
-    this.#history = new WindowedHistory({ ...WINDOW, budget }, (finding) => this.#note(finding));
+    this.#history = new IncrementalHistoryChecker({ ...WINDOW, budget }, (finding) => this.#note(finding));
   }
 
   wants(payload: EventPayload): boolean {
@@ -79,10 +79,14 @@ export class RunChecks implements WantedEvents {
   /** The current status of every rule. */
   get standings(): readonly RuleStatus[] {
     const { checked, violations } = this.#history;
-    const doubt = this.#history.doubt ?? explainCoverageGap(LINEARIZABILITY, this.#coverage, checked);
+    const doubt =
+      this.#history.doubt ?? explainCoverageGap(LINEARIZABILITY_CHECK_ID, this.#coverage, checked);
     const verdict = violations > 0 ? 'violated' : doubt === undefined ? 'holds' : 'unknown';
     const reason = verdict === 'unknown' && doubt !== undefined ? { reason: doubt } : {};
-    return [...this.#checks.reports, { rule: LINEARIZABILITY, verdict, checked, violations, ...reason }];
+    return [
+      ...this.#checks.reports,
+      { rule: LINEARIZABILITY_CHECK_ID, verdict, checked, violations, ...reason },
+    ];
   }
 
   get keys(): number {
@@ -105,8 +109,8 @@ export class RunChecks implements WantedEvents {
       .sort((a, b) => a.atNs - b.atNs);
     const last: EventRef | undefined = seen.at(-1);
     if (last === undefined) return;
-    const event = eventId(last);
-    const events = [...new Set(seen.map(eventId))];
-    this.#historyFindings.push({ rule: LINEARIZABILITY, atNs: last.atNs, event, text, events });
+    const event = formatEventId(last);
+    const events = [...new Set(seen.map(formatEventId))];
+    this.#historyFindings.push({ rule: LINEARIZABILITY_CHECK_ID, atNs: last.atNs, event, text, events });
   }
 }

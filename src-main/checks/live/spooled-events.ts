@@ -12,7 +12,7 @@ import type { SpooledEvent } from '../../trace/spool/reader.ts';
  * Selects the events to parse. Most events are irrelevant to the rules, and parsing an event costs more than
  * reading it.
  */
-export interface WantedEvents {
+export interface CheckedEventFilter {
   readonly kinds: ReadonlySet<EventKind>;
   /** The message types that the rules inspect. */
   readonly evidence: readonly string[];
@@ -21,9 +21,9 @@ export interface WantedEvents {
 
 const KIND = '{"kind":"';
 
-export class SpooledEvents {
+export class SpooledEventReader {
   readonly #spools: SpoolFolder;
-  readonly #wanted: WantedEvents;
+  readonly #wanted: CheckedEventFilter;
   /** The message types that the rules inspect, as JSON strings. */
   readonly #evidence: readonly string[];
   /**
@@ -32,7 +32,7 @@ export class SpooledEvents {
   readonly #newestNs = new Map<string, Nanoseconds>();
   #gaps = 0;
 
-  constructor(folder: string, wanted: WantedEvents) {
+  constructor(folder: string, wanted: CheckedEventFilter) {
     this.#spools = new SpoolFolder(folder, new Map());
     this.#wanted = wanted;
     this.#evidence = wanted.evidence.map((type) => JSON.stringify(type));

@@ -4,7 +4,7 @@
  */
 import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage.ts';
 import type {
-  EventHead,
+  EventHeader,
   EventKind,
   EventPayload,
   Nanoseconds,
@@ -12,24 +12,24 @@ import type {
 } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../../trace/model/protocols.ts';
-import { KnownNodes } from './known-nodes.ts';
+import { NodeStateTracker } from './known-nodes.ts';
 import { CommittedSequence } from './committed-sequence.ts';
-import { CreatedEntries } from './created-entries.ts';
-import { Findings } from './finding.ts';
+import { CreatedEntryStore } from './created-entries.ts';
+import { FindingCollector } from './finding.ts';
 import type { Finding } from './finding.ts';
-import { Liveness } from './replicated-log/liveness.ts';
+import { LivenessRule } from './replicated-log/liveness.ts';
 import type { StablePhase } from './replicated-log/liveness.ts';
-import { StaleReads } from './replicated-log/stale-reads.ts';
+import { StaleReadsRule } from './replicated-log/stale-reads.ts';
 import { PROTOCOL_RULES } from './protocol-rules.ts';
-import { ReplayedValues } from './replayed-values.ts';
+import { KeyValueReplayer } from './replayed-values.ts';
 import { RULE_IDS } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
 import { explainCoverageGap, describeMissingEvidence } from './rule-needs.ts';
-import type { RuleHandlers, ProtocolFacts, Rule, RuleContext } from './rule.ts';
-import type { Staleness } from './staleness.ts';
+import type { RuleHandlers, ProtocolSettings, InvariantRule, RuleContext } from './rule.ts';
+import type { StaleReadStatistics } from './staleness.ts';
 
-export interface ChecksOptions {
-  readonly facts: ProtocolFacts;
+export interface InvariantCheckerOptions {
+  readonly facts: ProtocolSettings;
   /**
    * The rules to check. The default is every rule that applies to `facts`, plus `liveness` once a stable
    * phase is declared.
@@ -55,24 +55,24 @@ export interface RuleReport {
   readonly reason?: string;
 }
 
-type Handler = (event: EventPayload, at: EventHead) => void;
+type Handler = (event: EventPayload, at: EventHeader) => void;
 
 /**
  * Creates the invariant checker for a run.
  *
  * @throws RangeError if a requested rule does not apply to the run's protocol and options.
  */
-export function createChecks(options: ChecksOptions): Checks {
-  return new Checks(options);
+export function createInvariantChecker(options: InvariantCheckerOptions): InvariantChecker {
+  return new InvariantChecker(options);
 }
 
-export class Checks {
+export class InvariantChecker {
   readonly #watch: CheckContext;
-  readonly #rules: readonly Rule[];
+  readonly #rules: readonly InvariantRule[];
   /** The rules for which the trace records enough evidence. Other rules receive no events. */
-  readonly #judged: readonly Rule[];
-  readonly #staleReads: StaleReads;
-  readonly #liveness: Liveness;
+  readonly #judged: readonly InvariantRule[];
+  readonly #staleReads: StaleReadsRule;
+  readonly #liveness: LivenessRule;
   readonly #livenessWanted: boolean;
   readonly #handlers: ReadonlyMap<EventKind, readonly Handler[]>;
   /** The event kinds that at least one rule inspects. Callers can skip all other events. */
@@ -81,13 +81,13 @@ export class Checks {
   readonly evidence: readonly string[];
   #finished = false;
 
-  constructor({ facts, rules }: ChecksOptions) {
+  constructor({ facts, rules }: InvariantCheckerOptions) {
     if (rules?.includes('exactly-once') === true && !facts.clientSessions)
       throw new RangeError('The exactly-once rule requires client sessions, which are disabled');
     this.#watch = new CheckContext(facts);
-    const values = new ReplayedValues(this.#watch);
-    this.#staleReads = new StaleReads(this.#watch, values);
-    this.#liveness = new Liveness(this.#watch);
+    const values = new KeyValueReplayer(this.#watch);
+    this.#staleReads = new StaleReadsRule(this.#watch, values);
+    this.#liveness = new LivenessRule(this.#watch);
     this.#livenessWanted = rules?.includes('liveness') === true;
     const wanted = new Set(rules ?? RULE_IDS.filter((id) => id !== 'exactly-once' || facts.clientSessions));
     const protocol = PROTOCOL_RULES[facts.protocol ?? 'raft'];
@@ -111,7 +111,7 @@ export class Checks {
   }
 
   /** Staleness statistics for stale reads, or null if there were no stale reads. */
-  get staleness(): Staleness | null {
+  get staleness(): StaleReadStatistics | null {
     return this.#staleReads.log.staleness;
   }
 
@@ -132,7 +132,7 @@ export class Checks {
   }
 
   /** Like {@link feed}, for callers that have the payload and the header as separate objects. */
-  feedParts(event: EventPayload, at: EventHead): void {
+  feedParts(event: EventPayload, at: EventHeader): void {
     const watch = this.#watch;
     if (watch.unsettled.length > 0 && at.atNs > (watch.lastEvent?.atNs ?? 0)) watch.settle();
     watch.lastEvent = at;
@@ -169,11 +169,11 @@ export class Checks {
     return this.#rules.filter((rule) => this.#isActive(rule)).map((rule) => this.#report(rule));
   }
 
-  #isActive(rule: Rule): boolean {
+  #isActive(rule: InvariantRule): boolean {
     return rule !== this.#liveness || this.#livenessWanted || this.#liveness.isAsked;
   }
 
-  #report({ id, checked, lostWrites }: Rule): RuleReport {
+  #report({ id, checked, lostWrites }: InvariantRule): RuleReport {
     const violations = this.#watch.findings.count(id);
     const reason = this.#watch.doubts.get(id) ?? explainCoverageGap(id, this.#watch.coverage, checked);
     const lost = lostWrites === undefined ? undefined : { lostWrites };
@@ -200,27 +200,27 @@ export class Checks {
 }
 
 class CheckContext implements RuleContext {
-  readonly facts: ProtocolFacts;
+  readonly facts: ProtocolSettings;
   readonly coverage: Coverage;
   readonly words: ProtocolVocabulary;
-  readonly cluster = new KnownNodes();
+  readonly cluster = new NodeStateTracker();
   readonly sequence = new CommittedSequence(this.cluster);
-  readonly created = new CreatedEntries();
-  readonly findings: Findings;
+  readonly created = new CreatedEntryStore();
+  readonly findings: FindingCollector;
   readonly doubts = new Map<RuleId, string>();
-  readonly unsettled: Rule[] = [];
-  lastEvent: EventHead | undefined;
+  readonly unsettled: InvariantRule[] = [];
+  lastEvent: EventHeader | undefined;
   hasGaps = false;
 
-  constructor(facts: ProtocolFacts) {
+  constructor(facts: ProtocolSettings) {
     const { protocol = 'raft', coverage = FULL_COVERAGE } = facts;
     this.facts = facts;
     this.coverage = coverage;
     this.words = getVocabulary(protocol);
-    this.findings = new Findings(protocol);
+    this.findings = new FindingCollector(protocol);
   }
 
-  settleLater(rule: Rule): void {
+  settleLater(rule: InvariantRule): void {
     if (!this.unsettled.includes(rule)) this.unsettled.push(rule);
   }
 

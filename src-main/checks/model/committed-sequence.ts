@@ -3,11 +3,11 @@
  * committed it, and any conflicting commits.
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
-import type { KnownNodes } from './known-nodes.ts';
+import type { NodeStateTracker } from './known-nodes.ts';
 import type { EventRef } from './finding.ts';
-import type { EventHead } from '../../trace/model/events.ts';
+import type { EventHeader } from '../../trace/model/events.ts';
 import { toEventRef } from './finding.ts';
-import { LogRuns, UNKNOWN_TERM, findFirstTermMismatch } from './log-runs.ts';
+import { LogTermRanges, UNKNOWN_TERM, findFirstTermMismatch } from './log-runs.ts';
 import type { PayloadOf, RuleHandlers } from './rule.ts';
 
 /** Two different entries committed at one index. */
@@ -31,8 +31,8 @@ interface Extension {
 const EXTENSIONS_MAX = 32_768;
 
 export class CommittedSequence {
-  readonly #cluster: KnownNodes;
-  readonly #terms = new LogRuns();
+  readonly #cluster: NodeStateTracker;
+  readonly #terms = new LogTermRanges();
   #extensions: Extension[] = [];
   /** The index of the last entry whose commit event has been discarded. */
   #forgottenTo: LogIndex = 0;
@@ -45,7 +45,7 @@ export class CommittedSequence {
    */
   readonly skipped = new Set<LogIndex>();
 
-  constructor(cluster: KnownNodes) {
+  constructor(cluster: NodeStateTracker) {
     this.#cluster = cluster;
   }
 
@@ -89,7 +89,7 @@ export class CommittedSequence {
     return this.committedBy(Math.max(index, this.#forgottenTo) + 1);
   }
 
-  #commit(event: PayloadOf<'commit'>, at: EventHead): void {
+  #commit(event: PayloadOf<'commit'>, at: EventHeader): void {
     const node = this.#cluster.node(at.source);
     const { from, to } = event;
     const known = this.lastIndex;
@@ -101,14 +101,14 @@ export class CommittedSequence {
     if (to > known) this.#extend(event, at, node.log, known + 1);
   }
 
-  #compare(at: EventHead, log: LogRuns, from: LogIndex, to: LogIndex): void {
+  #compare(at: EventHeader, log: LogTermRanges, from: LogIndex, to: LogIndex): void {
     const index = findFirstTermMismatch(this.#terms, log, from, to);
     if (index === undefined) return;
     const term = this.#terms.termAt(index);
     this.conflicts.push({ index, term, otherTerm: log.termAt(index), to, other: toEventRef(at) });
   }
 
-  #extend(event: PayloadOf<'commit'>, at: EventHead, log: LogRuns, first: LogIndex): void {
+  #extend(event: PayloadOf<'commit'>, at: EventHeader, log: LogTermRanges, first: LogIndex): void {
     const { to } = event;
     for (let index = first; index <= to;) {
       const last = Math.min(log.runEndAt(index), to);

@@ -1,7 +1,7 @@
 /** Tracks the contents of log entries, as reported by the leaders that created them. */
 import type { LogIndex, OperationId, Term } from '../../consensus/replica.ts';
 import type { EventRef } from './finding.ts';
-import type { EventHead } from '../../trace/model/events.ts';
+import type { EventHeader } from '../../trace/model/events.ts';
 import { toEventRef } from './finding.ts';
 import type { PayloadOf, RuleHandlers } from './rule.ts';
 
@@ -26,7 +26,7 @@ const ENTRIES_MAX = 32_768;
  * Stores entries by index and term. That pair identifies an entry permanently, because only the leader of a
  * term or ballot creates entries in it (Raft §5.3). In a long run only the newest entries are kept.
  */
-export class CreatedEntries {
+export class CreatedEntryStore {
   readonly #byTerm = new Map<Term, EntryBatch[]>();
   /** The configuration entries, in creation order. */
   readonly configurations: { readonly index: LogIndex; readonly term: Term; readonly by: EventRef }[] = [];
@@ -66,7 +66,7 @@ export class CreatedEntries {
     return creation?.entries[index - creation.first];
   }
 
-  #take(event: PayloadOf<'append' | 'accept' | 'inherited'>, at: EventHead): void {
+  #take(event: PayloadOf<'append' | 'accept' | 'inherited'>, at: EventHeader): void {
     const { first, last, term, entries } = event;
     if (entries === undefined) return;
     const by = toEventRef(at);
@@ -75,7 +75,7 @@ export class CreatedEntries {
     if (creations === undefined) this.#byTerm.set(term, [creation]);
     else creations.push(creation);
     for (let at = 0; at < entries.length; at++) {
-      if (isConfiguration(entries[at])) this.configurations.push({ index: first + at, term, by });
+      if (isConfigurationEntry(entries[at])) this.configurations.push({ index: first + at, term, by });
     }
     this.#highest = Math.max(this.#highest, last);
     this.#count += entries.length;
@@ -98,6 +98,6 @@ export class CreatedEntries {
  * True for a configuration entry. Client commands have an id and no-ops have no data, so any other entry is a
  * configuration.
  */
-export function isConfiguration(entry: CreatedEntry | undefined): boolean {
+export function isConfigurationEntry(entry: CreatedEntry | undefined): boolean {
   return entry !== undefined && entry.id === undefined && entry.data !== '';
 }

@@ -47,12 +47,12 @@ export function splitByRule<F extends { readonly rule: string }>(findings: reado
 }
 
 /** Describes the findings that are omitted from a list, such as `3 more findings of this rule`. */
-export function describeRepeats(count: number): string {
+export function describeOmittedFindings(count: number): string {
   return `${count} more ${count === 1 ? 'finding' : 'findings'} of this rule`;
 }
 
 /** The heading above the findings that follow the first one of a group. */
-export const RELATED_FINDINGS = 'Related findings, probably with the same cause';
+export const RELATED_FINDINGS_HEADING = 'Related findings, probably with the same cause';
 
 function areRelated(earlier: GroupableFinding, later: GroupableFinding): boolean {
   return (

@@ -1,6 +1,6 @@
 /** Findings, and lightweight references to the events that they cite. */
-import { eventId } from '../../trace/model/events.ts';
-import type { EventHead, EventId, Nanoseconds } from '../../trace/model/events.ts';
+import { formatEventId } from '../../trace/model/events.ts';
+import type { EventHeader, EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { describeRule } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
@@ -18,17 +18,17 @@ export interface Finding {
 }
 
 /** The identity and timestamp of an event. */
-export type EventRef = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
+export type EventRef = Pick<EventHeader, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
 /** Copies the identifying fields, so that holding the reference does not retain the whole event. */
-export function toEventRef({ source, incarnation, seq, atNs }: EventHead): EventRef {
+export function toEventRef({ source, incarnation, seq, atNs }: EventHeader): EventRef {
   return { source, incarnation, seq, atNs };
 }
 
 /** The maximum number of findings to keep per rule. Further findings add little. */
 const FINDINGS_MAX = 16;
 
-export class Findings {
+export class FindingCollector {
   readonly all: Finding[] = [];
   readonly #counts = new Map<RuleId, number>();
   readonly #protocol: ProtocolId;
@@ -52,10 +52,10 @@ export class Findings {
     const count = this.count(rule) + 1;
     this.#counts.set(rule, count);
     if (count > FINDINGS_MAX) return;
-    const event = eventId(at);
+    const event = formatEventId(at);
     const events: EventId[] = [];
     for (const other of others) {
-      const id = other === undefined ? event : eventId(other);
+      const id = other === undefined ? event : formatEventId(other);
       if (id !== event && !events.includes(id)) events.push(id);
     }
     events.push(event);

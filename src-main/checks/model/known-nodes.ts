@@ -1,12 +1,12 @@
 /** Tracks the state of every node from its events: role, commit index, configuration, log and disk. */
 import type { Configuration, LogIndex, NodeId, Role, StorageId, Term } from '../../consensus/replica.ts';
-import type { EventHead } from '../../trace/model/events.ts';
+import type { EventHeader } from '../../trace/model/events.ts';
 import type { EventRef } from './finding.ts';
 import { toEventRef } from './finding.ts';
-import { LogRuns, loadRuns } from './log-runs.ts';
+import { LogTermRanges, loadLogTermRanges } from './log-runs.ts';
 import type { PayloadOf, RuleHandlers } from './rule.ts';
 
-export interface NodeFacts {
+export interface TrackedNodeState {
   readonly id: NodeId;
   /** True if the node's start was recorded and none of its later events are missing. */
   known: boolean;
@@ -27,11 +27,11 @@ export interface NodeFacts {
   formerConfigurationSince: EventRef | undefined;
   storageId: StorageId | undefined;
   /** The replica's in-memory log. */
-  readonly log: LogRuns;
+  readonly log: LogTermRanges;
   /** The number of entries that the last append overwrote without a truncate event. */
   overwritten: number;
   /** The log as synced to disk. */
-  readonly disk: LogRuns;
+  readonly disk: LogTermRanges;
   /**
    * False until the disk contents are known. An external trace reveals them only through the node's replies.
    */
@@ -39,15 +39,15 @@ export interface NodeFacts {
   /** The latest event that reported the disk contents. */
   syncedBy: EventRef | undefined;
   /** The synced log on the node's previous disk, if the disk was replaced. */
-  formerDisk: LogRuns | undefined;
+  formerDisk: LogTermRanges | undefined;
   /** The log that the disk will hold once the write in progress is synced. */
-  readonly writing: LogRuns;
+  readonly writing: LogTermRanges;
   /** The version of `log` when the write in progress began, or -1 if there is none. */
   writingVersion: number;
 }
 
-export class KnownNodes {
-  readonly #nodes = new Map<NodeId, NodeFacts>();
+export class NodeStateTracker {
+  readonly #nodes = new Map<NodeId, TrackedNodeState>();
 
   readonly on: RuleHandlers = {
     'node-started': (event, at) => this.#start(event, at),
@@ -85,15 +85,15 @@ export class KnownNodes {
     },
   };
 
-  get nodes(): Iterable<NodeFacts> {
+  get nodes(): Iterable<TrackedNodeState> {
     return this.#nodes.values();
   }
 
-  find(id: NodeId): NodeFacts | undefined {
+  find(id: NodeId): TrackedNodeState | undefined {
     return this.#nodes.get(id);
   }
 
-  node(id: NodeId): NodeFacts {
+  node(id: NodeId): TrackedNodeState {
     let node = this.#nodes.get(id);
     if (node === undefined) {
       node = unknownNode(id);
@@ -103,11 +103,11 @@ export class KnownNodes {
   }
 
   /** Resets the node to the state that it read from disk. Unsynced data may be lost in a restart. */
-  #start(event: PayloadOf<'node-started'>, at: EventHead): void {
+  #start(event: PayloadOf<'node-started'>, at: EventHeader): void {
     const node = this.node(at.source);
     const { storageId, snapshot, configuration } = event;
     if (storageId !== undefined && node.storageId !== undefined && storageId !== node.storageId) {
-      node.formerDisk = new LogRuns();
+      node.formerDisk = new LogTermRanges();
       node.formerDisk.copy(node.disk);
     }
     node.known = true;
@@ -120,7 +120,7 @@ export class KnownNodes {
     node.configurationSince = node.roleSince;
     node.formerConfiguration = undefined;
     node.storageId = storageId;
-    loadRuns(node.log, event.log, snapshot, event.applied);
+    loadLogTermRanges(node.log, event.log, snapshot, event.applied);
     node.overwritten = 0;
     node.disk.copy(node.log);
     node.isDiskKnown = event.untold === undefined;
@@ -128,21 +128,21 @@ export class KnownNodes {
     node.writingVersion = -1;
   }
 
-  #enterRole(event: PayloadOf<'role'>, at: EventHead): void {
+  #enterRole(event: PayloadOf<'role'>, at: EventHeader): void {
     const node = this.node(at.source);
     node.role = event.to;
     node.term = event.term;
     node.roleSince = toEventRef(at);
   }
 
-  #install({ index, term, keepsBehind }: PayloadOf<'snapshot'>, at: EventHead): void {
+  #install({ index, term, keepsBehind }: PayloadOf<'snapshot'>, at: EventHeader): void {
     const node = this.node(at.source);
     if (keepsBehind === true) node.log.compact(index, term);
     else node.log.restart(index, term);
     node.commit = Math.max(node.commit, index);
   }
 
-  #configure(event: PayloadOf<'configuration'>, at: EventHead): void {
+  #configure(event: PayloadOf<'configuration'>, at: EventHeader): void {
     const node = this.node(at.source);
     node.formerConfiguration = node.configuration;
     node.formerConfigurationSince = node.configurationSince;
@@ -151,7 +151,7 @@ export class KnownNodes {
   }
 
   /** Starts a write. One transaction persists all changes that were made before it began. */
-  #write(node: NodeFacts): void {
+  #write(node: TrackedNodeState): void {
     node.writing.copy(node.log);
     node.writingVersion = node.log.version;
   }
@@ -161,7 +161,7 @@ export class KnownNodes {
    *
    * @param lastIndex The last log index that the disk reports. It may exclude compacted entries.
    */
-  #written(node: NodeFacts, lastIndex: LogIndex): void {
+  #written(node: TrackedNodeState, lastIndex: LogIndex): void {
     const { log, disk, writing, writingVersion } = node;
     const began = writingVersion !== -1;
     disk.copy(began ? writing : log);
@@ -174,7 +174,7 @@ export class KnownNodes {
   }
 }
 
-function unknownNode(id: NodeId): NodeFacts {
+function unknownNode(id: NodeId): TrackedNodeState {
   return {
     id,
     known: false,
@@ -188,13 +188,13 @@ function unknownNode(id: NodeId): NodeFacts {
     formerConfiguration: undefined,
     formerConfigurationSince: undefined,
     storageId: undefined,
-    log: new LogRuns(),
+    log: new LogTermRanges(),
     overwritten: 0,
-    disk: new LogRuns(),
+    disk: new LogTermRanges(),
     isDiskKnown: true,
     syncedBy: undefined,
     formerDisk: undefined,
-    writing: new LogRuns(),
+    writing: new LogTermRanges(),
     writingVersion: -1,
   };
 }

@@ -3,7 +3,7 @@
  * contains an entry.
  */
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
-import type { TermRun } from '../../consensus/status.ts';
+import type { SameTermEntryRange } from '../../consensus/status.ts';
 
 /** The term of an entry that is in the log, or was before a compaction, but whose term is not known. */
 export const UNKNOWN_TERM: Term = 0;
@@ -16,7 +16,7 @@ export const NO_ENTRY: Term = -1;
  * The terms of a log's entries. Entries up to `startIndex` are compacted and count as present. The ranges are
  * stored in flat arrays because the log is copied for every disk write.
  */
-export class LogRuns {
+export class LogTermRanges {
   startIndex: LogIndex = 0;
   startTerm: Term = UNKNOWN_TERM;
   lastIndex: LogIndex = 0;
@@ -122,7 +122,7 @@ export class LogRuns {
     this.version++;
   }
 
-  copy(other: LogRuns): void {
+  copy(other: LogTermRanges): void {
     const firsts = other.#firsts;
     const terms = other.#terms;
     this.#firsts.length = firsts.length;
@@ -165,8 +165,8 @@ export class LogRuns {
  * undefined if there is none.
  */
 export function findFirstTermMismatch(
-  left: LogRuns,
-  right: LogRuns,
+  left: LogTermRanges,
+  right: LogTermRanges,
   from: LogIndex,
   to: LogIndex,
 ): LogIndex | undefined {
@@ -182,9 +182,9 @@ export function findFirstTermMismatch(
 }
 
 /** Loads a log from the term ranges of a `node-started` event. */
-export function loadRuns(
-  log: LogRuns,
-  runs: readonly TermRun[],
+export function loadLogTermRanges(
+  log: LogTermRanges,
+  runs: readonly SameTermEntryRange[],
   snapshot: { readonly index: LogIndex; readonly term: Term } | undefined,
   applied: LogIndex,
 ): void {

@@ -1,32 +1,32 @@
 /** The rules that apply to each protocol. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
-import { AcknowledgedNeverLost } from './replicated-log/acknowledged-never-lost.ts';
-import { CommittedIsDurable } from './raft/committed-is-durable.ts';
+import { NoLostWritesRule } from './replicated-log/acknowledged-never-lost.ts';
+import { CommittedIsDurableRule } from './raft/committed-is-durable.ts';
 import { ConfigurationRule } from './raft/configuration.ts';
-import { ElectionSafety } from './replicated-log/election-safety.ts';
-import { ExactlyOnce } from './replicated-log/exactly-once.ts';
-import { LeaderAppendOnly } from './raft/leader-append-only.ts';
-import { LeaderCompleteness } from './raft/leader-completeness.ts';
-import { LeaseAndReadIndex } from './replicated-log/lease-and-read-index.ts';
-import { LogMatching } from './raft/log-matching.ts';
-import { Monotonic } from './replicated-log/monotonic.ts';
-import { StateMachineSafety } from './replicated-log/state-machine-safety.ts';
-import { VoteDurability } from './raft/vote-durability.ts';
-import { Acceptors } from './paxos/acceptors.ts';
-import { ChosenOnce } from './paxos/chosen-once.ts';
-import { LearnedWasChosen } from './paxos/learned-was-chosen.ts';
-import { OneValuePerBallot } from './paxos/one-value-per-ballot.ts';
-import { PromisesKept, slotOfPromise } from './paxos/promises-kept.ts';
-import { SafeValue } from './paxos/safe-value.ts';
-import type { ReplayedValues } from './replayed-values.ts';
-import type { Rule, RuleContext } from './rule.ts';
+import { ElectionSafetyRule } from './replicated-log/election-safety.ts';
+import { ExactlyOnceRule } from './replicated-log/exactly-once.ts';
+import { LeaderAppendOnlyRule } from './raft/leader-append-only.ts';
+import { LeaderCompletenessRule } from './raft/leader-completeness.ts';
+import { LeaseAndReadIndexRule } from './replicated-log/lease-and-read-index.ts';
+import { LogMatchingRule } from './raft/log-matching.ts';
+import { MonotonicityRule } from './replicated-log/monotonic.ts';
+import { StateMachineSafetyRule } from './replicated-log/state-machine-safety.ts';
+import { VoteDurabilityRule } from './raft/vote-durability.ts';
+import { AcceptorTracker } from './paxos/acceptors.ts';
+import { ChosenOnceRule } from './paxos/chosen-once.ts';
+import { LearnedValueWasChosenRule } from './paxos/learned-was-chosen.ts';
+import { OneValuePerBallotRule } from './paxos/one-value-per-ballot.ts';
+import { PromisesKeptRule, getPromiseSlot } from './paxos/promises-kept.ts';
+import { SafeValueRule } from './paxos/safe-value.ts';
+import type { KeyValueReplayer } from './replayed-values.ts';
+import type { InvariantRule, RuleContext } from './rule.ts';
 
 export interface ProtocolRules {
   /**
    * Creates the protocol's safety rules. The stale-read and liveness rules apply to every protocol and are
    * not included.
    */
-  safety(watch: RuleContext, values: ReplayedValues): readonly Rule[];
+  safety(watch: RuleContext, values: KeyValueReplayer): readonly InvariantRule[];
   /** The message types that the rules use as evidence. Callers can skip all other messages. */
   readonly evidence: readonly string[];
 }
@@ -34,53 +34,53 @@ export interface ProtocolRules {
 export const PROTOCOL_RULES: Readonly<Record<ProtocolId, ProtocolRules>> = {
   raft: {
     safety: (watch, values) => [
-      new ElectionSafety(watch),
-      new LeaderAppendOnly(watch),
-      new LogMatching(watch),
-      new LeaderCompleteness(watch),
-      new StateMachineSafety(watch),
-      new Monotonic(watch),
-      new VoteDurability(watch),
-      new CommittedIsDurable(watch),
+      new ElectionSafetyRule(watch),
+      new LeaderAppendOnlyRule(watch),
+      new LogMatchingRule(watch),
+      new LeaderCompletenessRule(watch),
+      new StateMachineSafetyRule(watch),
+      new MonotonicityRule(watch),
+      new VoteDurabilityRule(watch),
+      new CommittedIsDurableRule(watch),
       new ConfigurationRule(watch),
-      new ExactlyOnce(watch),
-      new AcknowledgedNeverLost(watch),
-      new LeaseAndReadIndex(watch, values),
+      new ExactlyOnceRule(watch),
+      new NoLostWritesRule(watch),
+      new LeaseAndReadIndexRule(watch, values),
     ],
     evidence: ['RequestVoteReply'],
   },
   paxos: {
     safety: (watch, values) => {
-      const acceptors = new Acceptors(watch);
+      const acceptors = new AcceptorTracker(watch);
       return [
-        new OneValuePerBallot(watch),
-        new PromisesKept(watch, acceptors),
-        new SafeValue(watch, acceptors),
-        new ChosenOnce(watch, acceptors),
-        new LearnedWasChosen(watch, acceptors),
-        new ElectionSafety(watch),
-        new StateMachineSafety(watch),
-        new Monotonic(watch),
-        new ExactlyOnce(watch),
-        new AcknowledgedNeverLost(watch),
-        new LeaseAndReadIndex(watch, values),
+        new OneValuePerBallotRule(watch),
+        new PromisesKeptRule(watch, acceptors),
+        new SafeValueRule(watch, acceptors),
+        new ChosenOnceRule(watch, acceptors),
+        new LearnedValueWasChosenRule(watch, acceptors),
+        new ElectionSafetyRule(watch),
+        new StateMachineSafetyRule(watch),
+        new MonotonicityRule(watch),
+        new ExactlyOnceRule(watch),
+        new NoLostWritesRule(watch),
+        new LeaseAndReadIndexRule(watch, values),
       ];
     },
     evidence: ['Prepare', 'Promise', 'Accepted', 'HeartbeatReply'],
   },
   'basic-paxos': {
     safety: (watch) => {
-      const acceptors = new Acceptors(watch);
+      const acceptors = new AcceptorTracker(watch);
       return [
-        new OneValuePerBallot(watch),
-        new PromisesKept(watch, acceptors, slotOfPromise),
-        new SafeValue(watch, acceptors),
-        new ChosenOnce(watch, acceptors),
-        new LearnedWasChosen(watch, acceptors),
-        new StateMachineSafety(watch),
-        new Monotonic(watch),
-        new ExactlyOnce(watch),
-        new AcknowledgedNeverLost(watch),
+        new OneValuePerBallotRule(watch),
+        new PromisesKeptRule(watch, acceptors, getPromiseSlot),
+        new SafeValueRule(watch, acceptors),
+        new ChosenOnceRule(watch, acceptors),
+        new LearnedValueWasChosenRule(watch, acceptors),
+        new StateMachineSafetyRule(watch),
+        new MonotonicityRule(watch),
+        new ExactlyOnceRule(watch),
+        new NoLostWritesRule(watch),
       ];
     },
     evidence: ['Prepare', 'Promise', 'Accepted'],

@@ -1,10 +1,10 @@
 /** Computes the value of each key at each index of the committed sequence by replaying the known commands. */
 import { applyCommand } from '../../consensus/kv/apply.ts';
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
-import type { KeyCommand } from '../../consensus/kv/command.ts';
+import type { KeyValueCommand } from '../../consensus/kv/command.ts';
 import type { LogIndex, OperationId } from '../../consensus/replica.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
-import type { CreatedEntries } from './created-entries.ts';
+import type { CreatedEntryStore } from './created-entries.ts';
 import { UNKNOWN_TERM } from './log-runs.ts';
 import { RecentMap } from './recent-map.ts';
 import type { RuleContext } from './rule.ts';
@@ -21,9 +21,9 @@ interface Versions {
 /** The minimum number of versions to keep per key. */
 const VERSIONS_MAX = 256;
 
-export class ReplayedValues {
+export class KeyValueReplayer {
   readonly #sequence: CommittedSequence;
-  readonly #created: CreatedEntries;
+  readonly #created: CreatedEntryStore;
   readonly #sessions: boolean;
   /** The index at which each operation first appears. */
   readonly #operations = new RecentMap<OperationId, LogIndex>();
@@ -80,7 +80,7 @@ export class ReplayedValues {
     if (!isBadCommand(command)) this.#run(command, index);
   }
 
-  #run(command: KeyCommand, index: LogIndex): void {
+  #run(command: KeyValueCommand, index: LogIndex): void {
     const { op, key } = command;
     if (op === 'get') return;
     if (op === 'cas') {

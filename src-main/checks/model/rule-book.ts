@@ -2,7 +2,7 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { hasBallots } from '../../trace/model/protocols.ts';
 
-export interface RuleText {
+export interface RuleDescription {
   readonly name: string;
   /** The property that the rule checks, in one sentence. */
   readonly says: string;
@@ -10,7 +10,7 @@ export interface RuleText {
   readonly source: string;
 }
 
-export const RULE_BOOK = {
+export const RULE_DEFINITIONS = {
   'election-safety': {
     name: 'Election safety',
     says: 'At most one leader is elected in each term.',
@@ -106,14 +106,14 @@ export const RULE_BOOK = {
     says: 'In a stable phase, the cluster commits within the time limit and then keeps its leader.',
     source: 'Raft §5.6',
   },
-} as const satisfies Record<string, RuleText>;
+} as const satisfies Record<string, RuleDescription>;
 
-export type RuleId = keyof typeof RULE_BOOK;
+export type RuleId = keyof typeof RULE_DEFINITIONS;
 
 /** The id under which linearizability results are reported alongside the rules. */
-export const LINEARIZABILITY = 'linearizability';
+export const LINEARIZABILITY_CHECK_ID = 'linearizability';
 
-export const RULE_IDS = Object.keys(RULE_BOOK) as readonly RuleId[];
+export const RULE_IDS = Object.keys(RULE_DEFINITIONS) as readonly RuleId[];
 
 const LEADER_RULES = ['election-safety', 'lease-and-read-index'] as const satisfies readonly RuleId[];
 const SLOT_RULES = [
@@ -142,7 +142,7 @@ export const PROTOCOL_SPECIFIC_RULES: Readonly<Record<ProtocolId, readonly RuleI
 /**
  * Returns the rules that apply to a protocol, in documentation order. An unknown protocol is treated as Raft.
  */
-export function rulesForProtocol(protocol: string): readonly RuleId[] {
+export function listRulesForProtocol(protocol: string): readonly RuleId[] {
   const ran = Object.hasOwn(PROTOCOL_SPECIFIC_RULES, protocol) ? protocol : 'raft';
   const own = PROTOCOL_SPECIFIC_RULES[ran as ProtocolId];
   const protocolSpecific = Object.values(PROTOCOL_SPECIFIC_RULES).flat();
@@ -150,7 +150,7 @@ export function rulesForProtocol(protocol: string): readonly RuleId[] {
 }
 
 /** The Paxos wording and sources for rules that Paxos shares with Raft. */
-const PAXOS_RULE_TEXTS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
+const PAXOS_RULE_TEXTS: Readonly<Partial<Record<RuleId, Omit<RuleDescription, 'name'>>>> = {
   'election-safety': { says: 'Each ballot has at most one leader.', source: 'Paxos Made Simple §2.5' },
   'state-machine-safety': {
     says: 'No two nodes apply different values in the same slot, even across restarts.',
@@ -175,7 +175,7 @@ const PAXOS_RULE_TEXTS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>
 };
 
 /** Returns the text of a rule in the terminology of the given protocol. */
-export function describeRule(id: RuleId, protocol: string): RuleText {
+export function describeRule(id: RuleId, protocol: string): RuleDescription {
   const text = hasBallots(protocol) ? PAXOS_RULE_TEXTS[id] : undefined;
-  return text === undefined ? RULE_BOOK[id] : { name: RULE_BOOK[id].name, ...text };
+  return text === undefined ? RULE_DEFINITIONS[id] : { name: RULE_DEFINITIONS[id].name, ...text };
 }

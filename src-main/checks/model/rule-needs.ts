@@ -1,8 +1,8 @@
 /** The evidence that each rule needs from a trace. Without it, the verdict of the rule is unknown. */
 import { formatAspectList, type CoverageAspect, type Coverage } from '../../trace/model/coverage.ts';
-import type { LINEARIZABILITY, RuleId } from './rule-book.ts';
+import type { LINEARIZABILITY_CHECK_ID, RuleId } from './rule-book.ts';
 
-type CheckId = RuleId | typeof LINEARIZABILITY;
+type CheckId = RuleId | typeof LINEARIZABILITY_CHECK_ID;
 
 export const REQUIRED_EVIDENCE: Readonly<Record<CheckId, readonly CoverageAspect[]>> = {
   'election-safety': ['roles', 'terms'],

@@ -1,45 +1,45 @@
 /** The interface that every rule implements, and the shared state that rules can read. */
-import type { Quorums } from '../../consensus/paxos/options.ts';
+import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type {
-  EventHead,
+  EventHeader,
   EventKind,
   EventPayload,
   Nanoseconds,
-  Provenance,
+  EventProvenance,
   TraceEvent,
 } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';
-import type { KnownNodes, NodeFacts } from './known-nodes.ts';
+import type { NodeStateTracker, TrackedNodeState } from './known-nodes.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
-import type { CreatedEntries } from './created-entries.ts';
-import type { Findings } from './finding.ts';
+import type { CreatedEntryStore } from './created-entries.ts';
+import type { FindingCollector } from './finding.ts';
 import type { RuleId } from './rule-book.ts';
 
 export type EventOf<K extends EventKind> = Extract<TraceEvent, { readonly kind: K }>;
 
-export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }> & Provenance;
+export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }> & EventProvenance;
 
 /**
  * Event handlers by event kind. The payload and the header are separate arguments because, in a simulation,
  * merging them would take longer than most rules do.
  */
-export type RuleHandlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHead) => void };
+export type RuleHandlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHeader) => void };
 
 /** The settings of a run that determine which guarantees apply. */
-export interface ProtocolFacts {
+export interface ProtocolSettings {
   /** The default is Raft. */
   readonly protocol?: ProtocolId;
   /** True if the state machine deduplicates retried operations. If false, `exactly-once` is not checked. */
   readonly clientSessions: boolean;
   /** Paxos only. The default is a majority of the voters for each phase. */
-  readonly quorums?: Quorums;
+  readonly quorums?: QuorumSizes;
   /** What the trace records. The default is full coverage. */
   readonly coverage?: Coverage;
 }
 
-export interface Rule {
+export interface InvariantRule {
   readonly id: RuleId;
   readonly on: RuleHandlers;
   /**
@@ -68,20 +68,20 @@ export interface Rule {
  * here.
  */
 export interface RuleContext {
-  readonly facts: ProtocolFacts;
+  readonly facts: ProtocolSettings;
   readonly coverage: Coverage;
   /** The protocol's terminology, for the text of findings. */
   readonly words: ProtocolVocabulary;
-  readonly cluster: KnownNodes;
+  readonly cluster: NodeStateTracker;
   readonly sequence: CommittedSequence;
-  readonly created: CreatedEntries;
-  readonly findings: Findings;
+  readonly created: CreatedEntryStore;
+  readonly findings: FindingCollector;
   /** The most recently processed event. */
-  readonly lastEvent: EventHead | undefined;
+  readonly lastEvent: EventHeader | undefined;
   /** True if any node's events are missing. */
   readonly hasGaps: boolean;
   /** Schedules a call to the rule's `settle` after the last event with the current timestamp. */
-  settleLater(rule: Rule): void;
+  settleLater(rule: InvariantRule): void;
   /** Records that the rule lacked evidence and may have missed a violation. Only the first reason is kept. */
   markUnknown(rule: RuleId, reason: string): void;
 }
@@ -90,7 +90,7 @@ export interface RuleContext {
  * True if the node's tracked state is reliable. Otherwise marks the rule's verdict as unknown and returns
  * false.
  */
-export function requireKnownNode(watch: RuleContext, rule: RuleId, node: NodeFacts): boolean {
+export function requireKnownNode(watch: RuleContext, rule: RuleId, node: TrackedNodeState): boolean {
   if (!node.known) watch.markUnknown(rule, `the log of ${node.id} is unknown`);
   return node.known;
 }

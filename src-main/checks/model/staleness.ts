@@ -7,7 +7,7 @@ import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.t
 import { formatMilliseconds } from '../../trace/model/time-format.ts';
 
 /** The median and maximum lag of stale reads. An up-to-date read has a lag of 0. */
-export interface Staleness {
+export interface StaleReadStatistics {
   readonly answers: number;
   /** The median age of the oldest committed entry that a read did not reflect. */
   readonly medianMs: number;
@@ -23,7 +23,7 @@ export interface Staleness {
  */
 const KEPT_MAX = 65_536;
 
-export class StalenessLog {
+export class StalenessSampler {
   #answers = 0;
   #every = 1;
   #worstNs = 0;
@@ -41,7 +41,7 @@ export class StalenessLog {
   }
 
   /** The statistics, or null if no stale read was answered. */
-  get staleness(): Staleness | null {
+  get staleness(): StaleReadStatistics | null {
     if (this.#answers === 0) return null;
     return {
       answers: this.#answers,
@@ -58,7 +58,10 @@ function medianOf(values: readonly number[]): number {
 }
 
 /** Summarises the staleness in one sentence. */
-export function describeStaleness({ answers, ...behind }: Staleness, words: ProtocolVocabulary): string {
+export function describeStaleness(
+  { answers, ...behind }: StaleReadStatistics,
+  words: ProtocolVocabulary,
+): string {
   const { entry, entries, newestCommit } = words;
   const entriesText = (several: number): string => (several === 1 ? `1 ${entry}` : `${several} ${entries}`);
   const { medianMs, medianEntries, worstMs, worstEntries } = behind;

@@ -5,12 +5,12 @@
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { Finding } from './finding.ts';
-import type { Explanation } from './linearizability/explain.ts';
+import type { ViolationExplanation } from './linearizability/explain.ts';
 import type { WitnessReport } from './linearizability/witness.ts';
-import type { Staleness } from './staleness.ts';
+import type { StaleReadStatistics } from './staleness.ts';
 
 /** One of the events that prove a violation. */
-export interface Evidence {
+export interface EvidenceEvent {
   readonly id: EventId;
   readonly atNs: Nanoseconds;
   /** A one-sentence description of the event. */
@@ -19,7 +19,7 @@ export interface Evidence {
 
 export interface FindingWithEvidence extends Finding {
   /** Descriptions of the finding's `events`, omitting any that are not in the trace. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly EvidenceEvent[];
 }
 
 export interface RuleVerdict {
@@ -52,12 +52,12 @@ export interface LinearizabilityVerdict {
   /** The result of checking the history against the order in which the nodes applied it. */
   readonly witness: WitnessReport;
   /** The explanation for the first key found to be non-linearizable. */
-  readonly explanation: Explanation | null;
+  readonly explanation: ViolationExplanation | null;
   /** The invocations and returns that contradict each other, in time order. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly EvidenceEvent[];
 }
 
-export interface TraceCheck {
+export interface TraceCheckResult {
   /** The protocol of the run, which determines the terminology of the findings. */
   readonly protocol: string;
   /** What the trace records. A rule that needs other evidence is unknown. */
@@ -65,7 +65,7 @@ export interface TraceCheck {
   readonly rules: readonly RuleVerdict[];
   readonly linearizability: LinearizabilityVerdict;
   /** Staleness statistics for stale reads. Null if there were none or the statistics were not saved. */
-  readonly staleness: Staleness | null;
+  readonly staleness: StaleReadStatistics | null;
   /**
    * True if the run's events were partly discarded. The result then comes from the live checker and cannot be
    * recomputed.

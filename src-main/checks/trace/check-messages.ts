@@ -1,7 +1,7 @@
 /** The messages between the supervisor and the process that checks a trace. */
 import type { ModelOptions } from '../histories/interpret.ts';
 import type { SearchLimits } from '../judge/judge.ts';
-import type { CheckProgress, TraceCheck } from '../model/verdict.ts';
+import type { CheckProgress, TraceCheckResult } from '../model/verdict.ts';
 
 export interface CheckRequest {
   kind: 'check';
@@ -11,7 +11,7 @@ export interface CheckRequest {
   asked?: ModelOptions;
 }
 
-export type FromChecker =
+export type MessageFromChecker =
   | ({ kind: 'checking' } & CheckProgress)
-  | { kind: 'checked'; check: TraceCheck }
+  | { kind: 'checked'; check: TraceCheckResult }
   | { kind: 'failed'; error: string };

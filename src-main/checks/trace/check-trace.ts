@@ -1,37 +1,37 @@
 /** Checks a trace: the protocol's invariants and the linearizability of the client history. */
 import { formatEventTimestamp } from '../../trace/model/time-format.ts';
-import { createChecks } from '../model/checks.ts';
+import { createInvariantChecker } from '../model/checks.ts';
 import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
 import type { ModelOptions } from '../histories/interpret.ts';
-import { checkHistoryCalls, checkOperations } from '../histories/judge-history.ts';
-import type { Explanation } from '../model/linearizability/explain.ts';
+import { checkHistoryLinearizability, checkOperations } from '../histories/judge-history.ts';
+import type { ViolationExplanation } from '../model/linearizability/explain.ts';
 import { keyValueModel } from '../model/linearizability/models/register.ts';
-import { replayWitness } from '../model/linearizability/witness.ts';
-import { LINEARIZABILITY } from '../model/rule-book.ts';
+import { verifyWitnessOrder } from '../model/linearizability/witness.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../model/rule-book.ts';
 import { explainCoverageGap } from '../model/rule-needs.ts';
-import type { Staleness } from '../model/staleness.ts';
+import type { StaleReadStatistics } from '../model/staleness.ts';
 import type {
   CheckProgress,
-  Evidence,
+  EvidenceEvent,
   LinearizabilityVerdict,
   RuleVerdict,
-  TraceCheck,
+  TraceCheckResult,
 } from '../model/verdict.ts';
 import { DEFAULT_SEARCH_LIMITS, type SearchLimits } from '../judge/judge.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { EventDetail } from '../../trace/model/rows.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
-import { discardedUntilNs } from '../../trace/reader/discarded-range.ts';
+import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { toEventDetail, findEvent } from '../../trace/reader/queries/event-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../trace/reader/rows.ts';
 import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
 import { readOperations, type TraceOperations } from './operations.ts';
-import { readProtocolFacts } from './run-options.ts';
+import { readProtocolSettings } from './run-options.ts';
 import { readRecordedVerdicts } from './recorded-verdicts.ts';
 
-export type { TraceCheck } from '../model/verdict.ts';
+export type { TraceCheckResult } from '../model/verdict.ts';
 
 export interface CheckOptions {
   /** True for an external trace, whose contents are not trusted. */
@@ -51,7 +51,7 @@ interface TraceContents {
   readonly untilNs: Nanoseconds;
   /** The client operations, or a verdict on them if they cannot be checked from the trace. */
   readonly clients: TraceOperations | LinearizabilityVerdict | readonly HistoryCall[];
-  readonly staleness: Staleness | null;
+  readonly staleness: StaleReadStatistics | null;
   readonly isToldLive: boolean;
 }
 
@@ -66,15 +66,15 @@ const PROGRESS_MS = 200;
 export async function checkTrace(
   file: string,
   { foreign = false, limits = DEFAULT_SEARCH_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
-): Promise<TraceCheck> {
+): Promise<TraceCheckResult> {
   const startedMs = performance.now();
   const { clients, ...read } = readTrace(file, foreign, tell);
-  const cite = (explanation: Explanation): Evidence[] => callsIn(file, foreign, explanation);
+  const cite = (explanation: ViolationExplanation): EvidenceEvent[] => callsIn(file, foreign, explanation);
   const linearizability =
     'verdict' in clients ? clients : await linearizabilityOf(clients, asked, limits, tell, cite);
   const doubt =
     linearizability.verdict === 'linearizable'
-      ? explainCoverageGap(LINEARIZABILITY, read.coverage, linearizability.operations)
+      ? explainCoverageGap(LINEARIZABILITY_CHECK_ID, read.coverage, linearizability.operations)
       : undefined;
   return {
     ...read,
@@ -93,7 +93,7 @@ function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgres
   const { database, protocol, coverage } = trace;
   try {
     return database.transaction((): TraceContents => {
-      if (discardedUntilNs(database) === 0)
+      if (getDiscardedRangeEndNs(database) === 0)
         return {
           protocol,
           coverage,
@@ -135,7 +135,7 @@ function clientsOf(database: SqliteDatabase): TraceContents['clients'] {
 
 function notJudged(reason: string): LinearizabilityVerdict {
   const nothing = { model: null, keys: 0, operations: 0, ms: 0, explanation: null, evidence: [] };
-  return { ...nothing, verdict: 'unknown', reason, witness: replayWitness(keyValueModel, []) };
+  return { ...nothing, verdict: 'unknown', reason, witness: verifyWitnessOrder(keyValueModel, []) };
 }
 
 function invariantsOf(
@@ -144,8 +144,8 @@ function invariantsOf(
 ): Pick<TraceContents, 'rules' | 'events' | 'untilNs' | 'staleness'> {
   const { database } = trace;
   const untilNs = Number(database.prepare('SELECT duration_ns FROM run').pluck().get());
-  const checks = createChecks({
-    facts: readProtocolFacts(database),
+  const checks = createInvariantChecker({
+    facts: readProtocolSettings(database),
   });
   let events = 0;
   let reportedMs = performance.now();
@@ -171,14 +171,14 @@ function invariantsOf(
   return { rules, events, untilNs, staleness: checks.staleness };
 }
 
-function evidenceOf(trace: TraceConnection, events: readonly EventId[]): Evidence[] {
+function evidenceOf(trace: TraceConnection, events: readonly EventId[]): EvidenceEvent[] {
   return events.flatMap((id) => {
     const detail = findEvent(trace, id);
     return detail === null ? [] : [evidenceIn(detail)];
   });
 }
 
-function evidenceIn({ id, event, text }: EventDetail): Evidence {
+function evidenceIn({ id, event, text }: EventDetail): EvidenceEvent {
   return { id, atNs: event.atNs, text };
 }
 
@@ -186,7 +186,11 @@ function evidenceIn({ id, event, text }: EventDetail): Evidence {
  * Returns the invocations and returns of the contradicting operations, up to the return that rules out every
  * order.
  */
-function callsIn(file: string, foreign: boolean, { contradiction, failsAt }: Explanation): Evidence[] {
+function callsIn(
+  file: string,
+  foreign: boolean,
+  { contradiction, failsAt }: ViolationExplanation,
+): EvidenceEvent[] {
   const trace = new TraceConnection(file, { foreign });
   try {
     const find = trace.statement(
@@ -215,10 +219,10 @@ async function linearizabilityOf(
   asked: ModelOptions,
   limits: SearchLimits,
   tell: (progress: CheckProgress) => void,
-  cite: (explanation: Explanation) => readonly Evidence[],
+  cite: (explanation: ViolationExplanation) => readonly EvidenceEvent[],
 ): Promise<LinearizabilityVerdict> {
   const { placed } = 'placed' in clients ? clients : { placed: [] };
-  const witness = replayWitness(keyValueModel, placed);
+  const witness = verifyWitnessOrder(keyValueModel, placed);
   tell({ phase: 'orders', share: 0 });
   const judging = {
     limits,
@@ -232,7 +236,7 @@ async function linearizabilityOf(
   const { verdict, model, keys, operations, ms, reason, explanation } =
     'placed' in clients
       ? await checkOperations(keyValueModel, clients.operations, judging)
-      : await checkHistoryCalls(clients, asked, judging).catch(rethrowUnsupportedCall);
+      : await checkHistoryLinearizability(clients, asked, judging).catch(rethrowUnsupportedCall);
   return {
     verdict,
     model,

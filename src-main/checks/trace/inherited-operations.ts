@@ -16,7 +16,7 @@ const BEFORE_ALL = { invoked: -2, completed: -1 };
  * Returns the operations that produce the inherited state. Empty for a run that was not forked, or was only
  * replayed.
  */
-export function inheritedOperations(database: SqliteDatabase): Operation[] {
+export function readInheritedOperations(database: SqliteDatabase): Operation[] {
   const committed = committedBefore(database);
   if (committed === undefined) return [];
   const entries = new InheritedEntries();

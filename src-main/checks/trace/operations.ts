@@ -1,8 +1,8 @@
 /** Reads the client operations of a trace for the linearizability checker. */
 import type { Operation } from '../model/linearizability/operation.ts';
-import { inheritedOperations } from './inherited-operations.ts';
-import type { PlacedOperation } from '../model/linearizability/witness.ts';
-import { COMPARED_UNEQUAL } from '../../trace/exchange/history-line.ts';
+import { readInheritedOperations } from './inherited-operations.ts';
+import type { OperationInApplyOrder } from '../model/linearizability/witness.ts';
+import { CAS_MISMATCH_ERROR } from '../../trace/exchange/history-line.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
 interface Row {
@@ -25,7 +25,7 @@ export interface TraceOperations {
   /** The operations that must be linearizable. */
   readonly operations: readonly Operation[];
   /** The operations whose position in the state machine's apply order is known. */
-  readonly placed: readonly PlacedOperation[];
+  readonly placed: readonly OperationInApplyOrder[];
 }
 
 const CALLS: Readonly<Record<string, string>> = { get: 'read', put: 'write', delete: 'delete', cas: 'cas' };
@@ -37,8 +37,8 @@ export function readOperations(database: SqliteDatabase): TraceOperations {
       FROM operation WHERE invoked_ns IS NOT NULL ORDER BY invoked_ns`,
     )
     .iterate() as Iterable<Row>;
-  const operations: Operation[] = inheritedOperations(database);
-  const placed: PlacedOperation[] = [];
+  const operations: Operation[] = readInheritedOperations(database);
+  const placed: OperationInApplyOrder[] = [];
   for (const row of rows) {
     const operation = operationOf(row);
     if (operation === undefined) continue;
@@ -78,7 +78,7 @@ function operationOf(row: Row): Operation | undefined {
  * state machine. An imported history has no indexes, so the error text is used instead.
  */
 function comparedUnequal({ log_index, error }: Row): boolean {
-  return log_index !== null || error === COMPARED_UNEQUAL;
+  return log_index !== null || error === CAS_MISMATCH_ERROR;
 }
 
 function resultOf(call: string, outcome: string, result: string | null): string | boolean | null {

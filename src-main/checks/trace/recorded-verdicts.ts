@@ -6,8 +6,8 @@ import { EVENT_FIELD_SCHEMAS } from '../../trace/exchange/event-field-schemas.ts
 import { validateFields } from '../../trace/exchange/field-schema.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
 import { queryFindings } from '../../trace/reader/queries/overview.ts';
-import { LINEARIZABILITY, RULE_IDS, type RuleId } from '../model/rule-book.ts';
-import type { Evidence, LinearizabilityVerdict, RuleVerdict } from '../model/verdict.ts';
+import { LINEARIZABILITY_CHECK_ID, RULE_IDS, type RuleId } from '../model/rule-book.ts';
+import type { EvidenceEvent, LinearizabilityVerdict, RuleVerdict } from '../model/verdict.ts';
 
 type Verdict = Omit<Extract<TraceEvent, { kind: 'verdict' }>, keyof TraceEvent>;
 type RecordedRuleStatus = Verdict['rules'][number];
@@ -26,7 +26,7 @@ export interface RecordedVerdicts {
  */
 export function readRecordedVerdicts(
   trace: TraceConnection,
-  evidenceOf: (events: readonly EventId[]) => Evidence[],
+  evidenceOf: (events: readonly EventId[]) => EvidenceEvent[],
 ): RecordedVerdicts {
   const { rules, keys } = lastVerdict(trace);
   const found = queryFindings(trace).findings;
@@ -47,10 +47,10 @@ export function readRecordedVerdicts(
       reason: ofRule.length > 0 ? null : reason,
     };
   });
-  const ofClients = verdicts.find(({ id }) => id === LINEARIZABILITY);
+  const ofClients = verdicts.find(({ id }) => id === LINEARIZABILITY_CHECK_ID);
   const [flaw] = ofClients?.findings ?? [];
   return {
-    rules: verdicts.filter(({ id }) => id !== LINEARIZABILITY),
+    rules: verdicts.filter(({ id }) => id !== LINEARIZABILITY_CHECK_ID),
     linearizability: {
       verdict: WORDS[ofClients?.verdict ?? 'unknown'],
       model: 'kv',
@@ -81,6 +81,6 @@ function lastVerdict(trace: TraceConnection): Pick<Verdict, 'rules' | 'keys'> {
   const unknown = { verdict: 'unknown', checked: 0, violations: 0, reason: NO_VERDICT_REASON } as const;
   return {
     keys: 0,
-    rules: [...RULE_IDS, LINEARIZABILITY].map((rule): RecordedRuleStatus => ({ rule, ...unknown })),
+    rules: [...RULE_IDS, LINEARIZABILITY_CHECK_ID].map((rule): RecordedRuleStatus => ({ rule, ...unknown })),
   };
 }

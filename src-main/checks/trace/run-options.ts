@@ -1,12 +1,12 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
-import type { ProtocolFacts } from '../model/rule.ts';
+import type { ProtocolSettings } from '../model/rule.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import { readRunOptions, readRunProtocol, readRunQuorums } from '../../trace/run-row.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
 /** Reads the settings that determine which guarantees apply to the run. */
-export function readProtocolFacts(database: SqliteDatabase): ProtocolFacts {
+export function readProtocolSettings(database: SqliteDatabase): ProtocolSettings {
   return {
     protocol: readProtocol(database),
     clientSessions: usedClientSessions(database),

@@ -5,10 +5,10 @@
 import { formatBallot } from '../paxos/ballots.ts';
 import { sendChosenValues } from '../paxos/learner.ts';
 import { mayVote, recordRejection, sendWhenDurable, explainCannotVote } from '../paxos/learner-state.ts';
-import type { Accept, Prepare } from '../paxos/messages.ts';
+import type { AcceptMessage, PrepareMessage } from '../paxos/messages.ts';
 import { toAcceptedEntry } from '../paxos/slots.ts';
 import type { Message, Term } from '../replica.ts';
-import { accept, recordPromise, promiseFor } from './promises.ts';
+import { storeAcceptedValue, recordPromise, getPromisedBallot } from './promises.ts';
 import { preemptLowerBallot } from './proposer.ts';
 import type { BasicPaxosState } from './state.ts';
 
@@ -16,10 +16,10 @@ import type { BasicPaxosState } from './state.ts';
  * Phase 1b: promises not to accept lower ballots in this slot, and reports the value that it has accepted
  * there, if any.
  */
-export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
+export function handlePrepare(basic: BasicPaxosState, message: PrepareMessage): void {
   const { from: proposer, term: ballot, body } = message;
   const { from: slot } = body;
-  const promised = promiseFor(basic, slot);
+  const promised = getPromisedBallot(basic, slot);
   if (!mayVote(basic)) {
     reject(basic, message, promised, explainCannotVote(basic));
     return;
@@ -60,7 +60,7 @@ export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
 }
 
 /** Phase 2b: accepts the proposed value, unless the acceptor has promised a higher ballot. */
-export function handleAccept(basic: BasicPaxosState, message: Accept): void {
+export function handleAccept(basic: BasicPaxosState, message: AcceptMessage): void {
   const { from: proposer, term: ballot, body } = message;
   const [entry] = body.entries;
   if (entry === undefined || !mayVote(basic)) return;
@@ -69,7 +69,7 @@ export function handleAccept(basic: BasicPaxosState, message: Accept): void {
     sendChosenValues(basic, proposer, slot);
     return;
   }
-  const promised = promiseFor(basic, slot);
+  const promised = getPromisedBallot(basic, slot);
   if (!basic.rules.allowsBallot(ballot, promised)) {
     reject(
       basic,
@@ -81,7 +81,7 @@ export function handleAccept(basic: BasicPaxosState, message: Accept): void {
   }
   if (ballot > promised) basic.rules.raisePromise(basic, slot, ballot);
   preemptLowerBallot(basic, slot, ballot, `${proposer} sent an Accept with a higher ballot`);
-  accept(basic, entry, ballot);
+  storeAcceptedValue(basic, entry, ballot);
   const replyBody = { slots: [[slot, slot]] as const, round: body.round };
   basic.rules.sendAccepted(basic, {
     type: 'Accepted',

@@ -1,5 +1,5 @@
 /** The protocol definition of basic Paxos. */
-import { validatePaxosDiskReuse, votersNeeded } from '../paxos/options.ts';
+import { validatePaxosDiskReuse, countVotersNeededForProgress } from '../paxos/options.ts';
 import type { Protocol } from '../protocol-definition.ts';
 import { BASIC_PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
 import {
@@ -24,7 +24,7 @@ export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
     flaw: validateBasicPaxosOptions,
     validateChanges: validateBasicPaxosChanges,
     validateDiskReuse: validatePaxosDiskReuse,
-    votersNeeded,
+    votersNeeded: countVotersNeededForProgress,
   },
   bugs: BASIC_PAXOS_BUGS,
   refuses: BASIC_PAXOS_UNSUPPORTED_COMMANDS,

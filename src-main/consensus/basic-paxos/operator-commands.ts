@@ -1,7 +1,7 @@
 /** Operator commands for basic Paxos. Commands that need a leader are rejected. */
 import { PAXOS_UNSUPPORTED_COMMANDS } from '../paxos/operator-commands.ts';
 import { recordRejection } from '../paxos/learner-state.ts';
-import { snapshotOnRequest } from '../paxos/snapshot.ts';
+import { handleSnapshotCommand } from '../paxos/snapshot.ts';
 import { mergeOptionChanges } from '../protocol-definition.ts';
 import type { OperatorInput } from '../replica.ts';
 import { validateBasicPaxosChanges, type BasicPaxosOptionChanges } from './options.ts';
@@ -21,7 +21,7 @@ export const BASIC_PAXOS_UNSUPPORTED_COMMANDS = {
 export function handleOperatorCommand(basic: BasicPaxosState, command: OperatorInput): void {
   switch (command.kind) {
     case 'snapshot':
-      snapshotOnRequest(basic);
+      handleSnapshotCommand(basic);
       return;
     case 'set-options':
       changeOptions(basic, command.options);

@@ -4,16 +4,21 @@
  */
 import {
   validateLimits,
-  validateSessionChange,
+  validateClientSessionsChange,
   validateTimers,
-  LOG_DEFAULTS,
-  LOG_OPTION_SCHEMAS,
+  DEFAULT_REPLICATION_OPTIONS,
+  REPLICATION_OPTION_SCHEMAS,
   withoutUndefined,
-  type LogOptions,
+  type ReplicationOptions,
 } from '../log-options.ts';
 import type { OptionSchema } from '../option-schema.ts';
-import { validateQuorumChange, validateQuorums, QUORUMS_SCHEMA, type Quorums } from '../paxos/options.ts';
-import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-definition.ts';
+import {
+  validateQuorumChange,
+  validateQuorums,
+  QUORUM_SIZES_SCHEMA,
+  type QuorumSizes,
+} from '../paxos/options.ts';
+import { mergeOptionChanges, type OptionUpdates, type TimerSettings } from '../protocol-definition.ts';
 import type { Milliseconds } from '../replica.ts';
 
 const SHARED = [
@@ -25,15 +30,15 @@ const SHARED = [
   'snapshotKeepEntries',
   'snapshotChunkBytes',
   'clientSessions',
-] as const satisfies readonly (keyof LogOptions)[];
+] as const satisfies readonly (keyof ReplicationOptions)[];
 
 /** Basic Paxos has no elections. It uses the election timeout only as the timeout for a snapshot chunk. */
-export interface BasicPaxosOptions extends Timers, Pick<LogOptions, (typeof SHARED)[number]> {
+export interface BasicPaxosOptions extends TimerSettings, Pick<ReplicationOptions, (typeof SHARED)[number]> {
   /**
    * The quorum size of each phase. Only quorums of different phases must overlap (Howard, Malkhi and
    * Spiegelman, Flexible Paxos, 2016).
    */
-  readonly quorums: Quorums;
+  readonly quorums: QuorumSizes;
   /**
    * The maximum backoff after a ballot is preempted, doubled on each further preemption. Without backoff, two
    * proposers can preempt each other forever (Paxos Made Simple §2.4).
@@ -42,21 +47,21 @@ export interface BasicPaxosOptions extends Timers, Pick<LogOptions, (typeof SHAR
 }
 
 /** Options as the caller provides them. The timers are required, and the rest have defaults. */
-export type BasicPaxosOptionsInput = Timers & Partial<BasicPaxosOptions>;
+export type BasicPaxosOptionsInput = TimerSettings & Partial<BasicPaxosOptions>;
 
 const BACK_OFF_MS_MAX = 60_000;
 
-export const BASIC_PAXOS_DEFAULTS: Omit<BasicPaxosOptions, keyof Timers> = {
-  ...shared(LOG_DEFAULTS),
+export const BASIC_PAXOS_DEFAULTS: Omit<BasicPaxosOptions, keyof TimerSettings> = {
+  ...shared(DEFAULT_REPLICATION_OPTIONS),
   quorums: { prepare: 0, accept: 0 },
   backOffMs: 50,
 };
 
 export const BASIC_PAXOS_OPTION_SCHEMAS: Readonly<Record<keyof BasicPaxosOptions, OptionSchema>> = {
-  electionTimeoutMs: LOG_OPTION_SCHEMAS.electionTimeoutMs,
-  heartbeatMs: LOG_OPTION_SCHEMAS.heartbeatMs,
-  ...shared(LOG_OPTION_SCHEMAS),
-  quorums: QUORUMS_SCHEMA,
+  electionTimeoutMs: REPLICATION_OPTION_SCHEMAS.electionTimeoutMs,
+  heartbeatMs: REPLICATION_OPTION_SCHEMAS.heartbeatMs,
+  ...shared(REPLICATION_OPTION_SCHEMAS),
+  quorums: QUORUM_SIZES_SCHEMA,
   backOffMs: {
     kind: 'number',
     what: 'a number of milliseconds, or 0 for no backoff',
@@ -103,7 +108,7 @@ export function validateBasicPaxosChanges(
   const changed = mergeOptionChanges(options, changes);
   return (
     validateQuorumChange(options, changed) ??
-    validateSessionChange(options, changed) ??
+    validateClientSessionsChange(options, changed) ??
     validateBasicPaxosOptions(changed)
   );
 }

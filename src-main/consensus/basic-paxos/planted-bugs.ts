@@ -1,6 +1,6 @@
 /** The planted bugs from `paxos/planted-bugs.ts` that also apply to single-slot proposers and acceptors. */
 import { countOwnPromise } from './proposer.ts';
-import { CORRECT_RULES, type BasicPaxosRules } from './rules.ts';
+import { BUG_FREE_BASIC_PAXOS_RULES, type BasicPaxosRules } from './rules.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */
@@ -41,6 +41,8 @@ export type BasicPaxosBug = keyof typeof MUTATIONS;
 
 export const BASIC_PAXOS_BUGS = Object.keys(MUTATIONS) as readonly BasicPaxosBug[];
 
-export function rulesWithBug(bug: BasicPaxosBug | undefined): BasicPaxosRules {
-  return bug === undefined ? CORRECT_RULES : { ...CORRECT_RULES, ...MUTATIONS[bug] };
+export function createRulesWithBug(bug: BasicPaxosBug | undefined): BasicPaxosRules {
+  return bug === undefined
+    ? BUG_FREE_BASIC_PAXOS_RULES
+    : { ...BUG_FREE_BASIC_PAXOS_RULES, ...MUTATIONS[bug] };
 }

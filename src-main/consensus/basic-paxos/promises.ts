@@ -3,11 +3,11 @@
  * `promise` table, keyed by slot. `paxos/persistence.ts` describes the remaining tables.
  */
 import { recordAccepted, writeSlot } from '../paxos/persistence.ts';
-import type { Entry, LogIndex, Row, Term } from '../replica.ts';
+import type { Entry, LogIndex, StorageRow, Term } from '../replica.ts';
 import type { BasicPaxosState } from './state.ts';
 
 /** Returns the ballot promised for a slot, or 0 if there is none. */
-export function promiseFor({ promises }: BasicPaxosState, slot: LogIndex): Term {
+export function getPromisedBallot({ promises }: BasicPaxosState, slot: LogIndex): Term {
   return promises.get(slot) ?? 0;
 }
 
@@ -28,7 +28,7 @@ export function trackHighestBallot(basic: BasicPaxosState, ballot: Term): void {
 }
 
 /** Stores an accepted value, unless it was already accepted in this ballot. */
-export function accept(basic: BasicPaxosState, entry: Entry, ballot: Term): void {
+export function storeAcceptedValue(basic: BasicPaxosState, entry: Entry, ballot: Term): void {
   const known = basic.log.at(entry.index);
   if (known?.ballot === ballot) return;
   writeSlot(basic, entry, ballot, known?.chosen ?? false);
@@ -39,7 +39,7 @@ export function accept(basic: BasicPaxosState, entry: Entry, ballot: Term): void
  * Deletes the promises for the slots at the start of the log that are already chosen, because those slots
  * need no more votes. The deletion is atomic with the write that records the last chosen slot.
  */
-export function forgetPromises(basic: BasicPaxosState): void {
+export function deletePromisesOfChosenSlots(basic: BasicPaxosState): void {
   const { written, promises, log, forgottenTo, out } = basic;
   const { chosenTo } = log;
   if (written.length === 0 || chosenTo <= forgottenTo) return;
@@ -53,9 +53,12 @@ export function forgetPromises(basic: BasicPaxosState): void {
  *
  * @throws Error that names the row if a promise is malformed.
  */
-export function restorePromises(rows: readonly Row[]): { promises: Map<LogIndex, Term>; others: Row[] } {
+export function restorePromises(rows: readonly StorageRow[]): {
+  promises: Map<LogIndex, Term>;
+  others: StorageRow[];
+} {
   const promises = new Map<LogIndex, Term>();
-  const others: Row[] = [];
+  const others: StorageRow[] = [];
   for (const row of rows) {
     if (row.space !== 'promise') {
       others.push(row);

@@ -3,23 +3,23 @@
  * each in the first slot that is not known to be chosen. If it must adopt another value in that slot, its own
  * command waits for the next slot.
  */
-import type { Reason } from '../reasons.ts';
+import type { TransitionReason } from '../reasons.ts';
 import { estimateEntrySize } from '../entry-size.ts';
 import { invariant } from '../invariant.ts';
-import { nextBallot, formatBallot, proposerOf } from '../paxos/ballots.ts';
-import { extendChosenPrefix, markChosen } from '../paxos/learner.ts';
+import { getNextBallot, formatBallot, getBallotProposer } from '../paxos/ballots.ts';
+import { extendChosenPrefix, markSlotChosen } from '../paxos/learner.ts';
 import {
   mayVote,
-  otherMembers,
+  listOtherMembers,
   recordRejection,
   sendWhenDurable,
   explainCannotVote,
 } from '../paxos/learner-state.ts';
-import type { Accepted, AcceptedEntry, PromiseMessage, Reject } from '../paxos/messages.ts';
+import type { AcceptedMessage, AcceptedEntry, PromiseMessage, RejectMessage } from '../paxos/messages.ts';
 import { withoutBallot } from '../paxos/safe-value.ts';
 import { toAcceptedEntry } from '../paxos/slots.ts';
 import type { Entry, LogIndex, Proposal, Term } from '../replica.ts';
-import { accept } from './promises.ts';
+import { storeAcceptedValue } from './promises.ts';
 import type { BallotAttempt, BasicPaxosState } from './state.ts';
 
 /** The backoff grows to at most this multiple of its initial value. */
@@ -52,22 +52,22 @@ function checkProposal(basic: BasicPaxosState, proposal: Proposal): string | und
 }
 
 /** Starts a ballot if a command is waiting and the proposer is neither busy nor backing off. */
-export function proposeNext(basic: BasicPaxosState): void {
+export function proposeNextCommand(basic: BasicPaxosState): void {
   const { attempt, waiting, now, pausedUntil, log, id, seen, promise } = basic;
   if (attempt !== null || waiting.size === 0 || now < pausedUntil || !mayVote(basic)) return;
   const slot = log.chosenTo + 1;
-  const ballot = nextBallot(Math.max(seen, promise), id);
+  const ballot = getNextBallot(Math.max(seen, promise), id);
   const begun = { slot, ballot, promises: new Map(), value: null, accepted: new Set<string>(), askedAt: now };
   basic.attempt = begun;
   basic.seen = ballot;
   const reason = waiting.size === 1 ? '1 command is waiting' : `${waiting.size} commands are waiting`;
   basic.out.transitions.push({ kind: 'ballot', stage: 'begun', slot, ballot, reason });
-  sendPhaseRequests(basic, begun);
+  sendPrepareOrAccept(basic, begun);
   basic.rules.persistOwnBallot(basic, slot, ballot);
 }
 
 /** Sends the current phase's request (Prepare or Accept) to every acceptor that has not replied yet. */
-export function sendPhaseRequests(basic: BasicPaxosState, attempt: BallotAttempt): void {
+export function sendPrepareOrAccept(basic: BasicPaxosState, attempt: BallotAttempt): void {
   const { id: from, configuration, options, log, out } = basic;
   const { slot, ballot: term, value, promises, accepted } = attempt;
   attempt.askedAt = basic.now;
@@ -124,8 +124,8 @@ function propose(basic: BasicPaxosState, attempt: BallotAttempt): void {
   attempt.value = value;
   const why = explainValueChoice(attempt, safe);
   basic.out.transitions.push({ kind: 'ballot', stage: 'proposed', slot, ballot, ...why });
-  accept(basic, value, ballot);
-  sendPhaseRequests(basic, attempt);
+  storeAcceptedValue(basic, value, ballot);
+  sendPrepareOrAccept(basic, attempt);
 }
 
 function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: BallotAttempt): Entry | undefined {
@@ -136,7 +136,7 @@ function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: BallotAttempt)
   return { index: slot, term: ballot, kind: 'command', data, id };
 }
 
-function explainValueChoice({ promises }: BallotAttempt, safe: AcceptedEntry | undefined): Reason {
+function explainValueChoice({ promises }: BallotAttempt, safe: AcceptedEntry | undefined): TransitionReason {
   if (safe === undefined) {
     const asked = [...promises.keys()].sort().join(', ');
     return {
@@ -151,7 +151,7 @@ function explainValueChoice({ promises }: BallotAttempt, safe: AcceptedEntry | u
 }
 
 /** Counts an acceptance: the proposer's own once it is on disk, or one reported by another acceptor. */
-export function countAccepted(basic: BasicPaxosState, node: string, ballot: Term): void {
+export function recordAcceptance(basic: BasicPaxosState, node: string, ballot: Term): void {
   const { attempt, log, configuration, quorums } = basic;
   if (attempt?.ballot !== ballot || attempt.value === null || !configuration.voters.includes(node)) return;
   const { slot, accepted } = attempt;
@@ -163,18 +163,18 @@ export function countAccepted(basic: BasicPaxosState, node: string, ballot: Term
   basic.out.transitions.push({ kind: 'ballot', stage: 'chosen', slot, ballot, reason });
   basic.attempt = null;
   basic.preemptions = 0;
-  markChosen(basic, held);
+  markSlotChosen(basic, held);
   extendChosenPrefix(basic);
   const { id: from, promise: term } = basic;
   const body = { entries: [toAcceptedEntry(held)], chosenTo: log.chosenTo };
-  for (const to of otherMembers(basic)) basic.out.send.push({ type: 'Chosen', from, to, term, body });
+  for (const to of listOtherMembers(basic)) basic.out.send.push({ type: 'Chosen', from, to, term, body });
 }
 
-export function handleAccepted(basic: BasicPaxosState, { from, term }: Accepted): void {
-  countAccepted(basic, from, term);
+export function handleAccepted(basic: BasicPaxosState, { from, term }: AcceptedMessage): void {
+  recordAcceptance(basic, from, term);
 }
 
-export function handleReject(basic: BasicPaxosState, { from, term, body }: Reject): void {
+export function handleReject(basic: BasicPaxosState, { from, term, body }: RejectMessage): void {
   const { attempt } = basic;
   if (attempt?.ballot !== term) return;
   const { what, promised, reason } = body;
@@ -184,7 +184,7 @@ export function handleReject(basic: BasicPaxosState, { from, term, body }: Rejec
       basic,
       attempt,
       promised,
-      `${from} has promised a higher ballot to ${proposerOf(promised) ?? 'another node'}`,
+      `${from} has promised a higher ballot to ${getBallotProposer(promised) ?? 'another node'}`,
     );
   else recordRejection(basic, what, from, reason);
 }
@@ -220,7 +220,7 @@ function backOff(basic: BasicPaxosState, { slot, ballot }: BallotAttempt, by: Te
  * Called when more slots after index `from` are known to be chosen. Removes the commands chosen in those
  * slots from the queue.
  */
-export function onPrefixAdvanced(basic: BasicPaxosState, from: LogIndex): void {
+export function dequeueChosenCommands(basic: BasicPaxosState, from: LogIndex): void {
   const { log, waiting } = basic;
   for (let index = from + 1; index <= log.chosenTo && waiting.size > 0; index++) {
     const { id } = log.entryAt(index);

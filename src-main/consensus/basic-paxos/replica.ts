@@ -5,14 +5,19 @@
  */
 import {
   collectEffects,
-  handleMachineResponse,
+  handleStateMachineResponse,
   onApplied,
   readMessage,
   getReplicaStatus,
 } from '../paxos/host-interface.ts';
 import { createLearnerState } from '../paxos/initial-learner.ts';
-import { extendChosenPrefix, handleChosen, handleLearn, requestCatchUp } from '../paxos/learner.ts';
-import { mayVote, otherMembers, recordRejection } from '../paxos/learner-state.ts';
+import {
+  extendChosenPrefix,
+  handleChosenMessage,
+  handleLearnRequest,
+  requestCatchUp,
+} from '../paxos/learner.ts';
+import { mayVote, listOtherMembers, recordRejection } from '../paxos/learner-state.ts';
 import type { Heartbeat, PaxosMessage } from '../paxos/messages.ts';
 import { markPersisted } from '../paxos/persistence.ts';
 import { handleInstallSnapshotReply } from '../paxos/snapshot-sending.ts';
@@ -20,23 +25,23 @@ import { handleInstallSnapshot } from '../paxos/snapshot.ts';
 import type { SlotLog } from '../paxos/slots.ts';
 import { invariant } from '../invariant.ts';
 import type { ReplicaConfig } from '../protocol-definition.ts';
-import type { Effects, Input, Message, Milliseconds, ReadRequest } from '../replica.ts';
+import type { ReplicaEffects, ReplicaInput, Message, Milliseconds, ReadRequest } from '../replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handlePrepare } from './acceptor.ts';
 import { handleOperatorCommand } from './operator-commands.ts';
 import { resolveBasicPaxosOptions, type BasicPaxosOptionsInput } from './options.ts';
-import { rulesWithBug, type BasicPaxosBug } from './planted-bugs.ts';
-import { forgetPromises, trackHighestBallot, restorePromises } from './promises.ts';
+import { createRulesWithBug, type BasicPaxosBug } from './planted-bugs.ts';
+import { deletePromisesOfChosenSlots, trackHighestBallot, restorePromises } from './promises.ts';
 import {
-  sendPhaseRequests,
-  countAccepted,
+  sendPrepareOrAccept,
+  recordAcceptance,
   countOwnPromise,
   handleAccepted,
   handlePromise,
   handleReject,
-  onPrefixAdvanced,
+  dequeueChosenCommands,
   onSnapshotInstalled,
-  proposeNext,
+  proposeNextCommand,
   handleProposals,
 } from './proposer.ts';
 import type { BasicPaxosState } from './state.ts';
@@ -78,13 +83,13 @@ class BasicPaxos implements InspectableReplica {
     return this.#basic.log;
   }
 
-  step(input: Input, now: Milliseconds): Effects {
+  step(input: ReplicaInput, now: Milliseconds): ReplicaEffects {
     const basic = this.#basic;
     invariant(now >= basic.now, "a node's clock never goes backwards between two steps");
     basic.now = now;
     dispatch(basic, input);
-    proposeNext(basic);
-    forgetPromises(basic);
+    proposeNextCommand(basic);
+    deletePromisesOfChosenSlots(basic);
     return collectEffects(basic);
   }
 }
@@ -96,9 +101,9 @@ function initialState(config: BasicPaxosConfig): BasicPaxosState {
   const basic: BasicPaxosState = {
     ...createLearnerState({ ...config, rows: others }, options.quorums),
     options,
-    rules: rulesWithBug(bug),
+    rules: createRulesWithBug(bug),
     proposer: {
-      learned: (from) => onPrefixAdvanced(basic, from),
+      learned: (from) => dequeueChosenCommands(basic, from),
       taught: (ballot) => trackHighestBallot(basic, ballot),
     },
     promises,
@@ -136,7 +141,7 @@ function nextTimer({ heartbeatAt, attempt, options, waiting, pausedUntil }: Basi
   return { name: at === beginAt ? 'pause' : at === repeatAt ? 'repeat' : 'heartbeat', at };
 }
 
-function dispatch(basic: BasicPaxosState, input: Input): void {
+function dispatch(basic: BasicPaxosState, input: ReplicaInput): void {
   switch (input.kind) {
     case 'timeout':
       onTimeout(basic);
@@ -159,7 +164,7 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
     case 'machine':
       // Notify the proposer only if the snapshot is being installed. A snapshot that arrives after the node
       // has caught up is discarded and affects no pending commands.
-      if (handleMachineResponse(basic, input.answer) && basic.restoring) onSnapshotInstalled(basic);
+      if (handleStateMachineResponse(basic, input.answer) && basic.restoring) onSnapshotInstalled(basic);
       return;
     case 'operator':
       handleOperatorCommand(basic, input.command);
@@ -177,7 +182,7 @@ function onTimeout(basic: BasicPaxosState): void {
     announceChosen(basic);
   }
   // After a heartbeat interval without a reply, assume that the request or the reply was lost.
-  if (attempt !== null && now >= attempt.askedAt + options.heartbeatMs) sendPhaseRequests(basic, attempt);
+  if (attempt !== null && now >= attempt.askedAt + options.heartbeatMs) sendPrepareOrAccept(basic, attempt);
 }
 
 /**
@@ -188,7 +193,7 @@ function announceChosen(basic: BasicPaxosState): void {
   const { id: from, promise: term, log, out } = basic;
   const { chosenTo } = log;
   if (chosenTo === 0) return;
-  for (const to of otherMembers(basic))
+  for (const to of listOtherMembers(basic))
     out.send.push({ type: 'Heartbeat', from, to, term, body: { chosenTo, round: 0 } });
 }
 
@@ -204,7 +209,7 @@ function handleHeartbeat(basic: BasicPaxosState, { from, body }: Heartbeat): voi
 function onPersisted(basic: BasicPaxosState, id: number): void {
   const { slots, ownBallot } = markPersisted(basic, id);
   if (ownBallot > 0) countOwnPromise(basic, ownBallot);
-  for (const { ballot } of slots) countAccepted(basic, basic.id, ballot);
+  for (const { ballot } of slots) recordAcceptance(basic, basic.id, ballot);
 }
 
 function refuseReads(basic: BasicPaxosState, reads: readonly ReadRequest[]): void {
@@ -233,9 +238,9 @@ function handle(basic: BasicPaxosState, message: PaxosMessage): void {
     case 'Heartbeat':
       return handleHeartbeat(basic, message);
     case 'Learn':
-      return handleLearn(basic, message);
+      return handleLearnRequest(basic, message);
     case 'Chosen':
-      return handleChosen(basic, message);
+      return handleChosenMessage(basic, message);
     case 'InstallSnapshot':
       handleInstallSnapshot(basic, message);
       return;

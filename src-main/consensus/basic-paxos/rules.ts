@@ -3,8 +3,8 @@
  * deciding inline, so a planted bug can replace one rule without adding any bug-specific code to the replica.
  */
 import { sendWhenDurable, type LearnerRules } from '../paxos/learner-state.ts';
-import type { Accepted, AcceptedEntry, PromiseMessage } from '../paxos/messages.ts';
-import { CORRECT_LEARNER_RULES } from '../paxos/rules.ts';
+import type { AcceptedMessage, AcceptedEntry, PromiseMessage } from '../paxos/messages.ts';
+import { BUG_FREE_LEARNER_RULES } from '../paxos/rules.ts';
 import { pickHighestBallotValue } from '../paxos/safe-value.ts';
 import type { LogIndex, Term } from '../replica.ts';
 import { recordPromise } from './promises.ts';
@@ -16,7 +16,7 @@ export interface BasicPaxosRules extends LearnerRules {
   /** Called when the ballot of an Accept is higher than the promise. */
   raisePromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
   sendPromise(basic: BasicPaxosState, message: PromiseMessage): void;
-  sendAccepted(basic: BasicPaxosState, message: Accepted): void;
+  sendAccepted(basic: BasicPaxosState, message: AcceptedMessage): void;
   /** Persists the proposer's new ballot before its Prepare messages are sent. */
   persistOwnBallot(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
   /** True if the promise is for the current ballot. */
@@ -27,8 +27,8 @@ export interface BasicPaxosRules extends LearnerRules {
   knowsChosen(basic: BasicPaxosState, slot: LogIndex): boolean;
 }
 
-export const CORRECT_RULES: BasicPaxosRules = {
-  ...CORRECT_LEARNER_RULES,
+export const BUG_FREE_BASIC_PAXOS_RULES: BasicPaxosRules = {
+  ...BUG_FREE_LEARNER_RULES,
   allowsBallot: (ballot, promised) => ballot >= promised,
   // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
   // accept a delayed Accept from an earlier proposer.

@@ -1,7 +1,7 @@
-import { decodeCommand, isBadCommand, type KeyCommand } from './command.ts';
+import { decodeCommand, isBadCommand, type KeyValueCommand } from './command.ts';
 
 /** The result of a command, as returned to the client. */
-export interface KeyResult {
+export interface KeyValueResult {
   readonly ok: boolean;
   /** The key's value after the command, or null if the key does not exist. */
   readonly value: string | null;
@@ -25,7 +25,7 @@ export interface KeyWrite {
 }
 
 export interface CommandOutcome {
-  readonly result: KeyResult;
+  readonly result: KeyValueResult;
   /** The key changes, which must be stored in the same transaction as the applied index. */
   readonly writes: readonly KeyWrite[];
 }
@@ -36,7 +36,10 @@ const NO_WRITES: readonly KeyWrite[] = [];
  * Executes one command, using the `read` callback to look up current values. It is deterministic, so every
  * replica gets the same result.
  */
-export function applyCommand(read: (key: string) => string | undefined, command: KeyCommand): CommandOutcome {
+export function applyCommand(
+  read: (key: string) => string | undefined,
+  command: KeyValueCommand,
+): CommandOutcome {
   const { key } = command;
   switch (command.op) {
     case 'get':

@@ -1,6 +1,6 @@
 /** The commands of the replicated key-value store, and their text encoding in a log entry's `data`. */
 
-export type KeyCommand =
+export type KeyValueCommand =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
   | { readonly op: 'get'; readonly key: string }
   | { readonly op: 'delete'; readonly key: string }
@@ -32,14 +32,14 @@ const PLAIN_PUT = /^\{"op":"put","key":"([ !#-[\]-~]*)","value":"([ !#-[\]-~]*)"
  *
  * @throws RangeError if the key or value is missing or too long. Such a command must not enter the log.
  */
-export function encodeCommand(command: KeyCommand): string {
+export function encodeCommand(command: KeyValueCommand): string {
   const checked = readCommand(command);
   if (isBadCommand(checked)) throw new RangeError(checked.error);
   return JSON.stringify(checked);
 }
 
 /** Decodes a command. It never throws, because every replica must handle any log entry in the same way. */
-export function decodeCommand(text: string): KeyCommand | BadCommand {
+export function decodeCommand(text: string): KeyValueCommand | BadCommand {
   const put = PLAIN_PUT.exec(text);
   if (put !== null) return readCommand({ op: 'put', key: put[1], value: put[2] });
   let parsed: unknown;
@@ -52,7 +52,7 @@ export function decodeCommand(text: string): KeyCommand | BadCommand {
   return readCommand(parsed as Fields);
 }
 
-export function isBadCommand(command: KeyCommand | BadCommand): command is BadCommand {
+export function isBadCommand(command: KeyValueCommand | BadCommand): command is BadCommand {
   return 'error' in command;
 }
 
@@ -76,7 +76,7 @@ export function describeCommand(text: string): string {
 
 type Fields = { readonly [field: string]: unknown };
 
-function readCommand({ op, key, value, expected }: Fields): KeyCommand | BadCommand {
+function readCommand({ op, key, value, expected }: Fields): KeyValueCommand | BadCommand {
   if (op !== 'put' && op !== 'get' && op !== 'delete' && op !== 'cas') {
     return { error: `unknown op ${shortened(String(op))}: it must be put, get, delete or cas` };
   }

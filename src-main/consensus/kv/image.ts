@@ -5,7 +5,7 @@
 import type { LogIndex } from '../replica.ts';
 import type { CachedResult, SessionRecord } from './sessions.ts';
 
-export interface StoreImage {
+export interface StoreSnapshot {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string]>;
   /** Ordered by last use. */
@@ -14,7 +14,7 @@ export interface StoreImage {
 
 const FORMAT = 'quorum-lab-kv 1';
 
-export function encodeImage({ applied, pairs, sessions }: StoreImage): Uint8Array {
+export function encodeStoreSnapshot({ applied, pairs, sessions }: StoreSnapshot): Uint8Array {
   const sorted = [...pairs].sort(([left], [right]) => (left < right ? -1 : 1));
   const rows = Array.from(sessions, ({ client, usedAt, forgotten, numbers, results }) => [
     client,
@@ -28,7 +28,7 @@ export function encodeImage({ applied, pairs, sessions }: StoreImage): Uint8Arra
 }
 
 /** Decodes an image from its chunks. Returns an error message if they do not form a valid image. */
-export function decodeImage(parts: readonly Uint8Array[]): StoreImage | string {
+export function decodeStoreSnapshot(parts: readonly Uint8Array[]): StoreSnapshot | string {
   const text = decodeText(parts);
   const line = text.indexOf('\n');
   const [head, body] = [text.slice(0, line), text.slice(line + 1)];
@@ -45,7 +45,7 @@ function decodeText(parts: readonly Uint8Array[]): string {
   return text + decoder.decode();
 }
 
-function readBody(body: string): StoreImage | undefined {
+function readBody(body: string): StoreSnapshot | undefined {
   let value: unknown;
   try {
     value = JSON.parse(body);

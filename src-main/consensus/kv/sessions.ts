@@ -4,11 +4,11 @@
  * has the same sessions in the same order.
  */
 import type { LogIndex, OperationId } from '../replica.ts';
-import type { KeyResult } from './apply.ts';
+import type { KeyValueResult } from './apply.ts';
 import { decodeCommand, isBadCommand } from './command.ts';
 
 /** The number of operations remembered per client. */
-export const SESSION_OPERATIONS_MAX = 64;
+export const MAX_OPERATIONS_PER_SESSION = 64;
 /** The maximum number of sessions. Beyond it, the least recently used session is evicted. */
 export const SESSIONS_MAX = 65_536;
 
@@ -16,7 +16,7 @@ export const SESSIONS_MAX = 65_536;
  * The cached result of an operation. Null means that the result can be derived from the command text, which
  * avoids storing values twice.
  */
-export type CachedResult = KeyResult | null;
+export type CachedResult = KeyValueResult | null;
 
 export interface SessionRecord {
   readonly client: string;
@@ -80,7 +80,7 @@ export class SessionTable {
   }
 
   /** Returns the cached result if the operation was applied before, and otherwise undefined. */
-  recall(client: string, number: number, text: string): KeyResult | undefined {
+  recall(client: string, number: number, text: string): KeyValueResult | undefined {
     const session = this.#byClient.get(client);
     if (session === undefined) return undefined;
     const { numbers, results, forgotten, dropped } = session;
@@ -113,7 +113,7 @@ export class SessionTable {
       numbers.splice(at, 0, number);
       results.splice(at, 0, result);
     }
-    if (numbers.length - session.dropped > SESSION_OPERATIONS_MAX) forgetFirst(session);
+    if (numbers.length - session.dropped > MAX_OPERATIONS_PER_SESSION) forgetFirst(session);
     return this.#byClient.size > this.#clientsMax ? this.#forgetOldest() : undefined;
   }
 
@@ -159,7 +159,7 @@ export class SessionTable {
 
 function forgetFirst(session: MutableSession): void {
   session.forgotten = session.numbers[session.dropped++] ?? session.forgotten;
-  if (session.dropped < SESSION_OPERATIONS_MAX) return;
+  if (session.dropped < MAX_OPERATIONS_PER_SESSION) return;
   session.numbers.splice(0, session.dropped);
   session.results.splice(0, session.dropped);
   session.dropped = 0;
@@ -177,7 +177,7 @@ function byLastUse<S extends SessionRecord>(sessions: Iterable<S>): S[] {
  * Derives the result of a successful command from its text. For a get without a cached result, this means
  * that the key did not exist.
  */
-function deriveResult(text: string): KeyResult {
+function deriveResult(text: string): KeyValueResult {
   const command = decodeCommand(text);
   if (isBadCommand(command)) return { ok: false, value: null, reason: command.error };
   return { ok: true, value: command.op === 'put' || command.op === 'cas' ? command.value : null };

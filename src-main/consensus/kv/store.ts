@@ -1,15 +1,15 @@
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex } from '../replica.ts';
 import { applyEncodedCommand } from './apply.ts';
-import type { KeyResult, KeyWrite } from './apply.ts';
-import { decodeImage, encodeImage } from './image.ts';
-import type { StoreImage } from './image.ts';
+import type { KeyValueResult, KeyWrite } from './apply.ts';
+import { decodeStoreSnapshot, encodeStoreSnapshot } from './image.ts';
+import type { StoreSnapshot } from './image.ts';
 import { parseOperationId, SessionTable } from './sessions.ts';
 import type { SessionRecord } from './sessions.ts';
 
 /** The result and the changes of applying one entry. */
 export interface AppliedEntry {
-  readonly result: KeyResult;
+  readonly result: KeyValueResult;
   /** Set if the operation is a duplicate. Nothing changed, and `result` is the original result. */
   readonly repeated?: true;
   readonly writes: readonly KeyWrite[];
@@ -75,7 +75,7 @@ export class KeyValueStore {
   }
 
   /** Serves a get from the current local state. */
-  read(data: string): KeyResult {
+  read(data: string): KeyValueResult {
     const { result, writes } = applyEncodedCommand(this.#get, data);
     return writes.length === 0
       ? result
@@ -84,7 +84,7 @@ export class KeyValueStore {
 
   /** Serializes the state. All replicas with the same applied index produce the same bytes. */
   image(): Uint8Array {
-    return encodeImage({ applied: this.#applied, pairs: this.#pairs, sessions: this.#sessions.all });
+    return encodeStoreSnapshot({ applied: this.#applied, pairs: this.#pairs, sessions: this.#sessions.all });
   }
 
   /**
@@ -92,21 +92,21 @@ export class KeyValueStore {
    * changes nothing.
    */
   restore(parts: readonly Uint8Array[]): string | undefined {
-    const image = decodeImage(parts);
+    const image = decodeStoreSnapshot(parts);
     if (typeof image === 'string') return image;
     this.load(image);
     return undefined;
   }
 
   /** Replaces the state with a decoded image. Its sessions may be in any order. */
-  load({ applied, pairs, sessions }: StoreImage): void {
+  load({ applied, pairs, sessions }: StoreSnapshot): void {
     this.#pairs.clear();
     for (const [key, value] of pairs) this.#pairs.set(key, value);
     this.#sessions.load(sessions);
     this.#applied = applied;
   }
 
-  #run(data: string): { result: KeyResult; writes: readonly KeyWrite[] } {
+  #run(data: string): { result: KeyValueResult; writes: readonly KeyWrite[] } {
     const outcome = applyEncodedCommand(this.#get, data);
     for (const { key, value } of outcome.writes) {
       if (value === null) this.#pairs.delete(key);

@@ -5,21 +5,21 @@
 import type { Entry, LogIndex, Message, Term } from '../replica.ts';
 import { estimateEntrySize } from '../entry-size.ts';
 import { formatBallot } from './ballots.ts';
-import { markChosenIfQuorum, applyChosenAnnouncement } from './count-acceptances.ts';
+import { markChosenIfQuorum, markSlotsChosenByLeader } from './count-acceptances.ts';
 import { extendChosenPrefix, mayStoreSlot } from './learner.ts';
 import {
   mayVote,
-  otherMembers,
+  listOtherMembers,
   recordRejection,
   sendWhenDurable,
   explainCannotVote,
 } from './learner-state.ts';
 import {
   toSlotRanges,
-  type Accept,
+  type AcceptMessage,
   type AcceptedEntry,
   type Heartbeat,
-  type Prepare,
+  type PrepareMessage,
   type PromiseBody,
 } from './messages.ts';
 import { recordAccepted, writeSlot } from './persistence.ts';
@@ -28,7 +28,7 @@ import { toAcceptedEntry } from './slots.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
 /** Phase 1b: promises not to accept lower ballots, and reports the values that it has accepted. */
-export function handlePrepare(paxos: PaxosState, message: Prepare): void {
+export function handlePrepare(paxos: PaxosState, message: PrepareMessage): void {
   const { id, promise } = paxos;
   const { from: proposer, term: ballot, body } = message;
   const refusal = checkPrepare(paxos, message);
@@ -52,7 +52,7 @@ export function handlePrepare(paxos: PaxosState, message: Prepare): void {
   paxos.rules.sendPromise(paxos, { type: 'Promise', from: id, to: proposer, term: ballot, body: report });
 }
 
-function checkPrepare(paxos: PaxosState, { term: ballot }: Prepare): string | undefined {
+function checkPrepare(paxos: PaxosState, { term: ballot }: PrepareMessage): string | undefined {
   if (!mayVote(paxos)) return explainCannotVote(paxos);
   if (ballot < paxos.promise)
     return `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(paxos.promise)}`;
@@ -66,7 +66,7 @@ function checkPrepare(paxos: PaxosState, { term: ballot }: Prepare): string | un
 function checkLeaderStickiness(paxos: PaxosState): string | undefined {
   if (!paxos.options.checkQuorum) return undefined;
   if (paxos.role === 'leader') return `${paxos.id} is the leader of ballot ${formatBallot(paxos.promise)}`;
-  if (!heardLeaderRecently(paxos)) return undefined;
+  if (!hasHeardFromLeaderRecently(paxos)) return undefined;
   return `heard from ${paxos.leader ?? 'a leader'} only ${Math.round(paxos.now - paxos.leaderHeardAt)} ms ago (leader stickiness)`;
 }
 
@@ -74,7 +74,7 @@ function checkLeaderStickiness(paxos: PaxosState): string | undefined {
  * True if this replica has heard from a leader within the minimum election timeout. During that time it must
  * not support another candidate, because the leader's lease may rely on that.
  */
-export function heardLeaderRecently({ now, leaderHeardAt, options }: PaxosState): boolean {
+export function hasHeardFromLeaderRecently({ now, leaderHeardAt, options }: PaxosState): boolean {
   return now - leaderHeardAt < options.electionTimeoutMs.min;
 }
 
@@ -97,14 +97,14 @@ export function buildPromiseBody({ log, options }: PaxosState, from: LogIndex): 
 }
 
 /** Phase 2b: accepts the proposed values, unless the acceptor has promised a higher ballot. */
-export function handleAccept(paxos: PaxosState, message: Accept): void {
+export function handleAccept(paxos: PaxosState, message: AcceptMessage): void {
   if (!paxos.rules.allowsBallot(paxos, message)) return;
   const { from: proposer, term: ballot, body } = message;
   if (mayVote(paxos)) {
-    const slots = accept(paxos, body.entries, ballot);
+    const slots = storeAcceptedValues(paxos, body.entries, ballot);
     answer(paxos, message, slots);
   }
-  applyChosenAnnouncement(paxos, proposer, ballot, body.chosenTo);
+  markSlotsChosenByLeader(paxos, proposer, ballot, body.chosenTo);
 }
 
 /** Handles a leader's heartbeat. It is checked against the promise like an Accept with no values. */
@@ -115,14 +115,14 @@ export function handleHeartbeat(paxos: PaxosState, message: Heartbeat): void {
   const { round, chosenTo } = body;
   if (mayVote(paxos))
     sendWhenDurable(paxos, { type: 'HeartbeatReply', from: id, to: leader, term: ballot, body: { round } });
-  applyChosenAnnouncement(paxos, leader, ballot, chosenTo);
+  markSlotsChosenByLeader(paxos, leader, ballot, chosenTo);
 }
 
 /**
  * Checks an Accept or Heartbeat against the promise. A lower ballot is rejected, and the function returns
  * false. Otherwise, the node follows the sender and raises its promise to that ballot.
  */
-export function checkLeaderBallot(paxos: PaxosState, message: Accept | Heartbeat): boolean {
+export function checkLeaderBallot(paxos: PaxosState, message: AcceptMessage | Heartbeat): boolean {
   const { from, type, term: ballot } = message;
   if (ballot < paxos.promise) {
     reject(
@@ -140,7 +140,7 @@ export function checkLeaderBallot(paxos: PaxosState, message: Accept | Heartbeat
  * Stores accepted values. `ballot` must not be lower than the promise. Returns the slots that are now
  * accepted in this ballot.
  */
-export function accept(paxos: PaxosState, entries: readonly Entry[], ballot: Term): LogIndex[] {
+export function storeAcceptedValues(paxos: PaxosState, entries: readonly Entry[], ballot: Term): LogIndex[] {
   const { log, options } = paxos;
   const held: LogIndex[] = [];
   const fresh: Entry[] = [];
@@ -162,7 +162,7 @@ export function accept(paxos: PaxosState, entries: readonly Entry[], ballot: Ter
 }
 
 /** Sends Accepted to the proposer, or to all other nodes if the `learning` option is `everybody`. */
-function answer(paxos: PaxosState, message: Accept, held: readonly LogIndex[]): void {
+function answer(paxos: PaxosState, message: AcceptMessage, held: readonly LogIndex[]): void {
   const { id, log, options } = paxos;
   const { from: proposer, term: ballot, body } = message;
   // A slot that this node has compacted is already chosen. Report the last chosen slot in that case, so that
@@ -170,7 +170,7 @@ function answer(paxos: PaxosState, message: Accept, held: readonly LogIndex[]): 
   const isCompacted = (body.entries[0]?.index ?? Infinity) <= log.start.index;
   const chosen = isCompacted ? { chosenTo: log.chosenTo } : undefined;
   const replyBody = { slots: toSlotRanges(held), round: body.round, ...chosen };
-  for (const to of options.learning === 'everybody' ? otherMembers(paxos) : [proposer])
+  for (const to of options.learning === 'everybody' ? listOtherMembers(paxos) : [proposer])
     paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body: replyBody });
 }
 

@@ -7,13 +7,13 @@ import type { NodeId, Term } from '../replica.ts';
 const NODES_MAX = 100;
 
 /** Returns the node's lowest ballot that is higher than `seen`. */
-export function nextBallot(seen: Term, node: NodeId): Term {
+export function getNextBallot(seen: Term, node: NodeId): Term {
   const own = Math.max(1, Math.floor(seen / NODES_MAX)) * NODES_MAX + parseNodeNumber(node);
   return own > seen ? own : own + NODES_MAX;
 }
 
 /** Returns the node that owns the ballot, or null for ballot 0. */
-export function proposerOf(ballot: Term): NodeId | null {
+export function getBallotProposer(ballot: Term): NodeId | null {
   return ballot === 0 ? null : `n${ballot % NODES_MAX}`;
 }
 

@@ -3,32 +3,32 @@
  * known to be chosen. Any node can win, even a lagging one: it catches up on chosen values and adopts the
  * values that may have been chosen.
  */
-import { reasonFields, type Reason } from '../reasons.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
 import type { Entry, LogIndex, NodeId } from '../replica.ts';
-import { heardLeaderRecently } from './acceptor.ts';
-import { nextBallot, formatBallot } from './ballots.ts';
+import { hasHeardFromLeaderRecently } from './acceptor.ts';
+import { getNextBallot, formatBallot } from './ballots.ts';
 import { becomeLeader } from './leader.ts';
 import { requestCatchUp, storeChosenValues } from './learner.ts';
 import { mayVote, recordRejection, sendWhenDurable, explainCannotVote } from './learner-state.ts';
-import type { AcceptedEntry, PromiseMessage, Reject } from './messages.ts';
+import type { AcceptedEntry, PromiseMessage, RejectMessage } from './messages.ts';
 import { withoutBallot } from './safe-value.ts';
 import { toAcceptedEntry } from './slots.ts';
 import { changeLeader, changeRole, handlePreemption } from './roles.ts';
-import { resetElectionTimer, type PaxosState, type AcceptorReport } from './state.ts';
+import { resetElectionTimer, type PaxosState, type ReportedAcceptedValues } from './state.ts';
 
 /**
  * Starts a new ballot. The ballot is persisted before any Prepare is sent, so that it is never reused after a
  * restart.
  */
-export function startBallot(paxos: PaxosState, why: string | Reason): void {
+export function startBallot(paxos: PaxosState, why: string | TransitionReason): void {
   if (!mayVote(paxos)) {
     recordRejection(paxos, 'campaign', paxos.id, explainCannotVote(paxos));
     paxos.deadline = undefined;
     return;
   }
   const { id, promise, log, configuration } = paxos;
-  const { reason } = reasonFields(why);
-  const ballot = nextBallot(Math.max(paxos.seen, promise), id);
+  const { reason } = normalizeReason(why);
+  const ballot = getNextBallot(Math.max(paxos.seen, promise), id);
   paxos.out.transitions.push({ kind: 'term', from: promise, to: ballot, reason });
   paxos.promise = ballot;
   paxos.seen = ballot;
@@ -83,7 +83,7 @@ export function handlePromise(paxos: PaxosState, message: PromiseMessage): void 
   sendWhenDurable(paxos, { type: 'Prepare', from: paxos.id, to: acceptor, term: paxos.promise, body: next });
 }
 
-function newReport(from: LogIndex): AcceptorReport {
+function newReport(from: LogIndex): ReportedAcceptedValues {
   return { entries: new Map(), chosenTo: 0, next: from };
 }
 
@@ -94,7 +94,7 @@ function newReport(from: LogIndex): AcceptorReport {
  */
 function mergePromisePart(
   paxos: PaxosState,
-  report: AcceptorReport,
+  report: ReportedAcceptedValues,
   { from: acceptor, body }: PromiseMessage,
 ): void {
   const { entries, chosenTo, next = null } = body;
@@ -111,7 +111,7 @@ function recordTally(paxos: PaxosState, voter: NodeId, granted: boolean): void {
   paxos.out.transitions.push({ kind: 'tally', term: paxos.promise, voter, granted, votes, needed });
 }
 
-function completeReports({ reports }: PaxosState): [NodeId, AcceptorReport][] {
+function completeReports({ reports }: PaxosState): [NodeId, ReportedAcceptedValues][] {
   return [...reports].filter(([, { next }]) => next === null);
 }
 
@@ -146,7 +146,7 @@ export function tryBecomeLeader(paxos: PaxosState): void {
  * Returns the value to propose in each undecided slot: the one with the highest ballot, or a no-op if no
  * acceptor reported one.
  */
-function openValues(paxos: PaxosState, complete: readonly [NodeId, AcceptorReport][]): Entry[] {
+function openValues(paxos: PaxosState, complete: readonly [NodeId, ReportedAcceptedValues][]): Entry[] {
   const { log, promise: ballot } = paxos;
   let last = log.lastIndex;
   for (const [, { entries }] of complete) for (const index of entries.keys()) last = Math.max(last, index);
@@ -166,7 +166,7 @@ function openValues(paxos: PaxosState, complete: readonly [NodeId, AcceptorRepor
   return values;
 }
 
-export function handleReject(paxos: PaxosState, { from, term, body }: Reject): void {
+export function handleReject(paxos: PaxosState, { from, term, body }: RejectMessage): void {
   const { what, promised, reason } = body;
   if (term !== paxos.promise || (paxos.role !== 'candidate' && paxos.role !== 'leader')) return;
   recordRejection(paxos, what, from, reason);
@@ -176,7 +176,7 @@ export function handleReject(paxos: PaxosState, { from, term, body }: Reject): v
 }
 
 /** Starts a ballot on an operator's request, without waiting for the election timer. */
-export function campaignOnRequest(paxos: PaxosState): void {
+export function handleCampaignCommand(paxos: PaxosState): void {
   const refusal =
     paxos.role === 'leader'
       ? `${paxos.id} is already the leader of ballot ${formatBallot(paxos.promise)}`
@@ -195,6 +195,6 @@ export function campaignOnRequest(paxos: PaxosState): void {
  */
 export function checkLeaderLease(paxos: PaxosState): string | undefined {
   const { options, id, now, leaderHeardAt } = paxos;
-  if (options.reads !== 'lease' || !heardLeaderRecently(paxos)) return undefined;
+  if (options.reads !== 'lease' || !hasHeardFromLeaderRecently(paxos)) return undefined;
   return `the leader's lease may depend on ${id}, which heard from it ${Math.round(now - leaderHeardAt)} ms ago; wait ${options.electionTimeoutMs.min} ms`;
 }

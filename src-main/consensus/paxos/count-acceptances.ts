@@ -4,7 +4,7 @@
  * Simple §2.3).
  */
 import type { LogIndex, NodeId, Term } from '../replica.ts';
-import { extendChosenPrefix, requestCatchUp, markChosen } from './learner.ts';
+import { extendChosenPrefix, requestCatchUp, markSlotChosen } from './learner.ts';
 import type { SlotRange } from './messages.ts';
 import type { PaxosState } from './state.ts';
 
@@ -12,7 +12,12 @@ import type { PaxosState } from './state.ts';
  * Records that `node` has durably accepted the slots in `ballot`. Only acceptances from the same ballot form
  * a quorum.
  */
-export function countAccepted(paxos: PaxosState, [first, last]: SlotRange, ballot: Term, node: NodeId): void {
+export function recordAcceptance(
+  paxos: PaxosState,
+  [first, last]: SlotRange,
+  ballot: Term,
+  node: NodeId,
+): void {
   const { log, tallies, configuration, options } = paxos;
   if (!configuration.voters.includes(node)) return;
   // An Accepted can arrive before the matching Accept, so count slots past the end of the log too, but only
@@ -35,14 +40,14 @@ export function markChosenIfQuorum(paxos: PaxosState, index: LogIndex): void {
   const tally = paxos.tallies.get(index);
   if (tally === undefined || tally.by.size < paxos.quorums.accept) return;
   const slot = paxos.log.at(index);
-  if (slot !== undefined && !slot.chosen && slot.ballot === tally.ballot) markChosen(paxos, slot);
+  if (slot !== undefined && !slot.chosen && slot.ballot === tally.ballot) markSlotChosen(paxos, slot);
 }
 
 /**
  * Handles the leader's announcement that all slots up to `chosenTo` are chosen. This confirms only values
  * accepted in the leader's `ballot`, because a value from another ballot may not be the chosen one.
  */
-export function applyChosenAnnouncement(
+export function markSlotsChosenByLeader(
   paxos: PaxosState,
   leader: NodeId,
   ballot: Term,
@@ -52,7 +57,7 @@ export function applyChosenAnnouncement(
   const end = Math.min(chosenTo, log.lastIndex + 1);
   for (let index = log.chosenTo + 1; index <= end; index++) {
     const slot = log.at(index) ?? rules.fillGap(paxos, index);
-    if (slot !== undefined && !slot.chosen && rules.isChosenValue(slot, ballot)) markChosen(paxos, slot);
+    if (slot !== undefined && !slot.chosen && rules.isChosenValue(slot, ballot)) markSlotChosen(paxos, slot);
   }
   extendChosenPrefix(paxos);
   if (log.chosenTo < chosenTo) requestCatchUp(paxos, leader);

@@ -8,7 +8,7 @@ import {
   PAXOS_DEFAULTS,
   PAXOS_OPTION_SCHEMAS,
   resolvePaxosOptions,
-  votersNeeded,
+  countVotersNeededForProgress,
   type PaxosOptions,
 } from './options.ts';
 import { PAXOS_BUGS, type PaxosBug } from './planted-bugs.ts';
@@ -24,7 +24,7 @@ export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
     flaw: validatePaxosOptions,
     validateChanges: validatePaxosChanges,
     validateDiskReuse: validatePaxosDiskReuse,
-    votersNeeded,
+    votersNeeded: countVotersNeededForProgress,
   },
   bugs: PAXOS_BUGS,
   refuses: PAXOS_UNSUPPORTED_COMMANDS,

@@ -4,13 +4,13 @@
  */
 import { takeEffects } from '../effect-buffer.ts';
 import { invariant } from '../invariant.ts';
-import type { Effects, Entry, LogIndex, StateMachineResponse, Message } from '../replica.ts';
+import type { ReplicaEffects, Entry, LogIndex, StateMachineResponse, Message } from '../replica.ts';
 import type { ReplicaStatus } from '../status.ts';
-import { proposerOf } from './ballots.ts';
+import { getBallotProposer } from './ballots.ts';
 import { recordRejection, type LearnerState } from './learner-state.ts';
-import { readPaxosMessage, type PaxosMessage } from './messages.ts';
-import { takePersist } from './persistence.ts';
-import { handleChunk } from './snapshot-sending.ts';
+import { parsePaxosMessage, type PaxosMessage } from './messages.ts';
+import { takePersistRequest } from './persistence.ts';
+import { handleSnapshotChunkRead } from './snapshot-sending.ts';
 import {
   handleSnapshotStored,
   handleSnapshotRejected,
@@ -28,7 +28,7 @@ export function readMessage(learner: LearnerState, unread: Message): PaxosMessag
     recordRejection(learner, type, from, `the message is not addressed to ${learner.id} by another node`);
     return undefined;
   }
-  const message = readPaxosMessage(unread);
+  const message = parsePaxosMessage(unread);
   if (typeof message === 'string') {
     recordRejection(learner, type, from, message);
     return undefined;
@@ -47,14 +47,14 @@ export function onApplied(learner: LearnerState, index: LogIndex): void {
  * Handles a response from the state machine. Returns true if a received snapshot was stored, whether it was
  * then installed or no longer needed.
  */
-export function handleMachineResponse(learner: LearnerState, answer: StateMachineResponse): boolean {
+export function handleStateMachineResponse(learner: LearnerState, answer: StateMachineResponse): boolean {
   switch (answer.kind) {
     case 'snapshot-saved':
       handleSnapshotSaved(learner, answer);
       return false;
     case 'chunk':
     case 'chunk-gone':
-      handleChunk(learner, answer);
+      handleSnapshotChunkRead(learner, answer);
       return false;
     case 'snapshot-kept':
       return handleSnapshotStored(learner, answer.index);
@@ -69,10 +69,10 @@ export function handleMachineResponse(learner: LearnerState, answer: StateMachin
 }
 
 /** Collects the effects of the current step. */
-export function collectEffects(learner: LearnerState): Effects {
+export function collectEffects(learner: LearnerState): ReplicaEffects {
   const apply = takeChosen(learner);
   const applyHash = apply.length === 0 ? 0 : learner.log.hashAt(learner.handedOut);
-  return takeEffects(learner.out, takePersist(learner), apply, applyHash);
+  return takeEffects(learner.out, takePersistRequest(learner), apply, applyHash);
 }
 
 /**
@@ -104,7 +104,7 @@ export function getReplicaStatus(
     id,
     role,
     term: promise,
-    votedFor: proposerOf(promise),
+    votedFor: getBallotProposer(promise),
     leader,
     commitIndex: log.chosenTo,
     appliedIndex: applied,

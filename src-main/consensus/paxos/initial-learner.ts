@@ -7,8 +7,8 @@ import type { ReplicaConfig } from '../protocol-definition.ts';
 import type { LogIndex } from '../replica.ts';
 import { parseNodeNumber } from './ballots.ts';
 import type { LearnerState } from './learner-state.ts';
-import { resolveQuorumSizes, type Quorums } from './options.ts';
-import { assertPromised, restoreReplica } from './restore.ts';
+import { resolveQuorumSizes, type QuorumSizes } from './options.ts';
+import { assertNoSlotAbovePromise, restoreReplica } from './restore.ts';
 import type { SlotLog } from './slots.ts';
 
 /** The fields that each Paxos variant provides itself. */
@@ -22,7 +22,7 @@ type Own = 'options' | 'rules' | 'proposer';
  */
 export function createLearnerState(
   { id, applied, now, configuration, storageId, random, bug, rows }: ReplicaConfig<unknown, string>,
-  quorums: Quorums,
+  quorums: QuorumSizes,
 ): Omit<LearnerState, Own> {
   const flaw = validateConfiguration(configuration);
   if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
@@ -30,7 +30,7 @@ export function createLearnerState(
   const restored = restoreReplica(rows);
   // Skip this consistency check if a bug was injected, because a buggy replica may have written state that a
   // correct one never would.
-  if (bug === undefined) assertPromised(restored);
+  if (bug === undefined) assertNoSlotAbovePromise(restored);
   const { promise, log, snapshot, chosenTo } = restored;
   markChosen(log, applied, Math.max(applied, chosenTo));
   return {

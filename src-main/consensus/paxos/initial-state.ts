@@ -2,11 +2,11 @@
 import type { ReplicaConfig } from '../protocol-definition.ts';
 import { pruneTallies } from './count-acceptances.ts';
 import { createLearnerState } from './initial-learner.ts';
-import { onPrefixAdvanced } from './leader.ts';
+import { onChosenPrefixAdvanced } from './leader.ts';
 import { extendChosenPrefix } from './learner.ts';
 import { mayVote } from './learner-state.ts';
 import { resolvePaxosOptions, type PaxosOptionsInput } from './options.ts';
-import { rulesWithBug, type PaxosBug } from './planted-bugs.ts';
+import { createRulesWithBug, type PaxosBug } from './planted-bugs.ts';
 import { observeChosenBallot } from './roles.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
@@ -20,11 +20,11 @@ export function createPaxosState(config: PaxosConfig): PaxosState {
   const paxos: PaxosState = {
     ...learner,
     options,
-    rules: rulesWithBug(bug),
+    rules: createRulesWithBug(bug),
     proposer: {
       learned(from) {
         pruneTallies(paxos);
-        if (paxos.role === 'leader') onPrefixAdvanced(paxos, from);
+        if (paxos.role === 'leader') onChosenPrefixAdvanced(paxos, from);
       },
       taught: (ballot, reason) => observeChosenBallot(paxos, ballot, reason),
     },

@@ -5,13 +5,18 @@
 import { estimateEntrySize } from '../entry-size.ts';
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex } from '../replica.ts';
-import { accept } from './acceptor.ts';
-import { countAccepted } from './count-acceptances.ts';
+import { storeAcceptedValues } from './acceptor.ts';
+import { recordAcceptance } from './count-acceptances.ts';
 import { extendChosenPrefix, requestCatchUp } from './learner.ts';
-import { otherMembers } from './learner-state.ts';
-import { toSlotRanges, type Accepted, type HeartbeatReply } from './messages.ts';
-import { releaseChosenBytes, proposeQueuedCommands, recomputePendingBytes } from './proposals.ts';
-import { resumeDeferredReads, onRoundAcknowledged, recordRoundSent, updateLease } from './reads.ts';
+import { listOtherMembers } from './learner-state.ts';
+import { toSlotRanges, type AcceptedMessage, type HeartbeatReply } from './messages.ts';
+import { reduceUncommittedBytes, proposeQueuedCommands, recomputePendingBytes } from './proposals.ts';
+import {
+  resumeDeferredReads,
+  onHeartbeatRoundAcknowledged,
+  recordHeartbeatRoundSent,
+  updateLease,
+} from './reads.ts';
 import { changeLeader, changeRole, stepDown } from './roles.ts';
 import type { PaxosState, PeerProgress } from './state.ts';
 
@@ -25,7 +30,7 @@ export function becomeLeader(paxos: PaxosState, open: readonly Entry[], reason: 
   changeRole(paxos, 'leader', reason);
   changeLeader(paxos, id);
   const next = paxos.log.chosenTo + 1;
-  for (const peer of otherMembers(paxos))
+  for (const peer of listOtherMembers(paxos))
     paxos.peers.set(peer, {
       id: peer,
       votes: configuration.voters.includes(peer),
@@ -39,10 +44,10 @@ export function becomeLeader(paxos: PaxosState, open: readonly Entry[], reason: 
   paxos.nextSlot = paxos.recoverTo + 1;
   startHeartbeats(paxos);
   beginRound(paxos);
-  propose(paxos, open);
+  proposeEntries(paxos, open);
   for (const peer of paxos.peers.values())
     if (!sendUndecidedSlots(paxos, peer, next)) sendHeartbeat(paxos, peer);
-  onRoundAcknowledged(paxos);
+  onHeartbeatRoundAcknowledged(paxos);
 }
 
 function resetLeaderState(paxos: PaxosState): void {
@@ -58,14 +63,14 @@ function resetLeaderState(paxos: PaxosState): void {
  * Makes the candidate the leader of its ballot and proposes the given entries (`open`), one for each slot
  * that is not known to be chosen.
  */
-export function propose(paxos: PaxosState, entries: readonly Entry[]): void {
+export function proposeEntries(paxos: PaxosState, entries: readonly Entry[]): void {
   if (entries.length === 0) return;
   const { id, promise: ballot, round, options } = paxos;
-  const slots = accept(paxos, entries, ballot);
+  const slots = storeAcceptedValues(paxos, entries, ballot);
   invariant(slots.length === entries.length, 'a leader accepts what it proposes');
   if (options.learning !== 'everybody') return;
   const body = { slots: toSlotRanges(slots), round };
-  for (const to of otherMembers(paxos))
+  for (const to of listOtherMembers(paxos))
     paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body });
 }
 
@@ -143,7 +148,7 @@ export function onHeartbeatTimeout(paxos: PaxosState): void {
     peer.inFlight = peer.inFlight.filter(({ at }) => now - at < options.heartbeatMs);
     if (!sendUndecidedSlots(paxos, peer, log.chosenTo + 1)) sendHeartbeat(paxos, peer);
   }
-  onRoundAcknowledged(paxos);
+  onHeartbeatRoundAcknowledged(paxos);
   updateLease(paxos, 'no quorum replied in time');
 }
 
@@ -176,12 +181,12 @@ function armHeartbeat(paxos: PaxosState): void {
 export function startHeartbeatRound(paxos: PaxosState): void {
   beginRound(paxos);
   for (const peer of paxos.peers.values()) sendHeartbeat(paxos, peer);
-  onRoundAcknowledged(paxos);
+  onHeartbeatRoundAcknowledged(paxos);
 }
 
 function beginRound(paxos: PaxosState): void {
   paxos.round += 1;
-  recordRoundSent(paxos);
+  recordHeartbeatRoundSent(paxos);
 }
 
 function sendHeartbeat({ id, promise: term, log, round, out }: PaxosState, { id: to }: PeerProgress): void {
@@ -189,7 +194,10 @@ function sendHeartbeat({ id, promise: term, log, round, out }: PaxosState, { id:
 }
 
 /** Counts acceptances for the leader's own ballot, or for any ballot if `learning` is `everybody`. */
-export function handleAccepted(paxos: PaxosState, { from: acceptor, term: ballot, body }: Accepted): void {
+export function handleAccepted(
+  paxos: PaxosState,
+  { from: acceptor, term: ballot, body }: AcceptedMessage,
+): void {
   const { slots, round, chosenTo = 0 } = body;
   const isAnswer = paxos.role === 'leader' && ballot === paxos.promise;
   if (!isAnswer && paxos.options.learning !== 'everybody') return;
@@ -199,7 +207,7 @@ export function handleAccepted(paxos: PaxosState, { from: acceptor, term: ballot
     if (answered !== -1) peer.inFlight.splice(answered, 1);
     noteHeard(paxos, peer, round);
   }
-  for (const range of slots) countAccepted(paxos, range, ballot, acceptor);
+  for (const range of slots) recordAcceptance(paxos, range, ballot, acceptor);
   extendChosenPrefix(paxos);
   // The acceptor has compacted some proposed slots, so it will never acknowledge them. They are already
   // chosen, so the leader fetches their values through catch-up.
@@ -217,22 +225,22 @@ function noteHeard(paxos: PaxosState, peer: PeerProgress, round: number): void {
   peer.heardAt = paxos.now;
   if (round <= peer.answeredRound || round > paxos.round) return;
   peer.answeredRound = round;
-  onRoundAcknowledged(paxos);
+  onHeartbeatRoundAcknowledged(paxos);
 }
 
 /**
  * Called on the leader when more slots after index `from` are chosen. Resumes waiting reads, and proposes
  * queued commands now that fewer slots are in flight.
  */
-export function onPrefixAdvanced(paxos: PaxosState, from: LogIndex): void {
-  releaseChosenBytes(paxos, from);
+export function onChosenPrefixAdvanced(paxos: PaxosState, from: LogIndex): void {
+  reduceUncommittedBytes(paxos, from);
   resumeDeferredReads(paxos);
   proposeQueuedCommands(paxos);
 }
 
 /**
  * Called on the leader when an installed snapshot has advanced the last chosen slot. Resumes waiting reads
- * and commands, as {@link onPrefixAdvanced} does.
+ * and commands, as {@link onChosenPrefixAdvanced} does.
  */
 export function onSnapshotInstalled(paxos: PaxosState): void {
   paxos.nextSlot = Math.max(paxos.nextSlot, paxos.log.chosenTo + 1);

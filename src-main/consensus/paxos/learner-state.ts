@@ -4,14 +4,14 @@
  * covers.
  */
 import type { EffectBuffer } from '../effect-buffer.ts';
-import type { LogOptions } from '../log-options.ts';
+import type { ReplicationOptions } from '../log-options.ts';
 import { isVoter } from '../members.ts';
 import type {
   Configuration,
   LogIndex,
   Milliseconds,
   NodeId,
-  PersistId,
+  PersistRequestId,
   Role,
   SnapshotMetadata,
   StorageId,
@@ -19,12 +19,12 @@ import type {
 } from '../replica.ts';
 import type { IncomingSnapshot, OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { PaxosMessage } from './messages.ts';
-import type { Quorums } from './options.ts';
+import type { QuorumSizes } from './options.ts';
 import type { Slot, SlotLog } from './slots.ts';
 
 /** A disk write that has been requested but is not yet confirmed as durable. */
-export interface PendingPersist {
-  readonly id: PersistId;
+export interface PendingDiskWrite {
+  readonly id: PersistRequestId;
   /**
    * The slots in this write. Rewriting a slot creates a new object, so an identity comparison shows whether a
    * slot here is still current.
@@ -44,7 +44,7 @@ export interface IncomingPaxosSnapshot extends IncomingSnapshot {
 }
 
 export type LearnerOptions = Pick<
-  LogOptions,
+  ReplicationOptions,
   | 'electionTimeoutMs'
   | 'heartbeatMs'
   | 'maxEntriesPerMessage'
@@ -76,7 +76,7 @@ export interface LearnerState {
   readonly random: () => number;
   /** The initial configuration. Membership never changes in Paxos. */
   readonly configuration: Configuration;
-  readonly quorums: Quorums;
+  readonly quorums: QuorumSizes;
   /** Callbacks that notify the proposer of learned values. */
   readonly proposer: {
     /** Called when the chosen prefix of the log grows. `from` is its previous last slot. */
@@ -107,8 +107,8 @@ export interface LearnerState {
   applied: LogIndex;
   /** True while the state machine is restoring a snapshot. No entries are applied until it finishes. */
   restoring: boolean;
-  readonly pendingPersists: PendingPersist[];
-  lastPersistId: PersistId;
+  readonly pendingPersists: PendingDiskWrite[];
+  lastPersistId: PersistRequestId;
   /** The slots written while handling the current input. */
   written: Slot[];
   /** True if the promised ballot changed while handling the current input, so it must be persisted. */
@@ -141,7 +141,7 @@ export function explainCannotVote({ id, storageId, configuration }: LearnerState
   return `${id} has lost its promises: the configuration expects disk ${known}, but it has disk ${storageId}`;
 }
 
-export function otherMembers({ id, configuration: { voters, learners } }: LearnerState): NodeId[] {
+export function listOtherMembers({ id, configuration: { voters, learners } }: LearnerState): NodeId[] {
   return [...voters, ...learners].filter((node) => node !== id);
 }
 

@@ -6,13 +6,13 @@ import { estimateEntrySize } from '../entry-size.ts';
 import { invariant } from '../invariant.ts';
 import type { LogIndex, NodeId } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
-import { otherMembers, recordRejection, type LearnerState } from './learner-state.ts';
-import type { AcceptedEntry, Chosen, Learn } from './messages.ts';
-import { forEachSlotRun, writeSlot } from './persistence.ts';
-import { toAcceptedEntry, SLOTS_AHEAD_MAX, type Slot } from './slots.ts';
+import { listOtherMembers, recordRejection, type LearnerState } from './learner-state.ts';
+import type { AcceptedEntry, ChosenMessage, LearnRequest } from './messages.ts';
+import { forEachConsecutiveSlotGroup, writeSlot } from './persistence.ts';
+import { toAcceptedEntry, MAX_SLOTS_PAST_CHOSEN_PREFIX, type Slot } from './slots.ts';
 import { sendSnapshot } from './snapshot-sending.ts';
 
-export function markChosen({ freshlyChosen }: LearnerState, slot: Slot): void {
+export function markSlotChosen({ freshlyChosen }: LearnerState, slot: Slot): void {
   slot.chosen = true;
   freshlyChosen.push(slot);
 }
@@ -39,7 +39,7 @@ export function extendChosenPrefix(learner: LearnerState): void {
 }
 
 function recordChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], peer?: NodeId): void {
-  forEachSlotRun(entries, (run, first, last, term) => {
+  forEachConsecutiveSlotGroup(entries, (run, first, last, term) => {
     const transition = { kind: 'choose', first, last, term, ballot: run[0]!.ballot } as const;
     out.transitions.push(peer === undefined ? transition : { ...transition, peer });
   });
@@ -50,7 +50,7 @@ function recordChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], 
  * `acceptInOrder` the previous slot must be present.
  */
 export function mayStoreSlot({ log, options }: LearnerState, index: LogIndex): boolean {
-  if (index > log.chosenTo + SLOTS_AHEAD_MAX) return false;
+  if (index > log.chosenTo + MAX_SLOTS_PAST_CHOSEN_PREFIX) return false;
   return options.acceptInOrder !== true || index === log.start.index + 1 || log.at(index - 1) !== undefined;
 }
 
@@ -63,7 +63,7 @@ export function requestCatchUp(learner: LearnerState, first: NodeId): void {
   // Allow more time while a snapshot is arriving, because each chunk can be slow.
   const timeoutMs = learner.incoming === null ? options.heartbeatMs : options.electionTimeoutMs.min;
   if (asked !== null && now - asked.at < timeoutMs) return;
-  const of = asked === null ? first : nextOf(otherMembers(learner), asked.of);
+  const of = asked === null ? first : nextOf(listOtherMembers(learner), asked.of);
   learner.asked = { of, at: now };
   learner.out.send.push({ type: 'Learn', from: id, to: of, term: promise, body: { from: log.chosenTo + 1 } });
 }
@@ -73,7 +73,10 @@ function nextOf(others: readonly NodeId[], node: NodeId): NodeId {
 }
 
 /** Answers a catch-up request, regardless of this node's role. Compacted slots are sent as a snapshot. */
-export function handleLearn(learner: LearnerState, { type, from: to, body: { from } }: Learn): void {
+export function handleLearnRequest(
+  learner: LearnerState,
+  { type, from: to, body: { from } }: LearnRequest,
+): void {
   const { chosenTo } = learner.log;
   if (from > chosenTo)
     recordRejection(
@@ -112,7 +115,7 @@ function chosenFrom({ log, options }: LearnerState, from: LogIndex): AcceptedEnt
   return entries;
 }
 
-export function handleChosen(learner: LearnerState, { from: sender, body }: Chosen): void {
+export function handleChosenMessage(learner: LearnerState, { from: sender, body }: ChosenMessage): void {
   learner.asked = null;
   storeChosenValues(learner, body.entries, sender);
   if (learner.log.chosenTo < body.chosenTo) requestCatchUp(learner, sender);

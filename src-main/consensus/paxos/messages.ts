@@ -3,7 +3,7 @@
  * messages, it is the sender's promise.
  */
 import { validateConfiguration } from '../configuration.ts';
-import { SLOTS_AHEAD_MAX } from './slots.ts';
+import { MAX_SLOTS_PAST_CHOSEN_PREFIX } from './slots.ts';
 import type { ChainHash, Configuration, Entry, LogIndex, Message, NodeId, Term } from '../replica.ts';
 
 /** A value and the ballot in which the sender last accepted it. */
@@ -73,11 +73,11 @@ export interface HeartbeatReplyBody {
 }
 
 /** Requests the chosen values from slot `from` onwards. */
-export interface LearnBody {
+export interface LearnRequestBody {
   readonly from: LogIndex;
 }
 
-export interface ChosenBody {
+export interface ChosenMessageBody {
   /** Consecutive slots without gaps. */
   readonly entries: readonly AcceptedEntry[];
   readonly chosenTo: LogIndex;
@@ -121,30 +121,30 @@ interface Envelope<Type extends string, Body extends object> extends Message {
   readonly body: Body;
 }
 
-export type Prepare = Envelope<'Prepare', PrepareBody>;
+export type PrepareMessage = Envelope<'Prepare', PrepareBody>;
 export type PromiseMessage = Envelope<'Promise', PromiseBody>;
-export type Accept = Envelope<'Accept', AcceptBody>;
-export type Accepted = Envelope<'Accepted', AcceptedBody>;
-export type Reject = Envelope<'Reject', RejectBody>;
+export type AcceptMessage = Envelope<'Accept', AcceptBody>;
+export type AcceptedMessage = Envelope<'Accepted', AcceptedBody>;
+export type RejectMessage = Envelope<'Reject', RejectBody>;
 export type Heartbeat = Envelope<'Heartbeat', HeartbeatBody>;
 export type HeartbeatReply = Envelope<'HeartbeatReply', HeartbeatReplyBody>;
-export type Learn = Envelope<'Learn', LearnBody>;
-export type Chosen = Envelope<'Chosen', ChosenBody>;
+export type LearnRequest = Envelope<'Learn', LearnRequestBody>;
+export type ChosenMessage = Envelope<'Chosen', ChosenMessageBody>;
 export type InstallSnapshot = Envelope<'InstallSnapshot', InstallSnapshotBody>;
 export type InstallSnapshotReply = Envelope<'InstallSnapshotReply', InstallSnapshotReplyBody>;
 export type ReadIndex = Envelope<'ReadIndex', ReadIndexBody>;
 export type ReadIndexReply = Envelope<'ReadIndexReply', ReadIndexReplyBody>;
 
 export type PaxosMessage =
-  | Prepare
+  | PrepareMessage
   | PromiseMessage
-  | Accept
-  | Accepted
-  | Reject
+  | AcceptMessage
+  | AcceptedMessage
+  | RejectMessage
   | Heartbeat
   | HeartbeatReply
-  | Learn
-  | Chosen
+  | LearnRequest
+  | ChosenMessage
   | InstallSnapshot
   | InstallSnapshotReply
   | ReadIndex
@@ -156,7 +156,7 @@ type Fields = { readonly [field: string]: unknown };
  * Returns the message, without copying it, if it is a valid Paxos message. Otherwise, returns an error
  * message.
  */
-export function readPaxosMessage(message: Message): PaxosMessage | string {
+export function parsePaxosMessage(message: Message): PaxosMessage | string {
   const { type, term, body } = message;
   if (typeof type !== 'string') return 'not a Paxos message';
   if (!isNonNegativeInteger(term)) return 'invalid ballot';
@@ -241,7 +241,7 @@ function validatePromise(fields: Fields): string | undefined {
 /**
  * Validates the entries of a message.
  *
- * @param chosenTo The last slot of the chosen prefix. An entry more than `SLOTS_AHEAD_MAX` slots beyond it is
+ * @param chosenTo The last slot of the chosen prefix. An entry more than `MAX_SLOTS_PAST_CHOSEN_PREFIX` slots beyond it is
  *   invalid.
  * @param ballot The ballot in which all entries are proposed. If absent, each entry carries its own.
  */
@@ -258,7 +258,7 @@ function validateEntries(
     const { index, term, kind, data, id } = entry;
     if (!isSlot(index) || index <= before)
       return `the slots in ${type} are out of order after slot ${before}`;
-    if (index > chosenTo + SLOTS_AHEAD_MAX)
+    if (index > chosenTo + MAX_SLOTS_PAST_CHOSEN_PREFIX)
       return `slot ${index} in ${type} is too far ahead of slot ${chosenTo}`;
     const accepted = ballot ?? entry.ballot;
     if (!isNonNegativeInteger(term) || term === 0 || !isNonNegativeInteger(accepted) || term > accepted)

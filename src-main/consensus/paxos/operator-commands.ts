@@ -1,11 +1,11 @@
 /** Handles operator commands for Multi-Paxos, and lists the commands that it does not support. */
 import type { OperatorInput } from '../replica.ts';
 import { mergeOptionChanges } from '../protocol-definition.ts';
-import { campaignOnRequest, checkLeaderLease } from './candidate.ts';
+import { handleCampaignCommand, checkLeaderLease } from './candidate.ts';
 import { recordRejection } from './learner-state.ts';
 import { validatePaxosChanges, type PaxosOptionChanges } from './options.ts';
 import { changeLeader } from './roles.ts';
-import { snapshotOnRequest } from './snapshot.ts';
+import { handleSnapshotCommand } from './snapshot.ts';
 import { resetElectionTimer, describeKnownLeader, type PaxosState } from './state.ts';
 
 const FIXED = 'Paxos membership is fixed when the cluster starts';
@@ -22,10 +22,10 @@ export const PAXOS_UNSUPPORTED_COMMANDS = {
 export function handleOperatorCommand(paxos: PaxosState, command: OperatorInput): void {
   switch (command.kind) {
     case 'campaign':
-      campaignOnRequest(paxos);
+      handleCampaignCommand(paxos);
       return;
     case 'snapshot':
-      snapshotOnRequest(paxos);
+      handleSnapshotCommand(paxos);
       return;
     case 'forget-leader':
       forgetLeader(paxos);

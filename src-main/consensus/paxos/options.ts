@@ -1,33 +1,33 @@
 /** The timers and options of a Multi-Paxos replica, and their validation. */
 import {
-  validateLogOptionChanges,
-  validateLogOptions,
-  LOG_DEFAULTS,
-  LOG_OPTION_SCHEMAS,
-  BOOLEAN_OPTION,
-  integerOption,
+  validateReplicationOptionChanges,
+  validateReplicationOptions,
+  DEFAULT_REPLICATION_OPTIONS,
+  REPLICATION_OPTION_SCHEMAS,
+  BOOLEAN_OPTION_SCHEMA,
+  createIntegerOptionSchema,
   withoutUndefined,
-  type LogOptions,
+  type ReplicationOptions,
 } from '../log-options.ts';
 import { majoritySize } from '../members.ts';
 import type { OptionSchema } from '../option-schema.ts';
-import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-definition.ts';
+import { mergeOptionChanges, type OptionUpdates, type TimerSettings } from '../protocol-definition.ts';
 
 /**
  * The quorum sizes of the two Paxos phases. `prepare` voters must promise before a leader may propose, and
  * `accept` voters must accept before a value is chosen. 0 means a majority.
  */
-export interface Quorums {
+export interface QuorumSizes {
   readonly prepare: number;
   readonly accept: number;
 }
 
-export interface PaxosOptions extends LogOptions {
+export interface PaxosOptions extends ReplicationOptions {
   /**
    * The quorum size of each phase. Only quorums of different phases must overlap (Howard, Malkhi and
    * Spiegelman, Flexible Paxos, 2016).
    */
-  readonly quorums: Quorums;
+  readonly quorums: QuorumSizes;
   /** The maximum number of slots that a leader may have in flight. */
   readonly windowSlots: number;
   /**
@@ -43,10 +43,10 @@ export interface PaxosOptions extends LogOptions {
 }
 
 /** Options as the caller provides them. The timers are required, and the rest have defaults. */
-export type PaxosOptionsInput = Timers & Partial<PaxosOptions>;
+export type PaxosOptionsInput = TimerSettings & Partial<PaxosOptions>;
 
-export const PAXOS_DEFAULTS: Omit<PaxosOptions, keyof Timers> = {
-  ...LOG_DEFAULTS,
+export const PAXOS_DEFAULTS: Omit<PaxosOptions, keyof TimerSettings> = {
+  ...DEFAULT_REPLICATION_OPTIONS,
   quorums: { prepare: 0, accept: 0 },
   windowSlots: 256,
   acceptInOrder: false,
@@ -55,17 +55,17 @@ export const PAXOS_DEFAULTS: Omit<PaxosOptions, keyof Timers> = {
 
 const VOTERS_MAX = 9;
 
-export const QUORUMS_SCHEMA: OptionSchema = {
+export const QUORUM_SIZES_SCHEMA: OptionSchema = {
   kind: 'by-phase',
-  of: integerOption('a number of voters, or 0 for a majority', 0, VOTERS_MAX),
+  of: createIntegerOptionSchema('a number of voters, or 0 for a majority', 0, VOTERS_MAX),
   example: '{ prepare: 3, accept: 2 }',
 };
 
 export const PAXOS_OPTION_SCHEMAS: Readonly<Record<keyof PaxosOptions, OptionSchema>> = {
-  ...LOG_OPTION_SCHEMAS,
-  quorums: QUORUMS_SCHEMA,
-  windowSlots: integerOption('a number of slots', 1, 100_000),
-  acceptInOrder: BOOLEAN_OPTION,
+  ...REPLICATION_OPTION_SCHEMAS,
+  quorums: QUORUM_SIZES_SCHEMA,
+  windowSlots: createIntegerOptionSchema('a number of slots', 1, 100_000),
+  acceptInOrder: BOOLEAN_OPTION_SCHEMA,
   learning: { kind: 'choice', of: ['proposer', 'everybody'] },
 };
 
@@ -91,17 +91,20 @@ export function validatePaxosOptions(options: PaxosOptions, voters = 0): string 
     return `windowSlots must be at least 1, but it is ${windowSlots}: the leader needs at least one slot to propose a value`;
   if (learning !== 'proposer' && learning !== 'everybody')
     return `learning must be proposer or everybody, but it is ${String(learning)}`;
-  return validateLogOptions(options) ?? validateQuorums(voters, quorums);
+  return validateReplicationOptions(options) ?? validateQuorums(voters, quorums);
 }
 
 /** Returns the number of voters needed for progress, which is the size of the larger quorum. */
-export function votersNeeded({ quorums }: Pick<PaxosOptions, 'quorums'>, voters: number): number {
+export function countVotersNeededForProgress(
+  { quorums }: Pick<PaxosOptions, 'quorums'>,
+  voters: number,
+): number {
   const { prepare, accept } = resolveQuorumSizes(voters, quorums);
   return Math.max(prepare, accept);
 }
 
 /** Returns both quorum sizes, with 0 replaced by a majority of `voters`. */
-export function resolveQuorumSizes(voters: number, { prepare, accept }: Quorums): Quorums {
+export function resolveQuorumSizes(voters: number, { prepare, accept }: QuorumSizes): QuorumSizes {
   return { prepare: prepare || majoritySize(voters), accept: accept || majoritySize(voters) };
 }
 
@@ -111,7 +114,7 @@ export function resolveQuorumSizes(voters: number, { prepare, accept }: Quorums)
  * @param voters The number of voters. If it is 0 (unknown), quorum overlap is not checked. That is safe,
  *   because a node that knows no voters never proposes or accepts.
  */
-export function validateQuorums(voters: number, quorums: Quorums): string | undefined {
+export function validateQuorums(voters: number, quorums: QuorumSizes): string | undefined {
   for (const phase of ['prepare', 'accept'] as const)
     if (!Number.isSafeInteger(quorums[phase]) || quorums[phase] < 0)
       return `quorums.${phase} must be a number of voters, or 0 for a majority, but it is ${quorums[phase]}`;
@@ -161,5 +164,5 @@ export function validatePaxosChanges(options: PaxosOptions, changes: PaxosOption
   if (flaw !== undefined) return flaw;
   if (changed.learning !== options.learning)
     return 'learning cannot be changed while the cluster is running: a leader that has not seen the change could serve stale reads';
-  return validateLogOptionChanges(options, changed) ?? validatePaxosOptions(changed);
+  return validateReplicationOptionChanges(options, changed) ?? validatePaxosOptions(changed);
 }

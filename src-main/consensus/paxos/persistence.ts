@@ -10,8 +10,8 @@
  */
 import { takeRows } from '../effect-buffer.ts';
 import { invariant } from '../invariant.ts';
-import type { Entry, LogIndex, PersistRequest, PersistId, Term } from '../replica.ts';
-import { proposerOf } from './ballots.ts';
+import type { Entry, LogIndex, PersistRequest, PersistRequestId, Term } from '../replica.ts';
+import { getBallotProposer } from './ballots.ts';
 import type { Slot } from './slots.ts';
 import type { LearnerState } from './learner-state.ts';
 
@@ -30,9 +30,9 @@ export function writeSlot(learner: LearnerState, entry: Entry, ballot: Term, cho
  * records the content.
  */
 export function recordAccepted({ out, id }: LearnerState, entries: readonly Entry[], ballot: Term): void {
-  forEachSlotRun(entries, (run, first, last, term) => {
+  forEachConsecutiveSlotGroup(entries, (run, first, last, term) => {
     const transition = { kind: 'accept', first, last, term, ballot } as const;
-    const isOwn = term === ballot && proposerOf(ballot) === id;
+    const isOwn = term === ballot && getBallotProposer(ballot) === id;
     out.transitions.push(isOwn ? { ...transition, entries: run.map(contentOf) } : transition);
   });
 }
@@ -45,7 +45,7 @@ function contentOf({ id, data }: Entry): { readonly id?: string; readonly data: 
  * Invokes the callback once for each group of consecutive slots that have the same `term` and, if present,
  * the same `ballot`.
  */
-export function forEachSlotRun<E extends Entry & { readonly ballot?: Term }>(
+export function forEachConsecutiveSlotGroup<E extends Entry & { readonly ballot?: Term }>(
   entries: readonly E[],
   call: (run: readonly E[], first: LogIndex, last: LogIndex, term: Term) => void,
 ): void {
@@ -104,11 +104,11 @@ export function dropSlotsAfter(learner: LearnerState, kept: LogIndex): void {
  * Returns the disk write that results from handling the current input, or undefined if nothing needs to be
  * written.
  */
-export function takePersist(learner: LearnerState): PersistRequest | undefined {
+export function takePersistRequest(learner: LearnerState): PersistRequest | undefined {
   const { out, promise, promiseChanged, written } = learner;
   if (!promiseChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
   if (written.length > 0) out.puts.push({ space: 'chosen', key: 0, value: learner.log.chosenTo });
-  const owner = proposerOf(promise);
+  const owner = getBallotProposer(promise);
   if (promiseChanged) out.puts.push({ space: 'meta', key: 0, value: { term: promise, votedFor: owner } });
   const ownBallot = promiseChanged && owner === learner.id ? promise : 0;
   learner.lastPersistId += 1;
@@ -119,14 +119,14 @@ export function takePersist(learner: LearnerState): PersistRequest | undefined {
 }
 
 /** The state that became durable when a disk write, and all writes before it, completed. */
-export interface Persisted {
+export interface NewlyPersistedState {
   /** The slots that are now durable, excluding any that were overwritten after the write was requested. */
   readonly slots: readonly Slot[];
   /** The node's own latest ballot in these writes, or 0 if there is none. */
   readonly ownBallot: Term;
 }
 
-export function markPersisted(learner: LearnerState, id: PersistId): Persisted {
+export function markPersisted(learner: LearnerState, id: PersistRequestId): NewlyPersistedState {
   invariant(id <= learner.lastPersistId, 'only requested writes are reported as durable');
   const slots: Slot[] = [];
   let ownBallot = 0;

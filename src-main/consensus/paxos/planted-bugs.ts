@@ -6,7 +6,7 @@
 import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
 import { countOwnPromise } from './candidate.ts';
 import { writeSlot } from './persistence.ts';
-import { CORRECT_RULES, type PaxosRules } from './rules.ts';
+import { BUG_FREE_PAXOS_RULES, type PaxosRules } from './rules.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */
@@ -71,6 +71,6 @@ export type PaxosBug = keyof typeof MUTATIONS;
 
 export const PAXOS_BUGS = Object.keys(MUTATIONS) as readonly PaxosBug[];
 
-export function rulesWithBug(bug: PaxosBug | undefined): PaxosRules {
-  return bug === undefined ? CORRECT_RULES : { ...CORRECT_RULES, ...MUTATIONS[bug] };
+export function createRulesWithBug(bug: PaxosBug | undefined): PaxosRules {
+  return bug === undefined ? BUG_FREE_PAXOS_RULES : { ...BUG_FREE_PAXOS_RULES, ...MUTATIONS[bug] };
 }

@@ -4,15 +4,15 @@
  */
 import { estimateEntrySize } from '../entry-size.ts';
 import type { Entry, LogIndex, Proposal } from '../replica.ts';
-import { propose, sendNewSlots } from './leader.ts';
+import { proposeEntries, sendNewSlots } from './leader.ts';
 import { recordRejection } from './learner-state.ts';
-import { redirectReason, type PaxosState } from './state.ts';
+import { getRedirectReason, type PaxosState } from './state.ts';
 
 export function handleProposals(paxos: PaxosState, proposals: readonly Proposal[]): void {
   if (proposals.length === 0) return;
   if (paxos.role !== 'leader') {
     const leader = paxos.leader ?? undefined;
-    const why = redirectReason(paxos);
+    const why = getRedirectReason(paxos);
     for (const { id } of proposals) paxos.out.replies.push({ kind: 'redirect', id, leader, ...why });
     recordRejectedProposals(paxos, proposals, why.reason);
     return;
@@ -32,7 +32,7 @@ export function proposeQueuedCommands(paxos: PaxosState): void {
     .splice(0, free)
     .map(({ id, data }, at): Entry => ({ index: paxos.nextSlot + at, term, kind: 'command', data, id }));
   paxos.nextSlot += entries.length;
-  propose(paxos, entries);
+  proposeEntries(paxos, entries);
   sendNewSlots(paxos);
 }
 
@@ -50,7 +50,7 @@ function withinLimit(paxos: PaxosState, proposals: readonly Proposal[]): number 
 }
 
 /** Subtracts the entries chosen after slot `from` from the leader's count of uncommitted bytes. */
-export function releaseChosenBytes(paxos: PaxosState, from: LogIndex): void {
+export function reduceUncommittedBytes(paxos: PaxosState, from: LogIndex): void {
   if (paxos.openBytes === 0) return;
   for (let index = from + 1; index <= paxos.log.chosenTo; index++) {
     const { entry } = paxos.log.at(index)!;

@@ -4,14 +4,14 @@
  * round. Replies from an accept quorum are enough, because it overlaps the prepare quorum of any later
  * leader.
  */
-import { reasonFields, type Reason } from '../reasons.ts';
-import { leaseDurationMs } from '../log-options.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
+import { computeLeaseDurationMs } from '../log-options.ts';
 import type { LogIndex, NodeId, ReadRequest } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
 import { startHeartbeatRound } from './leader.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
 import { recordRejection } from './learner-state.ts';
-import { redirectReason, type PaxosState, type PendingReads, type ReadBatch } from './state.ts';
+import { getRedirectReason, type PaxosState, type PendingReads, type ReadBatch } from './state.ts';
 
 const FORWARDED_MAX = 1024;
 /** A replica picks its first ReadIndex request id at random below this bound. */
@@ -87,7 +87,7 @@ export function resumeDeferredReads(paxos: PaxosState): void {
  * Called when a peer acknowledges a heartbeat round. Confirms reads and renews the lease if a quorum has now
  * done so.
  */
-export function onRoundAcknowledged(paxos: PaxosState): void {
+export function onHeartbeatRoundAcknowledged(paxos: PaxosState): void {
   const confirmed = answeredByQuorum(paxos);
   if (confirmed <= paxos.confirmedRound) return;
   paxos.confirmedRound = confirmed;
@@ -114,7 +114,7 @@ function answeredByQuorum({ round, peers, quorums }: PaxosState): number {
   return rounds.sort((left, right) => right - left)[quorums.accept - 1] ?? 0;
 }
 
-export function recordRoundSent(paxos: PaxosState): void {
+export function recordHeartbeatRoundSent(paxos: PaxosState): void {
   paxos.roundSentAt.push({ round: paxos.round, at: paxos.now });
   if (paxos.roundSentAt.length > ROUNDS_MAX) paxos.roundSentAt.shift();
 }
@@ -124,7 +124,7 @@ export function recordRoundSent(paxos: PaxosState): void {
  * clock drift bound.
  */
 export function holdsLease({ options, now, confirmedAt }: PaxosState): boolean {
-  return options.reads === 'lease' && now < confirmedAt + leaseDurationMs(options);
+  return options.reads === 'lease' && now < confirmedAt + computeLeaseDurationMs(options);
 }
 
 /** Records a transition if the lease was gained or lost since the last check. */
@@ -133,7 +133,7 @@ export function updateLease(paxos: PaxosState, reason: string): void {
   const held = paxos.role === 'leader' && holdsLease(paxos);
   if (held === paxos.leaseHeld) return;
   paxos.leaseHeld = held;
-  const forMs = held ? paxos.confirmedAt + leaseDurationMs(paxos.options) - paxos.now : 0;
+  const forMs = held ? paxos.confirmedAt + computeLeaseDurationMs(paxos.options) - paxos.now : 0;
   paxos.out.transitions.push({ kind: 'lease', held, forMs, reason });
 }
 
@@ -141,7 +141,7 @@ export function updateLease(paxos: PaxosState, reason: string): void {
 function forward(paxos: PaxosState, request: ReadBatch): void {
   const { leader, id, promise: term } = paxos;
   if (leader === null) {
-    refuseReads(paxos, request, redirectReason(paxos));
+    refuseReads(paxos, request, getRedirectReason(paxos));
     return;
   }
   const context = nextContext(paxos);
@@ -200,11 +200,15 @@ export function handleReadIndexReply(paxos: PaxosState, { from, body }: ReadInde
 export function abortPendingReads(paxos: PaxosState): void {
   const ended: ReadBatch[] = [...paxos.pendingReads.splice(0), ...paxos.earlyReads.splice(0)];
   for (const { ids } of paxos.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
-  for (const request of ended) refuseReads(paxos, request, redirectReason(paxos));
+  for (const request of ended) refuseReads(paxos, request, getRedirectReason(paxos));
 }
 
-function refuseReads(paxos: PaxosState, { mode, ids, asker }: ReadBatch, why: string | Reason): void {
-  const fields = reasonFields(why);
+function refuseReads(
+  paxos: PaxosState,
+  { mode, ids, asker }: ReadBatch,
+  why: string | TransitionReason,
+): void {
+  const fields = normalizeReason(why);
   const { reason } = fields;
   const leader = paxos.leader ?? undefined;
   for (const id of ids) paxos.out.replies.push({ kind: 'redirect', id, leader, ...fields });

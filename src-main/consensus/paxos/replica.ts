@@ -4,21 +4,27 @@
  * Made Moderately Complex", 2015, and Chandra et al., "Paxos Made Live", 2007.
  */
 import { invariant } from '../invariant.ts';
-import type { Effects, Input, StateMachineResponse, Message, Milliseconds } from '../replica.ts';
+import type {
+  ReplicaEffects,
+  ReplicaInput,
+  StateMachineResponse,
+  Message,
+  Milliseconds,
+} from '../replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handleHeartbeat, handlePrepare } from './acceptor.ts';
 import { countOwnPromise, tryBecomeLeader, handlePromise, handleReject, startBallot } from './candidate.ts';
-import { countAccepted, pruneTallies } from './count-acceptances.ts';
+import { recordAcceptance, pruneTallies } from './count-acceptances.ts';
 import {
   collectEffects,
-  handleMachineResponse,
+  handleStateMachineResponse,
   onApplied,
   readMessage,
   getReplicaStatus,
 } from './host-interface.ts';
 import { createPaxosState, type PaxosConfig } from './initial-state.ts';
 import { handleAccepted, handleHeartbeatReply, onHeartbeatTimeout, onSnapshotInstalled } from './leader.ts';
-import { extendChosenPrefix, handleChosen, handleLearn } from './learner.ts';
+import { extendChosenPrefix, handleChosenMessage, handleLearnRequest } from './learner.ts';
 import type { PaxosMessage } from './messages.ts';
 import { handleOperatorCommand } from './operator-commands.ts';
 import { markPersisted } from './persistence.ts';
@@ -66,7 +72,7 @@ class Paxos implements InspectableReplica {
     return this.#paxos.log;
   }
 
-  step(input: Input, now: Milliseconds): Effects {
+  step(input: ReplicaInput, now: Milliseconds): ReplicaEffects {
     const paxos = this.#paxos;
     invariant(now >= paxos.now, "a node's clock never goes backwards between two steps");
     paxos.now = now;
@@ -75,7 +81,7 @@ class Paxos implements InspectableReplica {
   }
 }
 
-function dispatch(paxos: PaxosState, input: Input): void {
+function dispatch(paxos: PaxosState, input: ReplicaInput): void {
   switch (input.kind) {
     case 'timeout':
       onTimeout(paxos);
@@ -123,7 +129,7 @@ function onPersisted(paxos: PaxosState, id: number): void {
   if (ownBallot === paxos.promise) countOwnPromise(paxos);
   if (paxos.role !== 'leader' && paxos.options.learning !== 'everybody') return;
   for (const { entry, ballot, chosen } of slots)
-    if (!chosen) countAccepted(paxos, [entry.index, entry.index], ballot, paxos.id);
+    if (!chosen) recordAcceptance(paxos, [entry.index, entry.index], ballot, paxos.id);
   extendChosenPrefix(paxos);
 }
 
@@ -132,7 +138,7 @@ function onPersisted(paxos: PaxosState, id: number): void {
  * leader that was waiting for it can continue.
  */
 function onMachine(paxos: PaxosState, answer: StateMachineResponse): void {
-  if (!handleMachineResponse(paxos, answer)) return;
+  if (!handleStateMachineResponse(paxos, answer)) return;
   pruneTallies(paxos);
   if (paxos.role === 'candidate') tryBecomeLeader(paxos);
   if (paxos.role === 'leader') onSnapshotInstalled(paxos);
@@ -160,9 +166,9 @@ function handle(paxos: PaxosState, message: PaxosMessage): void {
     case 'HeartbeatReply':
       return handleHeartbeatReply(paxos, message);
     case 'Learn':
-      return handleLearn(paxos, message);
+      return handleLearnRequest(paxos, message);
     case 'Chosen':
-      handleChosen(paxos, message);
+      handleChosenMessage(paxos, message);
       if (paxos.role !== 'candidate') return;
       resetElectionTimer(paxos, true);
       return tryBecomeLeader(paxos);

@@ -1,6 +1,6 @@
 /** Reads and validates the state that a replica persisted before it restarted (see `persistence.ts`). */
 import { readConfiguration } from '../configuration.ts';
-import type { Entry, LogIndex, Row, Term } from '../replica.ts';
+import type { Entry, LogIndex, StorageRow, Term } from '../replica.ts';
 import type { LogStart } from '../status.ts';
 import { formatBallot } from './ballots.ts';
 import { isNonNegativeInteger } from './messages.ts';
@@ -22,9 +22,9 @@ type Fields = { readonly [field: string]: unknown };
  *
  * @throws Error that names the row if one is missing or malformed.
  */
-export function restoreReplica(rows: readonly Row[]): RestoredReplica {
+export function restoreReplica(rows: readonly StorageRow[]): RestoredReplica {
   const log = new SlotLog();
-  const slots: Row[] = [];
+  const slots: StorageRow[] = [];
   let promise = 0;
   let chosenTo = 0;
   let mark: { readonly snapshot: PaxosSnapshotMetadata; readonly start: LogStart } | null = null;
@@ -47,7 +47,7 @@ export function restoreReplica(rows: readonly Row[]): RestoredReplica {
  *
  * @throws Error if there is such a slot.
  */
-export function assertPromised({ promise, log }: RestoredReplica): void {
+export function assertNoSlotAbovePromise({ promise, log }: RestoredReplica): void {
   for (const { first, ballot = 0 } of log.runs)
     if (ballot > promise)
       throw new Error(
@@ -89,7 +89,7 @@ function readSnapshot(value: unknown): { snapshot: PaxosSnapshotMetadata; start:
   };
 }
 
-function restoreSlot({ key: index, value }: Row, log: SlotLog): void {
+function restoreSlot({ key: index, value }: StorageRow, log: SlotLog): void {
   const name = `log/${index}`;
   const { ballot, term, kind, data, id } = fieldsOf(value, name);
   if (index <= log.start.index)

@@ -1,5 +1,5 @@
 /** Role changes in Multi-Paxos, most of which happen when a node promises a higher ballot. */
-import { reasonFields, type Reason } from '../reasons.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { formatBallot } from './ballots.ts';
@@ -61,13 +61,13 @@ export function stepDown(paxos: PaxosState, reason: string): void {
  * Changes the role and records the transition. A candidate that starts another ballot is recorded as
  * candidate to candidate.
  */
-export function changeRole(paxos: PaxosState, to: Role, reason: string | Reason): void {
+export function changeRole(paxos: PaxosState, to: Role, reason: string | TransitionReason): void {
   const from = paxos.role;
   if (from === to && to !== 'candidate') return;
   paxos.role = to;
   paxos.reports.clear();
   paxos.peers.clear();
-  paxos.out.transitions.push({ kind: 'role', from, to, term: paxos.promise, ...reasonFields(reason) });
+  paxos.out.transitions.push({ kind: 'role', from, to, term: paxos.promise, ...normalizeReason(reason) });
 }
 
 export function changeLeader(paxos: PaxosState, leader: NodeId | null, ballot = paxos.promise): void {

@@ -5,7 +5,14 @@
 import type { LogIndex, Term } from '../replica.ts';
 import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
 import { sendWhenDurable, type LearnerRules } from './learner-state.ts';
-import type { Accept, Accepted, AcceptedEntry, Heartbeat, PromiseBody, PromiseMessage } from './messages.ts';
+import type {
+  AcceptMessage,
+  AcceptedMessage,
+  AcceptedEntry,
+  Heartbeat,
+  PromiseBody,
+  PromiseMessage,
+} from './messages.ts';
 import { raisePromise } from './roles.ts';
 import { pickHighestBallotValue } from './safe-value.ts';
 import type { Slot } from './slots.ts';
@@ -13,11 +20,11 @@ import type { PaxosState } from './state.ts';
 
 export interface PaxosRules extends LearnerRules {
   /** Checks an Accept or Heartbeat against the promise. Returns true if the message should be processed. */
-  allowsBallot(paxos: PaxosState, message: Accept | Heartbeat): boolean;
+  allowsBallot(paxos: PaxosState, message: AcceptMessage | Heartbeat): boolean;
   /** Called when the ballot of an Accept or Heartbeat is higher than the promise. */
   raisePromise(paxos: PaxosState, ballot: Term, reason: string): void;
   sendPromise(paxos: PaxosState, message: PromiseMessage): void;
-  sendAccepted(paxos: PaxosState, message: Accepted): void;
+  sendAccepted(paxos: PaxosState, message: AcceptedMessage): void;
   /** Persists the candidate's new ballot before its Prepare messages are sent. */
   persistOwnBallot(paxos: PaxosState): void;
   /** True if a candidate counts this promise towards its current ballot. */
@@ -40,13 +47,13 @@ export interface PaxosRules extends LearnerRules {
   readNeedsRound(paxos: PaxosState): boolean;
 }
 
-export const CORRECT_LEARNER_RULES: LearnerRules = {
+export const BUG_FREE_LEARNER_RULES: LearnerRules = {
   lastKeptBySnapshot: ({ log }) => log.lastIndex,
   isOwnDisk: (disk, known) => known === undefined || disk === undefined || known === disk,
 };
 
-export const CORRECT_RULES: PaxosRules = {
-  ...CORRECT_LEARNER_RULES,
+export const BUG_FREE_PAXOS_RULES: PaxosRules = {
+  ...BUG_FREE_LEARNER_RULES,
   allowsBallot: checkLeaderBallot,
   // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
   // accept a delayed Accept from the previous leader.

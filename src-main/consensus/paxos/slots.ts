@@ -1,8 +1,8 @@
-import { chainHash, EMPTY_LOG_HASH } from '../chain-hash.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../chain-hash.ts';
 import { invariant } from '../invariant.ts';
 import type { ChainHash, Entry, LogIndex, Term } from '../replica.ts';
 import type { AcceptedEntry } from './messages.ts';
-import type { LogStart, LogView, TermRun } from '../status.ts';
+import type { LogStart, ReadonlyLog, SameTermEntryRange } from '../status.ts';
 
 /**
  * A value as stored on one node. `entry.term` is the ballot in which the value was first proposed. Together
@@ -25,7 +25,7 @@ export interface Slot {
  * than this in flight, so only a badly lagging node reaches the limit. That node must catch up before it
  * accepts more values.
  */
-export const SLOTS_AHEAD_MAX = 1_000_000;
+export const MAX_SLOTS_PAST_CHOSEN_PREFIX = 1_000_000;
 
 /** Converts a slot to the form used in messages. */
 export function toAcceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
@@ -39,12 +39,12 @@ const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
  * chosen slots at the start) is applied and has chain hashes. The hashes do not include the ballot in which a
  * value was accepted, so they are the same on all nodes.
  */
-export class SlotLog implements LogView {
+export class SlotLog implements ReadonlyLog {
   #start: LogStart = EMPTY;
   #slots: (Slot | undefined)[] = [];
   /** The chain hashes of the chosen prefix, starting after `start`. */
   #hashes: ChainHash[] = [];
-  #runs: readonly TermRun[] | undefined;
+  #runs: readonly SameTermEntryRange[] | undefined;
 
   get start(): LogStart {
     return this.#start;
@@ -86,7 +86,7 @@ export class SlotLog implements LogView {
     return slot.entry;
   }
 
-  get runs(): readonly TermRun[] {
+  get runs(): readonly SameTermEntryRange[] {
     this.#runs ??= this.#makeRuns();
     return this.#runs;
   }
@@ -104,7 +104,7 @@ export class SlotLog implements LogView {
   /** Extends the chosen prefix over consecutive chosen slots and returns its new end. */
   extendPrefix(): LogIndex {
     for (let slot = this.at(this.chosenTo + 1); slot?.chosen === true; slot = this.at(this.chosenTo + 1))
-      this.#hashes.push(chainHash(this.hashAt(this.chosenTo), slot.entry));
+      this.#hashes.push(extendChainHash(this.hashAt(this.chosenTo), slot.entry));
     return this.chosenTo;
   }
 
@@ -131,7 +131,7 @@ export class SlotLog implements LogView {
     this.#runs = undefined;
   }
 
-  #makeRuns(): TermRun[] {
+  #makeRuns(): SameTermEntryRange[] {
     const runs: { first: LogIndex; last: LogIndex; term: Term; ballot: Term }[] = [];
     for (const slot of this.#slots) {
       if (slot === undefined) continue;

@@ -4,7 +4,7 @@
  */
 import { invariant } from '../invariant.ts';
 import type { StateMachineResponse, NodeId } from '../replica.ts';
-import { isChunkDue, requestNextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
+import { shouldSendChunk, requestNextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LearnerState } from './learner-state.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 
@@ -16,7 +16,8 @@ export function sendSnapshot(learner: LearnerState, peer: NodeId): void {
   const { snapshot, sending, now, options } = learner;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
   let outgoing = sending.get(peer);
-  if (outgoing?.index === snapshot.index && !isChunkDue(outgoing, now, options.electionTimeoutMs.min)) return;
+  if (outgoing?.index === snapshot.index && !shouldSendChunk(outgoing, now, options.electionTimeoutMs.min))
+    return;
   if (outgoing?.index !== snapshot.index) {
     outgoing = { index: snapshot.index, term: snapshot.term, offset: 0, busySince: null };
     sending.set(peer, outgoing);
@@ -29,7 +30,7 @@ function askForChunk({ out, options, now }: LearnerState, peer: NodeId, outgoing
   out.machine.push(requestNextChunk(outgoing, peer, options.snapshotChunkBytes, now));
 }
 
-export function handleChunk(
+export function handleSnapshotChunkRead(
   learner: LearnerState,
   answer: Extract<StateMachineResponse, { kind: 'chunk' | 'chunk-gone' }>,
 ): void {
@@ -69,7 +70,10 @@ export function handleInstallSnapshotReply(
     return;
   }
   // Ignore a duplicate reply that requests the chunk already in flight.
-  if (next === outgoing.offset && !isChunkDue(outgoing, learner.now, learner.options.electionTimeoutMs.min))
+  if (
+    next === outgoing.offset &&
+    !shouldSendChunk(outgoing, learner.now, learner.options.electionTimeoutMs.min)
+  )
     return;
   outgoing.offset = next;
   askForChunk(learner, from, outgoing);

@@ -23,7 +23,7 @@ export function snapshotIfDue(learner: LearnerState): void {
   if (learner.applied - (learner.snapshot?.index ?? 0) >= snapshotEveryEntries) save(learner);
 }
 
-export function snapshotOnRequest(learner: LearnerState): void {
+export function handleSnapshotCommand(learner: LearnerState): void {
   const index = learner.snapshot?.index ?? 0;
   if (learner.savingSnapshot > 0)
     recordRejection(

@@ -2,7 +2,7 @@
  * The complete state of a Multi-Paxos replica, including the effects collected in the current step. The
  * protocol functions operate on this object.
  */
-import type { Reason } from '../reasons.ts';
+import type { TransitionReason } from '../reasons.ts';
 import type { LogIndex, Milliseconds, NodeId, Proposal, ReadId, ReadMode, Term } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
 import { mayVote, type LearnerState } from './learner-state.ts';
@@ -11,7 +11,7 @@ import type { PaxosOptions } from './options.ts';
 import type { PaxosRules } from './rules.ts';
 
 /** The values that one acceptor has reported to a candidate. */
-export interface AcceptorReport {
+export interface ReportedAcceptedValues {
   readonly entries: Map<LogIndex, AcceptedEntry>;
   /** The highest slot that the acceptor reported as chosen. */
   chosenTo: LogIndex;
@@ -28,7 +28,7 @@ export interface AcceptanceTally {
 }
 
 /** An Accept that has not been acknowledged yet. */
-export interface SentAccept {
+export interface InFlightAccept {
   readonly first: LogIndex;
   readonly last: LogIndex;
   readonly weight: number;
@@ -44,7 +44,7 @@ export interface PeerProgress {
   /** The first slot that has never been sent to this peer. */
   next: LogIndex;
   /** Unacknowledged Accept messages, oldest first. */
-  inFlight: SentAccept[];
+  inFlight: InFlightAccept[];
   heardAt: Milliseconds;
   /** The latest heartbeat round that the peer acknowledged. */
   answeredRound: number;
@@ -96,7 +96,7 @@ export interface PaxosState extends LearnerState {
 
   // Candidate state
   /** The report of each acceptor, including this node, in order of arrival. */
-  readonly reports: Map<NodeId, AcceptorReport>;
+  readonly reports: Map<NodeId, ReportedAcceptedValues>;
 
   // Leader state
   /** All other nodes. Empty unless this node is the leader. */
@@ -146,7 +146,7 @@ export function describeKnownLeader({ leader, promise }: PaxosState): string {
 }
 
 /** Returns the reason for redirecting a client to another node. */
-export function redirectReason(paxos: PaxosState): Reason {
+export function getRedirectReason(paxos: PaxosState): TransitionReason {
   const reason = describeKnownLeader(paxos);
   return paxos.leader === null || paxos.leader === paxos.id
     ? { reason }

@@ -3,9 +3,9 @@ import type { LogIndex, Message, NodeId, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { advanceFollowerCommit } from './commit.ts';
 import { formatLogPosition } from './log.ts';
-import { adoptAppendedConfiguration } from './membership.ts';
+import { activateAppendedConfiguration } from './membership.ts';
 import type { AppendEntries, AppendEntriesReplyBody } from './messages.ts';
-import { appendEntry, recordAppended, truncateLog } from './persistence.ts';
+import { appendEntry, recordAppendedEntries, truncateLog } from './persistence.ts';
 import { becomeFollower, changeLeader } from './roles.ts';
 import { recordRejection, resetElectionTimer, type RaftState } from './state.ts';
 
@@ -81,13 +81,13 @@ function storeEntries(raft: RaftState, message: AppendEntries): void {
   for (let at = from; at < entries.length; at++) {
     const entry = entries[at]!;
     if (entry.index > first && entry.term !== log.lastTerm) {
-      recordAppended(raft, first);
+      recordAppendedEntries(raft, first);
       first = entry.index;
     }
     appendEntry(raft, entry);
   }
-  recordAppended(raft, first);
-  for (let at = from; at < entries.length; at++) adoptAppendedConfiguration(raft, entries[at]!);
+  recordAppendedEntries(raft, first);
+  for (let at = from; at < entries.length; at++) activateAppendedConfiguration(raft, entries[at]!);
 }
 
 function refuseAppend(

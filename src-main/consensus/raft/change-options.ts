@@ -1,6 +1,6 @@
 /** Changes the timers and options of a running Raft replica. */
 import { resetElectionTimer, recordRejection, type RaftState } from './state.ts';
-import { validateLogOptionChanges } from '../log-options.ts';
+import { validateReplicationOptionChanges } from '../log-options.ts';
 import { mergeOptionChanges, type OptionUpdates } from '../protocol-definition.ts';
 import { validateRaftOptions, type RaftOptions } from './options.ts';
 
@@ -13,7 +13,7 @@ export type RaftOptionChanges = OptionUpdates<RaftOptions>;
  */
 export function validateRaftChanges(options: RaftOptions, changes: RaftOptionChanges): string | undefined {
   const changed = mergeOptionChanges(options, changes);
-  return validateLogOptionChanges(options, changed) ?? validateRaftOptions(changed);
+  return validateReplicationOptionChanges(options, changed) ?? validateRaftOptions(changed);
 }
 
 /**

@@ -2,21 +2,24 @@
 import type { Entry, LogIndex } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { onConfigurationsCommitted } from './membership.ts';
-import { releaseCommittedBytes } from './proposals.ts';
-import { quorumValue } from '../quorum.ts';
+import { reduceUncommittedBytes } from './proposals.ts';
+import { getHighestValueReachedByQuorum } from '../quorum.ts';
 import { resumeDeferredReads } from './reads.ts';
-import { activeConfiguration, type RaftState } from './state.ts';
+import { getActiveConfiguration, type RaftState } from './state.ts';
 
 /**
  * Advances the leader's commit index to the highest entry that is durable on a quorum, if the commit rule
  * allows it. The leader counts itself only if it is a voter, and only for entries on its own disk.
  */
 export function advanceLeaderCommit(raft: RaftState): void {
-  const candidate = Math.min(quorumValue(activeConfiguration(raft), raft.matchOf), raft.log.lastIndex);
+  const candidate = Math.min(
+    getHighestValueReachedByQuorum(getActiveConfiguration(raft), raft.matchOf),
+    raft.log.lastIndex,
+  );
   if (candidate <= raft.commitIndex || !raft.rules.mayCommit(raft, candidate)) return;
   const from = raft.commitIndex;
   raiseCommit(raft, candidate);
-  releaseCommittedBytes(raft, from);
+  reduceUncommittedBytes(raft, from);
   resumeDeferredReads(raft);
   onConfigurationsCommitted(raft, from);
 }
@@ -37,7 +40,7 @@ export function advanceFollowerCommit(raft: RaftState, leaderCommit: LogIndex, l
  * Returns the committed entries that are ready to apply. An entry waits until it is on the local disk, so
  * that the state machine is never ahead of the log after a restart.
  */
-export function takeCommitted(raft: RaftState): Entry[] {
+export function takeCommittedEntries(raft: RaftState): Entry[] {
   const to = Math.min(raft.commitIndex, raft.durableIndex);
   if (to <= raft.handedOut) return [];
   const entries = raft.log.slice(raft.handedOut + 1, to);

@@ -1,15 +1,15 @@
 /** Leader election (§5.2) with the election restriction (§5.4.1), PreVote and leader stickiness (dissertation §9.6, §4.2.3). */
-import { reasonFields, type Reason } from '../reasons.ts';
-import { isVoter, votersOf } from '../members.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
+import { isVoter, listVoters } from '../members.ts';
 import type { NodeId } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { formatLogPosition } from './log.ts';
 import type { PreVote, PreVoteReply, RequestVote, RequestVoteBody, RequestVoteReply } from './messages.ts';
-import { countVotes, tallyVotes } from '../quorum.ts';
+import { getElectionResult, tallyVotes } from '../quorum.ts';
 import { becomeLeader } from './replication.ts';
 import { becomeFollower, changeLeader, changeRole, enterTerm } from './roles.ts';
 import {
-  activeConfiguration,
+  getActiveConfiguration,
   mayCampaign,
   mayVote,
   recordRejection,
@@ -22,7 +22,7 @@ import {
  * Starts an election, preceded by a PreVote if that option is on. Returns false if the node is not allowed to
  * be a candidate.
  */
-export function campaign(raft: RaftState, reason: string | Reason): boolean {
+export function campaign(raft: RaftState, reason: string | TransitionReason): boolean {
   if (!mayCampaign(raft)) {
     recordRejection(raft, 'campaign', raft.id, explainCannotCampaign(raft));
     raft.deadline = undefined;
@@ -34,7 +34,7 @@ export function campaign(raft: RaftState, reason: string | Reason): boolean {
 }
 
 function explainCannotCampaign(raft: RaftState): string {
-  const known = activeConfiguration(raft).storage[raft.id];
+  const known = getActiveConfiguration(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return `${raft.id} is not a voter`;
   return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
@@ -43,17 +43,17 @@ function explainCannotCampaign(raft: RaftState): string {
  * Asks the voters whether this node could win an election. The term does not change until a quorum agrees
  * (dissertation §9.6).
  */
-function startPreVote(raft: RaftState, reason: string | Reason): void {
+function startPreVote(raft: RaftState, reason: string | TransitionReason): void {
   changeRole(raft, 'pre-candidate', reason);
   changeLeader(raft, null);
   resetElectionTimer(raft);
   raft.campaignTransfer = false;
-  for (const to of votersOf(activeConfiguration(raft))) {
+  for (const to of listVoters(getActiveConfiguration(raft))) {
     if (to === raft.id) continue;
     const body = voteRequest(raft, to);
     raft.out.send.push({ type: 'PreVote', from: raft.id, to, term: raft.term + 1, body });
   }
-  if (isVoter(activeConfiguration(raft), raft.id)) countVote(raft, raft.id, true);
+  if (isVoter(getActiveConfiguration(raft), raft.id)) countVote(raft, raft.id, true);
 }
 
 /**
@@ -62,9 +62,9 @@ function startPreVote(raft: RaftState, reason: string | Reason): void {
  *
  * @param transfer True if the leader requested the election, so that voters ignore leader stickiness.
  */
-export function startElection(raft: RaftState, why: string | Reason, transfer = false): void {
+export function startElection(raft: RaftState, why: string | TransitionReason, transfer = false): void {
   invariant(raft.role !== 'leader', 'a leader does not start an election');
-  const { reason } = reasonFields(why);
+  const { reason } = normalizeReason(why);
   enterTerm(raft, raft.term + 1, reason);
   changeRole(raft, 'candidate', why);
   changeLeader(raft, null);
@@ -72,7 +72,7 @@ export function startElection(raft: RaftState, why: string | Reason, transfer = 
   raft.out.transitions.push({ kind: 'vote', term: raft.term, candidate: raft.id, reason });
   resetElectionTimer(raft);
   raft.campaignTransfer = transfer;
-  for (const to of votersOf(activeConfiguration(raft))) {
+  for (const to of listVoters(getActiveConfiguration(raft))) {
     if (to === raft.id) continue;
     const body = voteRequest(raft, to);
     raft.out.sendAfterPersist.push({ type: 'RequestVote', from: raft.id, to, term: raft.term, body });
@@ -81,7 +81,7 @@ export function startElection(raft: RaftState, why: string | Reason, transfer = 
 
 function voteRequest(raft: RaftState, to: NodeId): RequestVoteBody {
   const priority = raft.options.priorities[raft.id];
-  const disk = activeConfiguration(raft).storage[to];
+  const disk = getActiveConfiguration(raft).storage[to];
   return {
     lastLogIndex: raft.log.lastIndex,
     lastLogTerm: raft.log.lastTerm,
@@ -98,7 +98,7 @@ function voteRequest(raft: RaftState, to: NodeId): RequestVoteBody {
 export function checkLeaderStickiness(raft: RaftState, message: RequestVote | PreVote): string | undefined {
   if (message.body.transfer === true || !raft.rules.checksQuorum(raft)) return undefined;
   if (raft.role === 'leader') return `${raft.id} is the leader of term ${raft.term}`;
-  if (!heardLeaderRecently(raft)) return undefined;
+  if (!hasHeardFromLeaderRecently(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
   const leader = raft.leader ?? 'a leader';
   return `heard from ${leader} only ${agoMs} ms ago (leader stickiness)`;
@@ -108,7 +108,7 @@ export function checkLeaderStickiness(raft: RaftState, message: RequestVote | Pr
  * True if this replica has heard from a leader within the minimum election timeout. During that time it must
  * not support another candidate, because the leader's lease may rely on that.
  */
-export function heardLeaderRecently(raft: RaftState): boolean {
+export function hasHeardFromLeaderRecently(raft: RaftState): boolean {
   return raft.now - raft.leaderHeardAt < raft.options.electionTimeoutMs.min;
 }
 
@@ -121,12 +121,12 @@ export function handleRequestVote(raft: RaftState, message: RequestVote): void {
   if (refusal === undefined) grantVote(raft, message);
   else recordRejection(raft, message.type, message.from, refusal);
   const body =
-    refusal === undefined ? { granted: true } : { granted: false, reason: reasonFields(refusal).reason };
+    refusal === undefined ? { granted: true } : { granted: false, reason: normalizeReason(refusal).reason };
   const { id: from, term } = raft;
   raft.rules.sendVoteReply(raft, { type: 'RequestVoteReply', from, to: message.from, term, body });
 }
 
-function checkVoteRequest(raft: RaftState, message: RequestVote): string | Reason | undefined {
+function checkVoteRequest(raft: RaftState, message: RequestVote): string | TransitionReason | undefined {
   if (message.term < raft.term) return `term ${message.term} is older than the current term ${raft.term}`;
   if (raft.votedFor !== null && raft.votedFor !== message.from)
     return `already voted for ${raft.votedFor} in term ${raft.term}`;
@@ -140,7 +140,7 @@ function checkVoteRequest(raft: RaftState, message: RequestVote): string | Reaso
 function checkVoterDisk(raft: RaftState, { disk }: RequestVoteBody): string | undefined {
   // Compare with the disk id that the candidate sent, if any, because this node's own configuration may be
   // out of date.
-  const known = disk ?? activeConfiguration(raft).storage[raft.id];
+  const known = disk ?? getActiveConfiguration(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return undefined;
   return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
@@ -149,7 +149,7 @@ function checkVoterDisk(raft: RaftState, { disk }: RequestVoteBody): string | un
  * Returns the reason to deny a vote, if any. It checks that the candidate's log is up to date (§5.4.1), and
  * then compares election priorities as tikv/raft-rs does.
  */
-function checkCandidateLog(raft: RaftState, body: RequestVoteBody): string | Reason | undefined {
+function checkCandidateLog(raft: RaftState, body: RequestVoteBody): string | TransitionReason | undefined {
   const { lastLogIndex, lastLogTerm, priority = 0 } = body;
   const { lastIndex, lastTerm } = raft.log;
   if (lastLogTerm < lastTerm || (lastLogTerm === lastTerm && lastLogIndex < lastIndex))
@@ -199,11 +199,11 @@ export function handlePreVote(raft: RaftState, message: PreVote): void {
   // As in etcd-io/raft, a grant carries the requested term and a rejection carries the voter's own term.
   const term = refusal === undefined ? message.term : raft.term;
   const body =
-    refusal === undefined ? { granted: true } : { granted: false, reason: reasonFields(refusal).reason };
+    refusal === undefined ? { granted: true } : { granted: false, reason: normalizeReason(refusal).reason };
   sendReply(raft, { type: 'PreVoteReply', from: raft.id, to: message.from, term, body });
 }
 
-function checkPreVote(raft: RaftState, message: PreVote): string | Reason | undefined {
+function checkPreVote(raft: RaftState, message: PreVote): string | TransitionReason | undefined {
   const stickiness = checkLeaderStickiness(raft, message);
   if (stickiness !== undefined) return stickiness;
   if (message.term < raft.term) return `term ${message.term} is older than the current term ${raft.term}`;
@@ -243,7 +243,7 @@ export function countVote(raft: RaftState, voter: NodeId, granted: boolean): voi
   invariant(pre || raft.role === 'candidate', 'only a candidate counts votes');
   if (raft.votes.get(voter) === true) return;
   raft.votes.set(voter, granted);
-  const configuration = activeConfiguration(raft);
+  const configuration = getActiveConfiguration(raft);
   raft.out.transitions.push({
     kind: 'tally',
     term: pre ? raft.term + 1 : raft.term,
@@ -252,7 +252,7 @@ export function countVote(raft: RaftState, voter: NodeId, granted: boolean): voi
     granted,
     ...tallyVotes(configuration, raft.votes),
   });
-  const result = countVotes(configuration, raft.votes);
+  const result = getElectionResult(configuration, raft.votes);
   if (result === 'pending') return;
   const names = grantedBy(raft).sort().join(', ');
   if (result === 'won' && pre) startElection(raft, `pre-votes from ${names}`);

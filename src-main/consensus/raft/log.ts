@@ -1,7 +1,7 @@
 import type { ChainHash, Entry, LogIndex, Term } from '../replica.ts';
-import { InvariantBroken, invariant } from '../invariant.ts';
-import { chainHash, EMPTY_LOG_HASH } from '../chain-hash.ts';
-import type { LogStart, LogView, TermRun } from '../status.ts';
+import { InvariantViolationError, invariant } from '../invariant.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../chain-hash.ts';
+import type { LogStart, ReadonlyLog, SameTermEntryRange } from '../status.ts';
 
 const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
 
@@ -9,7 +9,7 @@ const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
  * The in-memory Raft log, 1-based as in Figure 2. It also tracks the chain hash at each entry and the runs of
  * entries with the same term.
  */
-export class RaftLog implements LogView {
+export class RaftLog implements ReadonlyLog {
   #start: LogStart = EMPTY;
   #entries: Entry[] = [];
   #hashes: ChainHash[] = [];
@@ -28,7 +28,7 @@ export class RaftLog implements LogView {
     return run === undefined ? this.#start.term : run.term;
   }
 
-  get runs(): readonly TermRun[] {
+  get runs(): readonly SameTermEntryRange[] {
     return this.#runs;
   }
 
@@ -65,7 +65,7 @@ export class RaftLog implements LogView {
     const index = this.lastIndex + 1;
     invariant(entry.index === index, 'an entry is appended right after the last one');
     invariant(entry.term >= this.lastTerm, 'terms never decrease along a log');
-    const hash = chainHash(this.hashAt(index - 1), entry);
+    const hash = extendChainHash(this.hashAt(index - 1), entry);
     this.#entries.push(entry);
     this.#hashes.push(hash);
     const run = this.#runs[this.#runs.length - 1];
@@ -132,8 +132,8 @@ export class RaftLog implements LogView {
     return this.#start.term === term && this.#start.index <= upTo ? this.#start.index : 0;
   }
 
-  #outside(index: LogIndex): InvariantBroken {
-    return new InvariantBroken(
+  #outside(index: LogIndex): InvariantViolationError {
+    return new InvariantViolationError(
       `Invariant violated: entry ${index} was requested, but the log holds entries ${this.#start.index + 1} to ${this.lastIndex}`,
     );
   }

@@ -2,23 +2,29 @@
  * Membership changes (§6; dissertation §4). A configuration becomes active as soon as it is appended to the
  * log.
  */
-import { isJoint, isMember, isVoter, membersOf } from '../members.ts';
+import { isJointConfiguration, isMember, isVoter, listMembers } from '../members.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import type { Configuration, Entry, LogIndex, MembershipChange, NodeId } from '../replica.ts';
 import {
   changeConfiguration,
   serializeConfiguration,
   isChangeRejected,
-  leaveJoint,
+  leaveJointConfiguration,
   readConfiguration,
   type ConfigurationChangeResult,
 } from '../configuration.ts';
-import { appendEntry, recordAppended } from './persistence.ts';
-import { newProgress } from './progress.ts';
-import { beginRound, recordProgress, sendHeartbeat, sendPending, startHeartbeats } from './replication.ts';
+import { appendEntry, recordAppendedEntries } from './persistence.ts';
+import { createReplicationProgress } from './progress.ts';
+import {
+  incrementHeartbeatRound,
+  recordProgress,
+  sendHeartbeat,
+  sendPendingEntries,
+  startHeartbeats,
+} from './replication.ts';
 import { becomeFollower, stepDown } from './roles.ts';
 import {
-  activeConfiguration,
+  getActiveConfiguration,
   mayVote,
   recordRejection,
   resetElectionTimer,
@@ -32,12 +38,12 @@ export function changeMembership(
   transition: 'auto' | 'simple' | 'joint' | 'joint-explicit',
 ): void {
   propose(raft, 'change-membership', () =>
-    changeConfiguration(activeConfiguration(raft), changes, transition),
+    changeConfiguration(getActiveConfiguration(raft), changes, transition),
   );
 }
 
-export function leaveJointOnRequest(raft: RaftState): void {
-  propose(raft, 'leave-joint', () => leaveJoint(activeConfiguration(raft)));
+export function handleLeaveJointCommand(raft: RaftState): void {
+  propose(raft, 'leave-joint', () => leaveJointConfiguration(getActiveConfiguration(raft)));
 }
 
 function propose(raft: RaftState, what: string, change: () => ConfigurationChangeResult): void {
@@ -58,13 +64,13 @@ function appendConfiguration(raft: RaftState, configuration: Configuration): voi
   const data = serializeConfiguration(configuration);
   const entry: Entry = { index, term: raft.term, kind: 'configuration', data };
   appendEntry(raft, entry);
-  recordAppended(raft, index, [{ data }]);
-  adoptAppendedConfiguration(raft, entry);
-  for (const progress of raft.progress.values()) sendPending(raft, progress);
+  recordAppendedEntries(raft, index, [{ data }]);
+  activateAppendedConfiguration(raft, entry);
+  for (const progress of raft.progress.values()) sendPendingEntries(raft, progress);
 }
 
 /** Activates a newly appended entry if it is a configuration. */
-export function adoptAppendedConfiguration(raft: RaftState, entry: Entry): void {
+export function activateAppendedConfiguration(raft: RaftState, entry: Entry): void {
   if (entry.kind === 'configuration' && raft.rules.adoptsOnAppend) adopt(raft, entry);
 }
 
@@ -72,7 +78,7 @@ export function adoptAppendedConfiguration(raft: RaftState, entry: Entry): void 
  * Activates the configurations among applied entries `from..to`. This is used only if the rules adopt
  * configurations on apply instead of on append.
  */
-export function adoptAppliedConfigurations(raft: RaftState, from: LogIndex, to: LogIndex): void {
+export function activateAppliedConfigurations(raft: RaftState, from: LogIndex, to: LogIndex): void {
   if (raft.rules.adoptsOnAppend) return;
   for (let index = Math.max(from, raft.log.start.index + 1); index <= to; index++) {
     const entry = raft.log.entryAt(index);
@@ -81,7 +87,7 @@ export function adoptAppliedConfigurations(raft: RaftState, from: LogIndex, to: 
     adopt(raft, entry);
     const adopted = raft.configurations[raft.configurations.length - 1]!;
     raft.out.transitions.push({ kind: 'configuration', stage: 'committed', ...adopted });
-    settleCommittedConfiguration(raft);
+    finishMembershipChange(raft);
   }
 }
 
@@ -112,7 +118,7 @@ export function restoreConfiguration(raft: RaftState, entry: ConfigurationEntry)
 }
 
 /** Returns the configuration that was active at the committed entry `index`. */
-export function configurationAt(raft: RaftState, index: LogIndex): Configuration {
+export function getConfigurationAtIndex(raft: RaftState, index: LogIndex): Configuration {
   const { configurations } = raft;
   for (let at = configurations.length - 1; at > 0; at--) {
     if (configurations[at]!.index <= index) return configurations[at]!.configuration;
@@ -138,7 +144,7 @@ function enforce(raft: RaftState, reason: string): void {
  * acknowledged.
  */
 function forgetReplacedDisks(raft: RaftState, { storage }: Configuration): void {
-  const before = activeConfiguration(raft).storage;
+  const before = getActiveConfiguration(raft).storage;
   for (const peer of raft.progress.keys()) {
     const replaced = before[peer] !== undefined && storage[peer] !== undefined;
     if (replaced && before[peer] !== storage[peer]) dropPeer(raft, peer);
@@ -158,21 +164,21 @@ function dropPeer(raft: RaftState, peer: NodeId): void {
 function firstRoundOf(raft: RaftState, peer: NodeId): number {
   const parted = raft.droppedInRound.get(peer);
   if (parted === undefined) return 0;
-  if (raft.round === parted) beginRound(raft);
+  if (raft.round === parted) incrementHeartbeatRound(raft);
   return raft.round;
 }
 
 /**
  * Starts replicating to new members. Removed members are notified and dropped later, in
- * `settleCommittedConfiguration`.
+ * `finishMembershipChange`.
  */
 function followMembers(raft: RaftState): void {
-  for (const peer of membersOf(activeConfiguration(raft))) {
+  for (const peer of listMembers(getActiveConfiguration(raft))) {
     if (peer === raft.id || raft.progress.has(peer)) continue;
-    const progress = newProgress(peer, raft.log.lastIndex, raft.now, firstRoundOf(raft, peer));
+    const progress = createReplicationProgress(peer, raft.log.lastIndex, raft.now, firstRoundOf(raft, peer));
     raft.progress.set(peer, progress);
     recordProgress(raft, progress);
-    if (!sendPending(raft, progress)) sendHeartbeat(raft, progress);
+    if (!sendPendingEntries(raft, progress)) sendHeartbeat(raft, progress);
   }
   if (raft.deadline === undefined) startHeartbeats(raft);
 }
@@ -188,7 +194,7 @@ export function onConfigurationsCommitted(raft: RaftState, from: LogIndex): void
     if (index <= from || index > commitIndex) continue;
     raft.out.transitions.push({ kind: 'configuration', stage: 'committed', index, configuration });
   }
-  settleCommittedConfiguration(raft);
+  finishMembershipChange(raft);
 }
 
 /**
@@ -196,7 +202,7 @@ export function onConfigurationsCommitted(raft: RaftState, from: LogIndex): void
  * then proposes to end joint consensus if the configuration is joint, or steps down if it is no longer a
  * voter.
  */
-export function settleCommittedConfiguration(raft: RaftState): void {
+export function finishMembershipChange(raft: RaftState): void {
   if (raft.role !== 'leader') return;
   const { index, configuration } = raft.configurations[raft.configurations.length - 1]!;
   if (index > raft.commitIndex) return;
@@ -206,9 +212,9 @@ export function settleCommittedConfiguration(raft: RaftState): void {
     sendHeartbeat(raft, progress);
     dropPeer(raft, progress.peer);
   }
-  if (isJoint(configuration)) {
+  if (isJointConfiguration(configuration)) {
     const mayLeave = configuration.autoLeave && raft.rules.checkMembershipChange(raft) === undefined;
-    const left = mayLeave ? leaveJoint(configuration) : undefined;
+    const left = mayLeave ? leaveJointConfiguration(configuration) : undefined;
     if (left !== undefined && !isChangeRejected(left)) appendConfiguration(raft, left.configuration);
   } else if (!isVoter(configuration, raft.id) && raft.options.stepDownOnRemoval) {
     stepDown(raft, `the configuration in entry ${index} is committed, and ${raft.id} is no longer a voter`);

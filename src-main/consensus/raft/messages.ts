@@ -149,7 +149,7 @@ type Fields = { readonly [field: string]: unknown };
  * Returns the message, without copying it, if it is a valid Raft message. Otherwise, returns an error
  * message.
  */
-export function readRaftMessage(message: Message): RaftMessage | string {
+export function parseRaftMessage(message: Message): RaftMessage | string {
   const { type, term, body } = message;
   if (typeof type !== 'string') return `${formatValue(type)} is not a Raft message`;
   // A node that is still in term 0 can reject a PreVote.

@@ -2,9 +2,9 @@
 import type { OperatorInput } from '../replica.ts';
 import { changeOptions } from './change-options.ts';
 import { campaign } from './election.ts';
-import { changeMembership, leaveJointOnRequest } from './membership.ts';
+import { changeMembership, handleLeaveJointCommand } from './membership.ts';
 import { changeLeader } from './roles.ts';
-import { snapshotOnRequest } from './snapshot.ts';
+import { handleSnapshotCommand } from './snapshot.ts';
 import { recordRejection, describeKnownLeader, type RaftState } from './state.ts';
 import { checkLeaderLease, transferLeadership } from './transfer.ts';
 
@@ -21,10 +21,10 @@ export function handleOperatorCommand(raft: RaftState, command: OperatorInput): 
       changeMembership(raft, command.changes, command.transition);
       return;
     case 'leave-joint':
-      leaveJointOnRequest(raft);
+      handleLeaveJointCommand(raft);
       return;
     case 'snapshot':
-      snapshotOnRequest(raft);
+      handleSnapshotCommand(raft);
       return;
     case 'forget-leader':
       forgetLeader(raft);

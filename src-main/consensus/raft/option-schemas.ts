@@ -1,17 +1,21 @@
 /** The allowed values of each Raft option. */
-import { LOG_OPTION_SCHEMAS, BOOLEAN_OPTION, integerOption } from '../log-options.ts';
+import {
+  REPLICATION_OPTION_SCHEMAS,
+  BOOLEAN_OPTION_SCHEMA,
+  createIntegerOptionSchema,
+} from '../log-options.ts';
 import type { OptionSchema } from '../option-schema.ts';
 import type { RaftOptions } from './options.ts';
 
 export const RAFT_OPTION_SCHEMAS: Readonly<Record<keyof RaftOptions, OptionSchema>> = {
-  ...LOG_OPTION_SCHEMAS,
-  termStartNoOp: BOOLEAN_OPTION,
-  preVote: BOOLEAN_OPTION,
+  ...REPLICATION_OPTION_SCHEMAS,
+  termStartNoOp: BOOLEAN_OPTION_SCHEMA,
+  preVote: BOOLEAN_OPTION_SCHEMA,
   priorities: {
     kind: 'by-node',
-    of: integerOption('a whole number', -1_000, 1_000),
+    of: createIntegerOptionSchema('a whole number', -1_000, 1_000),
     example: 'priorities by node, such as { n1: 2 }',
   },
-  stepDownOnRemoval: BOOLEAN_OPTION,
-  conflictHints: BOOLEAN_OPTION,
+  stepDownOnRemoval: BOOLEAN_OPTION_SCHEMA,
+  conflictHints: BOOLEAN_OPTION_SCHEMA,
 };

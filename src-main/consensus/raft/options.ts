@@ -1,9 +1,14 @@
 /** The timers and options of a Raft replica, and their validation. */
-import { validateLogOptions, LOG_DEFAULTS, withoutUndefined, type LogOptions } from '../log-options.ts';
+import {
+  validateReplicationOptions,
+  DEFAULT_REPLICATION_OPTIONS,
+  withoutUndefined,
+  type ReplicationOptions,
+} from '../log-options.ts';
 import type { NodeId } from '../replica.ts';
 
 /** The complete options of a Raft replica, with all defaults filled in. */
-export interface RaftOptions extends LogOptions {
+export interface RaftOptions extends ReplicationOptions {
   /**
    * If true, a new leader immediately appends a no-op entry in its term, so that earlier entries can commit
    * (§5.4.2, §8).
@@ -40,7 +45,7 @@ export const RAFT_DEFAULTS: Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs
   priorities: {},
   stepDownOnRemoval: true,
   conflictHints: true,
-  ...LOG_DEFAULTS,
+  ...DEFAULT_REPLICATION_OPTIONS,
 };
 
 /**
@@ -60,7 +65,7 @@ export function resolveRaftOptions(given: RaftOptionsInput): RaftOptions {
  * valid. The message starts with the option's name.
  */
 export function validateRaftOptions(options: RaftOptions): string | undefined {
-  return validateLogOptions(options) ?? validatePriorities(options);
+  return validateReplicationOptions(options) ?? validatePriorities(options);
 }
 
 function validatePriorities({ priorities }: RaftOptions): string | undefined {

@@ -11,7 +11,7 @@ import type {
   LogIndex,
   OperationId,
   PersistRequest,
-  PersistId,
+  PersistRequestId,
   SnapshotMetadata,
 } from '../replica.ts';
 import { invariant } from '../invariant.ts';
@@ -31,7 +31,7 @@ export function appendEntry(raft: RaftState, entry: Entry): void {
  * Records in the trace that entries from `first` to the end of the log were appended, all in one term. The
  * node that created them also passes their content.
  */
-export function recordAppended(
+export function recordAppendedEntries(
   { log, out }: RaftState,
   first: LogIndex,
   entries?: readonly { readonly id?: OperationId; readonly data: string }[],
@@ -89,7 +89,7 @@ function forgetConfigurations({ configurations, snapshot }: RaftState): void {
 }
 
 /** Replaces the whole log with a snapshot from the leader, in one write. */
-export function replaceLog(raft: RaftState, mark: SnapshotMetadata): void {
+export function replaceLogWithSnapshot(raft: RaftState, mark: SnapshotMetadata): void {
   const { start, lastIndex } = raft.log;
   if (lastIndex > start.index) raft.out.deletes.push({ space: 'log', from: start.index + 1, to: lastIndex });
   raft.log.restartAt(mark);
@@ -110,7 +110,7 @@ function putSnapshot(raft: RaftState): void {
  * Returns the disk write that results from handling the current input, or undefined if nothing needs to be
  * written.
  */
-export function takePersist(raft: RaftState): PersistRequest | undefined {
+export function takePersistRequest(raft: RaftState): PersistRequest | undefined {
   const { metaChanged, out } = raft;
   if (!metaChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
   raft.metaChanged = false;
@@ -130,7 +130,7 @@ export function takePersist(raft: RaftState): PersistRequest | undefined {
  *
  * @returns True if this made the replica's vote for itself in the current term durable.
  */
-export function markPersisted(raft: RaftState, id: PersistId): boolean {
+export function markPersisted(raft: RaftState, id: PersistRequestId): boolean {
   invariant(id <= raft.lastPersistId, 'only requested writes are reported as durable');
   let ownVote = false;
   let pending = raft.pendingPersists[0];

@@ -3,7 +3,7 @@
  * They show that the safety checks detect violations, and they are used in exercises. A bug is off unless it
  * is enabled by name.
  */
-import { CORRECT_RULES, type RaftRules } from './rules.ts';
+import { BUG_FREE_RAFT_RULES, type RaftRules } from './rules.ts';
 
 const MUTATIONS = {
   /**
@@ -69,6 +69,6 @@ export type RaftBug = keyof typeof MUTATIONS;
 
 export const RAFT_BUGS = Object.keys(MUTATIONS) as readonly RaftBug[];
 
-export function rulesWithBug(bug: RaftBug | undefined): RaftRules {
-  return bug === undefined ? CORRECT_RULES : { ...CORRECT_RULES, ...MUTATIONS[bug] };
+export function createRulesWithBug(bug: RaftBug | undefined): RaftRules {
+  return bug === undefined ? BUG_FREE_RAFT_RULES : { ...BUG_FREE_RAFT_RULES, ...MUTATIONS[bug] };
 }

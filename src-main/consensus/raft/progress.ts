@@ -3,7 +3,7 @@
  * follower is in the probe, replicate or snapshot state, and has a window of unacknowledged messages.
  */
 import type { OutgoingSnapshot } from '../snapshot-chunks.ts';
-import type { LogIndex, Milliseconds, NodeId, ProgressState, Term } from '../replica.ts';
+import type { LogIndex, Milliseconds, NodeId, FollowerProgressState, Term } from '../replica.ts';
 
 /** An unacknowledged message with entries. */
 interface InFlightMessage {
@@ -13,7 +13,7 @@ interface InFlightMessage {
 
 export interface ReplicationProgress {
   readonly peer: NodeId;
-  state: ProgressState;
+  state: FollowerProgressState;
   /** The follower's durable log matches the leader's up to this index (matchIndex in Figure 2). */
   match: LogIndex;
   /** The next entry to send (nextIndex in Figure 2). */
@@ -40,7 +40,7 @@ export interface ReplicationProgress {
  * Creates the initial progress of a follower (Figure 2: nextIndex is the last log index + 1, and matchIndex
  * is 0).
  */
-export function newProgress(
+export function createReplicationProgress(
   peer: NodeId,
   next: LogIndex,
   now: Milliseconds,
@@ -61,7 +61,7 @@ export function newProgress(
   };
 }
 
-export function becomeProbe(progress: ReplicationProgress): void {
+export function enterProbeState(progress: ReplicationProgress): void {
   progress.state = 'probe';
   progress.next = Math.max(progress.match + 1, progress.next);
   progress.probeSent = false;
@@ -69,7 +69,7 @@ export function becomeProbe(progress: ReplicationProgress): void {
   clearInFlight(progress);
 }
 
-export function becomeReplicate(progress: ReplicationProgress): void {
+export function enterReplicateState(progress: ReplicationProgress): void {
   progress.state = 'replicate';
   progress.next = Math.max(progress.match + 1, progress.next);
   progress.probeSent = false;
@@ -77,20 +77,20 @@ export function becomeReplicate(progress: ReplicationProgress): void {
   clearInFlight(progress);
 }
 
-export function becomeSnapshot(progress: ReplicationProgress, index: LogIndex, term: Term): void {
+export function enterSnapshotState(progress: ReplicationProgress, index: LogIndex, term: Term): void {
   progress.state = 'snapshot';
   progress.probeSent = false;
   progress.sending = { index, term, offset: 0, busySince: null };
   clearInFlight(progress);
 }
 
-export function addInFlight(progress: ReplicationProgress, last: LogIndex, bytes: number): void {
+export function addInFlightMessage(progress: ReplicationProgress, last: LogIndex, bytes: number): void {
   progress.inFlight.push({ last, bytes });
   progress.inFlightBytes += bytes;
 }
 
 /** Removes the messages acknowledged up to `match` from the in-flight window. */
-export function freeInFlight(progress: ReplicationProgress, match: LogIndex): void {
+export function removeAcknowledgedMessages(progress: ReplicationProgress, match: LogIndex): void {
   const { inFlight } = progress;
   let answered = 0;
   while (answered < inFlight.length && inFlight[answered]!.last <= match) {

@@ -1,9 +1,9 @@
 /** Appends client commands to the log (§5.3), or rejects them with a reason. */
 import { estimateEntrySize } from '../entry-size.ts';
 import type { LogIndex, Proposal } from '../replica.ts';
-import { appendEntry, recordAppended } from './persistence.ts';
-import { sendPending } from './replication.ts';
-import { redirectReason, recordRejection, type RaftState } from './state.ts';
+import { appendEntry, recordAppendedEntries } from './persistence.ts';
+import { sendPendingEntries } from './replication.ts';
+import { getRedirectReason, recordRejection, type RaftState } from './state.ts';
 
 /** Appends a batch of proposals to the log and sends them to each follower, as far as flow control allows. */
 export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
@@ -27,7 +27,7 @@ export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
   }
   if (taken.length === 0) return;
   append(raft, taken);
-  for (const progress of raft.progress.values()) sendPending(raft, progress);
+  for (const progress of raft.progress.values()) sendPendingEntries(raft, progress);
 }
 
 function append(raft: RaftState, proposals: readonly Proposal[]): void {
@@ -37,7 +37,7 @@ function append(raft: RaftState, proposals: readonly Proposal[]): void {
     last += 1;
     appendEntry(raft, { index: last, term: raft.term, kind: 'command', data, id });
   }
-  recordAppended(raft, first, proposals);
+  recordAppendedEntries(raft, first, proposals);
 }
 
 /**
@@ -56,7 +56,7 @@ function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly 
 }
 
 /** Subtracts the entries committed after index `from` from the leader's count of uncommitted bytes. */
-export function releaseCommittedBytes(raft: RaftState, from: LogIndex): void {
+export function reduceUncommittedBytes(raft: RaftState, from: LogIndex): void {
   if (raft.uncommittedBytes === 0) return;
   for (let index = from + 1; index <= raft.commitIndex; index++) {
     const entry = raft.log.entryAt(index);
@@ -68,7 +68,7 @@ export function releaseCommittedBytes(raft: RaftState, from: LogIndex): void {
 
 function redirect(raft: RaftState, proposals: readonly Proposal[]): void {
   const leader = raft.leader ?? undefined;
-  const why = redirectReason(raft);
+  const why = getRedirectReason(raft);
   for (const { id } of proposals) raft.out.replies.push({ kind: 'redirect', id, leader, ...why });
   recordRejectedProposals(raft, proposals, why.reason);
 }

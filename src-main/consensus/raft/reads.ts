@@ -3,17 +3,17 @@
  * still leads, either with a round of heartbeats sent after the read arrives (ReadIndex), or with a lease
  * from an earlier round (§6.4.1). A follower gets the read index from the leader.
  */
-import { reasonFields, type Reason } from '../reasons.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
 import type { NodeId, ReadRequest } from '../replica.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
-import { leaseDurationMs } from '../log-options.ts';
-import { quorumValue } from '../quorum.ts';
+import { computeLeaseDurationMs } from '../log-options.ts';
+import { getHighestValueReachedByQuorum } from '../quorum.ts';
 import { startHeartbeatRound } from './replication.ts';
 import {
-  activeConfiguration,
+  getActiveConfiguration,
   recordRejection,
   sendReply,
-  redirectReason,
+  getRedirectReason,
   type PendingReads,
   type RaftState,
   type ReadBatch,
@@ -81,8 +81,8 @@ export function resumeDeferredReads(raft: RaftState): void {
  * Called when a follower acknowledges a heartbeat round. Confirms reads and renews the lease if a quorum has
  * now done so.
  */
-export function onRoundAcknowledged(raft: RaftState): void {
-  const confirmed = quorumValue(activeConfiguration(raft), raft.answeredRoundOf);
+export function onHeartbeatRoundAcknowledged(raft: RaftState): void {
+  const confirmed = getHighestValueReachedByQuorum(getActiveConfiguration(raft), raft.answeredRoundOf);
   if (confirmed <= raft.confirmedRound) return;
   raft.confirmedRound = confirmed;
   const sent = raft.roundSentAt;
@@ -98,7 +98,7 @@ export function onRoundAcknowledged(raft: RaftState): void {
   if (pending.length > 0 && pending[0]!.round > raft.round) startHeartbeatRound(raft);
 }
 
-export function recordRoundSent(raft: RaftState): void {
+export function recordHeartbeatRoundSent(raft: RaftState): void {
   raft.roundSentAt.push({ round: raft.round, at: raft.now });
   if (raft.roundSentAt.length > ROUNDS_MAX) raft.roundSentAt.shift();
 }
@@ -109,7 +109,7 @@ export function recordRoundSent(raft: RaftState): void {
  */
 export function holdsLease(raft: RaftState): boolean {
   if (raft.options.reads !== 'lease' || raft.leaseForfeited || !raft.rules.checksQuorum(raft)) return false;
-  return raft.now < raft.confirmedAt + leaseDurationMs(raft.options);
+  return raft.now < raft.confirmedAt + computeLeaseDurationMs(raft.options);
 }
 
 /** Records a transition if the lease was gained or lost since the last check. */
@@ -118,7 +118,7 @@ export function updateLease(raft: RaftState, reason: string): void {
   const held = raft.role === 'leader' && holdsLease(raft);
   if (held === raft.leaseHeld) return;
   raft.leaseHeld = held;
-  const forMs = held ? raft.confirmedAt + leaseDurationMs(raft.options) - raft.now : 0;
+  const forMs = held ? raft.confirmedAt + computeLeaseDurationMs(raft.options) - raft.now : 0;
   raft.out.transitions.push({ kind: 'lease', held, forMs, reason });
 }
 
@@ -126,7 +126,7 @@ export function updateLease(raft: RaftState, reason: string): void {
 function forward(raft: RaftState, request: ReadBatch): void {
   const { leader } = raft;
   if (leader === null) {
-    refuseReads(raft, request, redirectReason(raft));
+    refuseReads(raft, request, getRedirectReason(raft));
     return;
   }
   const context = nextContext(raft);
@@ -191,14 +191,14 @@ export function handleReadIndexReply(raft: RaftState, message: ReadIndexReply): 
 export function abortPendingReads(raft: RaftState): void {
   const waiting = raft.pendingReads.length + raft.earlyReads.length + raft.forwardedReads.length;
   if (waiting === 0) return;
-  const reason = redirectReason(raft);
+  const reason = getRedirectReason(raft);
   const ended: ReadBatch[] = [...raft.pendingReads.splice(0), ...raft.earlyReads.splice(0)];
   for (const { ids } of raft.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
   for (const request of ended) refuseReads(raft, request, reason);
 }
 
-function refuseReads(raft: RaftState, { mode, ids, asker }: ReadBatch, why: string | Reason): void {
-  const fields = reasonFields(why);
+function refuseReads(raft: RaftState, { mode, ids, asker }: ReadBatch, why: string | TransitionReason): void {
+  const fields = normalizeReason(why);
   const { reason } = fields;
   const leader = raft.leader ?? undefined;
   for (const id of ids) raft.out.replies.push({ kind: 'redirect', id, leader, ...fields });

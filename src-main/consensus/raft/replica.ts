@@ -4,12 +4,19 @@
  * Bare section numbers in this folder refer to the paper.
  */
 import { isVoter } from '../members.ts';
-import type { Effects, Input, LogIndex, StateMachineResponse, Message, Milliseconds } from '../replica.ts';
+import type {
+  ReplicaEffects,
+  ReplicaInput,
+  LogIndex,
+  StateMachineResponse,
+  Message,
+  Milliseconds,
+} from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { takeEffects } from '../effect-buffer.ts';
 import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAppendEntries } from './append.ts';
-import { advanceLeaderCommit, takeCommitted } from './commit.ts';
+import { advanceLeaderCommit, takeCommittedEntries } from './commit.ts';
 import {
   campaign,
   countVote,
@@ -21,21 +28,21 @@ import {
 } from './election.ts';
 import { createRaftState, type RaftConfig } from './initial-state.ts';
 import type { RaftLog } from './log.ts';
-import { adoptAppliedConfigurations } from './membership.ts';
+import { activateAppliedConfigurations } from './membership.ts';
 import {
-  readRaftMessage,
+  parseRaftMessage,
   type AppendEntriesReply,
   type InstallSnapshotReply,
   type RaftMessage,
 } from './messages.ts';
 import { handleOperatorCommand } from './operator-commands.ts';
-import { markPersisted, takePersist } from './persistence.ts';
+import { markPersisted, takePersistRequest } from './persistence.ts';
 import type { ReplicationProgress } from './progress.ts';
 import { propose } from './proposals.ts';
 import { handleReadIndex, handleReadIndexReply, holdsLease, handleReads } from './reads.ts';
 import { handleAppendEntriesReply, onHeartbeatTimeout } from './replication.ts';
 import { stepDownToTerm } from './roles.ts';
-import { handleChunk, handleInstallSnapshotReply } from './snapshot-sending.ts';
+import { handleSnapshotChunkRead, handleInstallSnapshotReply } from './snapshot-sending.ts';
 import {
   handleInstallSnapshot,
   handleSnapshotStored,
@@ -43,7 +50,7 @@ import {
   handleSnapshotSaved,
   snapshotIfDue,
 } from './snapshot.ts';
-import { activeConfiguration, recordRejection, type RaftState } from './state.ts';
+import { getActiveConfiguration, recordRejection, type RaftState } from './state.ts';
 import { handleTimeoutNow } from './transfer.ts';
 
 export type { RaftConfig } from './initial-state.ts';
@@ -90,7 +97,7 @@ class Raft implements RaftReplica {
     return this.#raft.log;
   }
 
-  step(input: Input, now: Milliseconds): Effects {
+  step(input: ReplicaInput, now: Milliseconds): ReplicaEffects {
     const raft = this.#raft;
     invariant(now >= raft.now, "a node's clock never goes backwards between two steps");
     raft.now = now;
@@ -99,7 +106,7 @@ class Raft implements RaftReplica {
   }
 }
 
-function dispatch(raft: RaftState, input: Input): void {
+function dispatch(raft: RaftState, input: ReplicaInput): void {
   switch (input.kind) {
     case 'timeout':
       onTimeout(raft);
@@ -143,7 +150,7 @@ function onTimeout(raft: RaftState): void {
 
 function onPersisted(raft: RaftState, id: number): void {
   const ownVote = markPersisted(raft, id);
-  if (ownVote && raft.role === 'candidate' && isVoter(activeConfiguration(raft), raft.id))
+  if (ownVote && raft.role === 'candidate' && isVoter(getActiveConfiguration(raft), raft.id))
     countVote(raft, raft.id, true);
   if (raft.role === 'leader') advanceLeaderCommit(raft);
 }
@@ -152,7 +159,7 @@ function onApplied(raft: RaftState, index: LogIndex): void {
   invariant(index <= raft.handedOut, 'the host applies only entries that the replica returned');
   const from = raft.applied + 1;
   raft.applied = Math.max(raft.applied, index);
-  adoptAppliedConfigurations(raft, from, raft.applied);
+  activateAppliedConfigurations(raft, from, raft.applied);
   snapshotIfDue(raft);
 }
 
@@ -163,7 +170,7 @@ function onMachine(raft: RaftState, answer: StateMachineResponse): void {
       return;
     case 'chunk':
     case 'chunk-gone':
-      if (raft.role === 'leader') handleChunk(raft, answer);
+      if (raft.role === 'leader') handleSnapshotChunkRead(raft, answer);
       return;
     case 'snapshot-kept':
       handleSnapshotStored(raft, answer.index);
@@ -182,7 +189,7 @@ function receive(raft: RaftState, unread: Message): void {
     recordRejection(raft, type, from, `the message is not addressed to ${raft.id} by another node`);
     return;
   }
-  const message = readRaftMessage(unread);
+  const message = parseRaftMessage(unread);
   if (typeof message === 'string') {
     recordRejection(raft, type, from, message);
     return;
@@ -265,7 +272,7 @@ function isStale(raft: RaftState, message: Message): boolean {
  */
 function isFromReplacedDisk(raft: RaftState, message: AppendEntriesReply | InstallSnapshotReply): boolean {
   const { from, type, body } = message;
-  const known = activeConfiguration(raft).storage[from];
+  const known = getActiveConfiguration(raft).storage[from];
   if (raft.rules.isOwnDisk(body.disk, known)) return false;
   recordRejection(
     raft,
@@ -276,11 +283,11 @@ function isFromReplacedDisk(raft: RaftState, message: AppendEntriesReply | Insta
   return true;
 }
 
-function collectEffects(raft: RaftState): Effects {
+function collectEffects(raft: RaftState): ReplicaEffects {
   invariant(raft.commitIndex <= raft.log.lastIndex, 'the commit index is never beyond the last entry');
-  const apply = takeCommitted(raft);
+  const apply = takeCommittedEntries(raft);
   const applyHash = apply.length === 0 ? 0 : raft.log.hashAt(raft.handedOut);
-  return takeEffects(raft.out, takePersist(raft), apply, applyHash);
+  return takeEffects(raft.out, takePersistRequest(raft), apply, applyHash);
 }
 
 function statusOf(raft: RaftState): RaftStatus {

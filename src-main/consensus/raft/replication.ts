@@ -7,26 +7,26 @@
  * compacted entries receives a snapshot.
  */
 import { estimateEntrySize } from '../entry-size.ts';
-import { isQuorum, membersOf } from '../members.ts';
+import { isQuorum, listMembers } from '../members.ts';
 import type { Entry, LogIndex } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { advanceLeaderCommit } from './commit.ts';
 import type { AppendEntriesReply } from './messages.ts';
-import { appendEntry, recordAppended } from './persistence.ts';
+import { appendEntry, recordAppendedEntries } from './persistence.ts';
 import {
-  becomeProbe,
-  becomeReplicate,
+  enterProbeState,
+  enterReplicateState,
   isPaused,
-  newProgress,
-  freeInFlight,
-  addInFlight,
+  createReplicationProgress,
+  removeAcknowledgedMessages,
+  addInFlightMessage,
   type ReplicationProgress,
 } from './progress.ts';
-import { onRoundAcknowledged, recordRoundSent, updateLease } from './reads.ts';
+import { onHeartbeatRoundAcknowledged, recordHeartbeatRoundSent, updateLease } from './reads.ts';
 import { changeLeader, changeRole, stepDown } from './roles.ts';
-import { resumeSnapshot, sendSnapshot } from './snapshot-sending.ts';
-import { activeConfiguration, recordRejection, type RaftState } from './state.ts';
-import { advanceTransfer, expireTransfer } from './transfer.ts';
+import { resumeSnapshotTransfer, sendSnapshot } from './snapshot-sending.ts';
+import { getActiveConfiguration, recordRejection, type RaftState } from './state.ts';
+import { sendTimeoutNowIfCaughtUp, abortTransferIfTimedOut } from './transfer.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
@@ -40,19 +40,19 @@ export function becomeLeader(raft: RaftState, reason: string): void {
   changeLeader(raft, raft.id);
   resetLeaderState(raft);
   const next = raft.log.lastIndex + 1;
-  for (const peer of membersOf(activeConfiguration(raft))) {
+  for (const peer of listMembers(getActiveConfiguration(raft))) {
     if (peer === raft.id) continue;
-    const progress = newProgress(peer, next, raft.now);
+    const progress = createReplicationProgress(peer, next, raft.now);
     raft.progress.set(peer, progress);
     recordProgress(raft, progress);
   }
   startHeartbeats(raft);
   if (raft.options.termStartNoOp) appendNoOp(raft, next);
-  beginRound(raft);
+  incrementHeartbeatRound(raft);
   for (const progress of raft.progress.values()) {
-    if (!sendPending(raft, progress)) sendHeartbeat(raft, progress);
+    if (!sendPendingEntries(raft, progress)) sendHeartbeat(raft, progress);
   }
-  onRoundAcknowledged(raft);
+  onHeartbeatRoundAcknowledged(raft);
 }
 
 function resetLeaderState(raft: RaftState): void {
@@ -69,7 +69,7 @@ function resetLeaderState(raft: RaftState): void {
 
 function appendNoOp(raft: RaftState, index: LogIndex): void {
   appendEntry(raft, { index, term: raft.term, kind: 'no-op', data: '' });
-  recordAppended(raft, index, [{ data: '' }]);
+  recordAppendedEntries(raft, index, [{ data: '' }]);
 }
 
 /**
@@ -79,16 +79,16 @@ function appendNoOp(raft: RaftState, index: LogIndex): void {
 export function onHeartbeatTimeout(raft: RaftState): void {
   armHeartbeat(raft);
   if (!keepsQuorum(raft)) return;
-  expireTransfer(raft);
-  beginRound(raft);
+  abortTransferIfTimedOut(raft);
+  incrementHeartbeatRound(raft);
   for (const progress of raft.progress.values()) {
     sendHeartbeat(raft, progress);
     // The follower's next entry has been compacted, so a heartbeat cannot detect whether it is missing. Send
     // a snapshot instead.
     if (progress.state !== 'snapshot' && progress.next <= raft.log.start.index) sendSnapshot(raft, progress);
-    else resumeSnapshot(raft, progress);
+    else resumeSnapshotTransfer(raft, progress);
   }
-  onRoundAcknowledged(raft);
+  onHeartbeatRoundAcknowledged(raft);
   updateLease(raft, 'no quorum replied in time');
 }
 
@@ -100,7 +100,7 @@ function keepsQuorum(raft: RaftState): boolean {
   if (!raft.rules.checksQuorum(raft)) return true;
   const { min } = raft.options.electionTimeoutMs;
   const since = raft.now - min;
-  if (isQuorum(activeConfiguration(raft), (voter) => raft.heardAtOf(voter) > since)) return true;
+  if (isQuorum(getActiveConfiguration(raft), (voter) => raft.heardAtOf(voter) > since)) return true;
   stepDown(raft, `has not heard from a quorum for ${min} ms`);
   return false;
 }
@@ -120,14 +120,14 @@ function armHeartbeat(raft: RaftState): void {
 
 /** Starts a heartbeat round immediately, to confirm leadership without waiting for the timer. */
 export function startHeartbeatRound(raft: RaftState): void {
-  beginRound(raft);
+  incrementHeartbeatRound(raft);
   for (const progress of raft.progress.values()) sendHeartbeat(raft, progress);
-  onRoundAcknowledged(raft);
+  onHeartbeatRoundAcknowledged(raft);
 }
 
-export function beginRound(raft: RaftState): void {
+export function incrementHeartbeatRound(raft: RaftState): void {
   raft.round += 1;
-  recordRoundSent(raft);
+  recordHeartbeatRoundSent(raft);
 }
 
 /** Handles an AppendEntries reply, which must be from the current term. */
@@ -142,8 +142,8 @@ export function handleAppendEntriesReply(raft: RaftState, message: AppendEntries
     recordProgress(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
-  advanceTransfer(raft);
-  sendPending(raft, progress);
+  sendTimeoutNowIfCaughtUp(raft);
+  sendPendingEntries(raft, progress);
 }
 
 /** Records that the follower replied to a message from heartbeat round `round`. */
@@ -151,7 +151,7 @@ export function recordReply(raft: RaftState, progress: ReplicationProgress, roun
   progress.heardAt = raft.now;
   if (round <= progress.answeredRound || round > raft.round) return;
   progress.answeredRound = round;
-  onRoundAcknowledged(raft);
+  onHeartbeatRoundAcknowledged(raft);
 }
 
 export function updateMatchIndex(raft: RaftState, progress: ReplicationProgress, matchIndex: LogIndex): void {
@@ -160,12 +160,12 @@ export function updateMatchIndex(raft: RaftState, progress: ReplicationProgress,
     recordRejection(raft, 'AppendEntriesReply', progress.peer, reason);
     return;
   }
-  freeInFlight(progress, matchIndex);
+  removeAcknowledgedMessages(progress, matchIndex);
   progress.match = Math.max(progress.match, matchIndex);
   progress.next = Math.max(progress.next, progress.match + 1);
-  if (progress.state === 'probe' && matchIndex >= progress.next - 1) becomeReplicate(progress);
+  if (progress.state === 'probe' && matchIndex >= progress.next - 1) enterReplicateState(progress);
   // The follower can catch up from the log again, so it no longer needs the snapshot.
-  else if (progress.state === 'snapshot' && progress.match >= raft.log.start.index) becomeProbe(progress);
+  else if (progress.state === 'snapshot' && progress.match >= raft.log.start.index) enterProbeState(progress);
 }
 
 /**
@@ -182,7 +182,7 @@ function backUp(raft: RaftState, progress: ReplicationProgress, message: AppendE
   if (progress.state === 'probe' && prevLogIndex !== progress.next - 1) return false;
   const hint = Math.min(prevLogIndex, hintOf(raft, prevLogIndex, conflictIndex, conflictTerm));
   progress.next = Math.max(progress.match + 1, hint);
-  if (progress.state === 'replicate') becomeProbe(progress);
+  if (progress.state === 'replicate') enterProbeState(progress);
   progress.probeSent = false;
   return true;
 }
@@ -210,7 +210,7 @@ export function recordProgress(
  *
  * @returns True if anything was sent.
  */
-export function sendPending(raft: RaftState, progress: ReplicationProgress): boolean {
+export function sendPendingEntries(raft: RaftState, progress: ReplicationProgress): boolean {
   const { maxInflightMessages, maxInflightBytes } = raft.options;
   let sent = false;
   while (progress.next <= raft.log.lastIndex && !isPaused(progress, maxInflightMessages, maxInflightBytes)) {
@@ -224,7 +224,7 @@ export function sendPending(raft: RaftState, progress: ReplicationProgress): boo
     sent = true;
     if (progress.state === 'probe') progress.probeSent = true;
     else {
-      addInFlight(progress, last, batchWeight);
+      addInFlightMessage(progress, last, batchWeight);
       progress.next = last + 1;
     }
   }

@@ -1,5 +1,5 @@
 /** Reads and validates the state that a replica persisted before it restarted (see `persistence.ts`). */
-import type { ChainHash, Entry, NodeId, Row, SnapshotMetadata, Term } from '../replica.ts';
+import type { ChainHash, Entry, NodeId, StorageRow, SnapshotMetadata, Term } from '../replica.ts';
 import { readConfiguration } from '../configuration.ts';
 import type { LogStart } from '../status.ts';
 import type { RaftLog } from './log.ts';
@@ -21,10 +21,10 @@ interface SnapshotRow extends SnapshotMetadata {
  *
  * @throws Error that names the row if one is missing, is malformed or breaks the hash chain.
  */
-export function restoreReplica(rows: readonly Row[], log: RaftLog): RestoredReplica {
+export function restoreReplica(rows: readonly StorageRow[], log: RaftLog): RestoredReplica {
   let meta: { term: Term; votedFor: NodeId | null } = { term: 0, votedFor: null };
   let snapshot: SnapshotRow | null = null;
-  const logRows: Row[] = [];
+  const logRows: StorageRow[] = [];
   for (const row of rows) {
     if (row.space === 'log') logRows.push(row);
     else if (row.space === 'meta' && row.key === 0) meta = readMeta(row.value);
@@ -77,7 +77,7 @@ function readSnapshot(value: unknown): SnapshotRow {
   return { index, term, hash, configuration: readConfiguration(configuration), start: known };
 }
 
-function restoreEntry(row: Row, log: RaftLog): void {
+function restoreEntry(row: StorageRow, log: RaftLog): void {
   const name = `log/${row.key}`;
   const index = log.lastIndex + 1;
   if (row.key !== index) throw new Error(`Row log/${index} is missing: the next row is ${name}`);

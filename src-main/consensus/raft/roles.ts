@@ -1,5 +1,5 @@
 /** Term changes and stepping down, from the rules for all servers in Figure 2. */
-import { reasonFields, type Reason } from '../reasons.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { abortPendingReads } from './reads.ts';
@@ -46,13 +46,13 @@ export function becomeFollower(raft: RaftState, reason: string): void {
  * Changes the role and records the transition. A candidate that starts another election is recorded as
  * candidate to candidate.
  */
-export function changeRole(raft: RaftState, to: Role, reason: string | Reason): void {
+export function changeRole(raft: RaftState, to: Role, reason: string | TransitionReason): void {
   const from = raft.role;
   if (from === to && to !== 'candidate' && to !== 'pre-candidate') return;
   raft.role = to;
   raft.votes.clear();
   raft.progress.clear();
-  raft.out.transitions.push({ kind: 'role', from, to, term: raft.term, ...reasonFields(reason) });
+  raft.out.transitions.push({ kind: 'role', from, to, term: raft.term, ...normalizeReason(reason) });
 }
 
 export function changeLeader(raft: RaftState, leader: NodeId | null): void {

@@ -40,7 +40,7 @@ export interface RaftRules {
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 
-export const CORRECT_RULES: RaftRules = {
+export const BUG_FREE_RAFT_RULES: RaftRules = {
   // Entries from earlier terms commit only together with an entry from the leader's term (§5.4.2, Figure 8).
   mayCommit: (raft, index) => raft.log.termAt(index) === raft.term,
   // The term and vote must be on stable storage before the reply is sent (Figure 2).

@@ -3,30 +3,30 @@
  * follower requests.
  */
 import type { StateMachineResponse } from '../replica.ts';
-import { isChunkDue, requestNextChunk } from '../snapshot-chunks.ts';
+import { shouldSendChunk, requestNextChunk } from '../snapshot-chunks.ts';
 import type { InstallSnapshotReply } from './messages.ts';
-import { becomeProbe, becomeSnapshot, type ReplicationProgress } from './progress.ts';
-import { recordReply, updateMatchIndex, recordProgress, sendPending } from './replication.ts';
+import { enterProbeState, enterSnapshotState, type ReplicationProgress } from './progress.ts';
+import { recordReply, updateMatchIndex, recordProgress, sendPendingEntries } from './replication.ts';
 import { advanceLeaderCommit } from './commit.ts';
 import { invariant } from '../invariant.ts';
 import type { RaftState } from './state.ts';
-import { advanceTransfer } from './transfer.ts';
+import { sendTimeoutNowIfCaughtUp } from './transfer.ts';
 
 /** Starts sending the snapshot to a follower that needs compacted entries. */
 export function sendSnapshot(raft: RaftState, progress: ReplicationProgress): void {
   const { snapshot } = raft;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
-  becomeSnapshot(progress, snapshot.index, snapshot.term);
+  enterSnapshotState(progress, snapshot.index, snapshot.term);
   recordProgress(raft, progress);
   recordSnapshotStage(raft, progress, 'sending');
   askForChunk(raft, progress);
 }
 
 /** Called on each heartbeat. Resends the pending chunk if it has timed out. */
-export function resumeSnapshot(raft: RaftState, progress: ReplicationProgress): void {
+export function resumeSnapshotTransfer(raft: RaftState, progress: ReplicationProgress): void {
   const { sending } = progress;
   if (sending === null) return;
-  if (isChunkDue(sending, raft.now, raft.options.electionTimeoutMs.min)) askForChunk(raft, progress);
+  if (shouldSendChunk(sending, raft.now, raft.options.electionTimeoutMs.min)) askForChunk(raft, progress);
 }
 
 function askForChunk(raft: RaftState, { peer, sending }: ReplicationProgress): void {
@@ -34,7 +34,7 @@ function askForChunk(raft: RaftState, { peer, sending }: ReplicationProgress): v
   raft.out.machine.push(requestNextChunk(sending, peer, raft.options.snapshotChunkBytes, raft.now));
 }
 
-export function handleChunk(
+export function handleSnapshotChunkRead(
   raft: RaftState,
   answer: Extract<StateMachineResponse, { kind: 'chunk' | 'chunk-gone' }>,
 ): void {
@@ -81,12 +81,12 @@ function finish(raft: RaftState, progress: ReplicationProgress, lastIndex: numbe
   const { match } = progress;
   if (progress.sending?.index === lastIndex) recordSnapshotStage(raft, progress, 'sent');
   if (lastIndex <= raft.log.lastIndex) updateMatchIndex(raft, progress, lastIndex);
-  if (progress.state === 'snapshot' && progress.sending?.index === lastIndex) becomeProbe(progress);
+  if (progress.state === 'snapshot' && progress.sending?.index === lastIndex) enterProbeState(progress);
   recordProgress(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
-  advanceTransfer(raft);
-  sendPending(raft, progress);
+  sendTimeoutNowIfCaughtUp(raft);
+  sendPendingEntries(raft, progress);
 }
 
 function recordSnapshotStage(

@@ -9,9 +9,9 @@ import {
 import { followLeader } from './append.ts';
 import { advanceFollowerCommit } from './commit.ts';
 import { formatLogPosition } from './log.ts';
-import { configurationAt, restoreConfiguration } from './membership.ts';
+import { getConfigurationAtIndex, restoreConfiguration } from './membership.ts';
 import type { InstallSnapshot } from './messages.ts';
-import { compactLog, dropEntriesAfter, replaceLog } from './persistence.ts';
+import { compactLog, dropEntriesAfter, replaceLogWithSnapshot } from './persistence.ts';
 import { recordRejection, sendReply, type RaftState } from './state.ts';
 
 /** Saves a snapshot if enough entries were applied since the last one. */
@@ -21,7 +21,7 @@ export function snapshotIfDue(raft: RaftState): void {
   if (raft.applied - (raft.snapshot?.index ?? 0) >= snapshotEveryEntries) save(raft);
 }
 
-export function snapshotOnRequest(raft: RaftState): void {
+export function handleSnapshotCommand(raft: RaftState): void {
   const index = raft.snapshot?.index ?? 0;
   if (raft.savingSnapshot > 0)
     recordRejection(
@@ -61,7 +61,7 @@ export function handleSnapshotSaved(
   if (index <= (raft.snapshot?.index ?? 0) || !raft.log.knows(index)) return;
   const term = raft.log.termAt(index);
   const hash = raft.log.hashAt(index);
-  raft.snapshot = { index, term, hash, configuration: configurationAt(raft, index) };
+  raft.snapshot = { index, term, hash, configuration: getConfigurationAtIndex(raft, index) };
   raft.out.transitions.push({ kind: 'snapshot', stage: 'saved', index, term, hash, bytes });
   const kept = raft.rules.lastKeptBySnapshot(raft, index);
   if (kept < raft.log.lastIndex) dropEntriesAfter(raft, kept);
@@ -151,7 +151,7 @@ export function handleSnapshotStored(raft: RaftState, index: LogIndex): void {
   }
   const { term, hash } = mark;
   raft.snapshot = mark;
-  replaceLog(raft, mark);
+  replaceLogWithSnapshot(raft, mark);
   raft.commitIndex = index;
   raft.handedOut = index;
   raft.out.transitions.push({

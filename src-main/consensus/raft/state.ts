@@ -2,14 +2,14 @@
  * The complete state of a Raft replica, including the effects collected in the current step. The protocol
  * functions operate on this object.
  */
-import { reasonFields, type Reason } from '../reasons.ts';
+import { normalizeReason, type TransitionReason } from '../reasons.ts';
 import { isVoter } from '../members.ts';
 import type {
   Configuration,
   LogIndex,
   Milliseconds,
   NodeId,
-  PersistId,
+  PersistRequestId,
   ReadId,
   ReadMode,
   Role,
@@ -27,8 +27,8 @@ import type { ReplicationProgress } from './progress.ts';
 import type { RaftRules } from './rules.ts';
 
 /** A disk write that has been requested but is not yet confirmed as durable. */
-export interface PendingPersist {
-  readonly id: PersistId;
+export interface PendingDiskWrite {
+  readonly id: PersistRequestId;
   /** The log is durable up to this index once the write completes. Truncation lowers it. */
   durableTo: LogIndex;
   /** The term of the replica's vote for itself if this write contains one, and otherwise 0. */
@@ -111,8 +111,8 @@ export interface RaftState {
   applied: LogIndex;
   /** The index of the last entry that is known to be on disk. */
   durableIndex: LogIndex;
-  readonly pendingPersists: PendingPersist[];
-  lastPersistId: PersistId;
+  readonly pendingPersists: PendingDiskWrite[];
+  lastPersistId: PersistRequestId;
 
   /**
    * When the node last heard from a leader. With lease reads, a restarted node conservatively sets this to
@@ -168,13 +168,13 @@ export interface RaftState {
 /**
  * Returns the active configuration, which is the latest one in the log, whether or not it is committed (§6).
  */
-export function activeConfiguration(raft: RaftState): Configuration {
+export function getActiveConfiguration(raft: RaftState): Configuration {
   return raft.configurations[raft.configurations.length - 1]!.configuration;
 }
 
 /** True if the node is a voter and its disk id matches the one recorded in the configuration. */
 export function mayVote(raft: RaftState): boolean {
-  return hasVoteIn(raft, activeConfiguration(raft));
+  return hasVoteIn(raft, getActiveConfiguration(raft));
 }
 
 /**
@@ -205,7 +205,7 @@ export function describeKnownLeader({ leader, term }: RaftState): string {
 }
 
 /** Returns the reason for redirecting a client to another node. */
-export function redirectReason(raft: RaftState): Reason {
+export function getRedirectReason(raft: RaftState): TransitionReason {
   const reason = describeKnownLeader(raft);
   return raft.leader === null || raft.leader === raft.id
     ? { reason }
@@ -213,8 +213,13 @@ export function redirectReason(raft: RaftState): Reason {
 }
 
 /** Records a rejection and its reason in the trace. */
-export function recordRejection(raft: RaftState, what: string, peer: NodeId, reason: string | Reason): void {
-  raft.out.transitions.push({ kind: 'refuse', what, peer, ...reasonFields(reason) });
+export function recordRejection(
+  raft: RaftState,
+  what: string,
+  peer: NodeId,
+  reason: string | TransitionReason,
+): void {
+  raft.out.transitions.push({ kind: 'refuse', what, peer, ...normalizeReason(reason) });
 }
 
 /**

@@ -1,12 +1,12 @@
 /** Leadership transfer to a specific voter (dissertation §3.10). */
 import { isVoter } from '../members.ts';
 import type { NodeId } from '../replica.ts';
-import { heardLeaderRecently, startElection } from './election.ts';
+import { hasHeardFromLeaderRecently, startElection } from './election.ts';
 import type { TimeoutNow } from './messages.ts';
 import { updateLease } from './reads.ts';
-import { sendPending } from './replication.ts';
+import { sendPendingEntries } from './replication.ts';
 import {
-  activeConfiguration,
+  getActiveConfiguration,
   mayVote,
   recordRejection,
   describeKnownLeader,
@@ -28,21 +28,22 @@ export function transferLeadership(raft: RaftState, to: NodeId): void {
   raft.leaseForfeited = true;
   raft.out.transitions.push({ kind: 'transfer', stage: 'started', to, reason: 'an operator requested it' });
   updateLease(raft, `transferring leadership to ${to}`);
-  advanceTransfer(raft);
+  sendTimeoutNowIfCaughtUp(raft);
   const progress = raft.progress.get(to);
-  if (raft.transfer !== null && !raft.transfer.sent && progress !== undefined) sendPending(raft, progress);
+  if (raft.transfer !== null && !raft.transfer.sent && progress !== undefined)
+    sendPendingEntries(raft, progress);
 }
 
 function checkTransferAllowed(raft: RaftState, to: NodeId): string | undefined {
   if (raft.role !== 'leader') return describeKnownLeader(raft);
   if (to === raft.id) return `${to} is already the leader`;
-  if (!isVoter(activeConfiguration(raft), to)) return `${to} is not a voter`;
+  if (!isVoter(getActiveConfiguration(raft), to)) return `${to} is not a voter`;
   if (raft.transfer?.to === to) return `leadership is already being transferred to ${to}`;
   return undefined;
 }
 
 /** Sends TimeoutNow once the target has the whole log. */
-export function advanceTransfer(raft: RaftState): void {
+export function sendTimeoutNowIfCaughtUp(raft: RaftState): void {
   const { transfer } = raft;
   if (transfer === null || transfer.sent) return;
   const { to } = transfer;
@@ -57,13 +58,13 @@ export function advanceTransfer(raft: RaftState): void {
  * Aborts a transfer after the minimum election timeout, by which time the target should have won
  * (dissertation §3.10).
  */
-export function expireTransfer(raft: RaftState): void {
+export function abortTransferIfTimedOut(raft: RaftState): void {
   const { transfer } = raft;
   if (transfer === null) return;
   const { min } = raft.options.electionTimeoutMs;
   if (raft.now - transfer.startedAt >= min)
     endTransfer(raft, `${transfer.to} did not take over within ${min} ms`);
-  else if (!isVoter(activeConfiguration(raft), transfer.to))
+  else if (!isVoter(getActiveConfiguration(raft), transfer.to))
     endTransfer(raft, `${transfer.to} is no longer a voter`);
 }
 
@@ -89,7 +90,7 @@ export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
  * §6.4.1).
  */
 export function checkLeaderLease(raft: RaftState): string | undefined {
-  if (raft.options.reads !== 'lease' || !heardLeaderRecently(raft)) return undefined;
+  if (raft.options.reads !== 'lease' || !hasHeardFromLeaderRecently(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
   return `the leader's lease may depend on ${raft.id}, which heard from it ${agoMs} ms ago; wait ${raft.options.electionTimeoutMs.min} ms or transfer leadership instead`;
 }

@@ -12,7 +12,12 @@ import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
 import { createAuditedDisk, type AuditedDisk, type LogContents } from '../../node/audit/disk.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
-import type { CallResult, ClientCall, ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import type {
+  CallResult,
+  ClientCall,
+  HeldMessageAction,
+  HeldMessageSelector,
+} from '../../node/node-messages.ts';
 import { toJournalListener } from '../../simulation/engine/journal.ts';
 import { Simulation } from '../../simulation/engine/simulation.ts';
 import type { SimNode } from '../../simulation/engine/sim-node.ts';
@@ -27,17 +32,17 @@ import type {
   EventId,
   FaultId,
   Nanoseconds,
-  SimulatedScenario,
+  SimulatedScenarioSettings,
   TraceEvent,
 } from '../../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../../trace/model/faults/fault.ts';
-import { unknownNodeMessage } from '../../trace/model/faults/preconditions.ts';
+import { formatUnknownNodeError } from '../../trace/model/faults/preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
 import type { ControlledNode } from '../../cluster/member.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ControlClock } from '../control-clock.ts';
-import { SimulatedLoad } from './simulated-load.ts';
+import { SimulatedLoadGenerator } from './simulated-load.ts';
 import { SimulatedStepMode } from './simulated-step-mode.ts';
 
 export interface SimulatedClusterConfig {
@@ -68,7 +73,7 @@ export class SimulatedCluster implements ControllableCluster {
   readonly clock: ControlClock;
   readonly protocol: ProtocolId;
   readonly #simulation: Simulation;
-  readonly #load: SimulatedLoad;
+  readonly #load: SimulatedLoadGenerator;
   readonly #stepping: SimulatedStepMode;
   /** The removed nodes, by name. */
   readonly #removed = new Map<NodeId, SimNode>();
@@ -96,14 +101,14 @@ export class SimulatedCluster implements ControllableCluster {
     };
     const { operationTimeoutMs: timeoutMs, options } = plan;
     const { reads, clientSessions: retries } = withLeaderDefaults(options);
-    this.#load = new SimulatedLoad(
+    this.#load = new SimulatedLoadGenerator(
       this.#simulation,
       { timeoutMs, reads, asksAny: isLeaderlessProtocol(plan.protocol), retries },
       () => events.woken(),
     );
   }
 
-  start(simulated: SimulatedScenario): void {
+  start(simulated: SimulatedScenarioSettings): void {
     this.#simulation.start(simulated);
   }
 
@@ -187,7 +192,7 @@ export class SimulatedCluster implements ControllableCluster {
     return this.#book.acting;
   }
 
-  release(node: NodeId, which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number> {
+  release(node: NodeId, which: HeldMessageSelector, how: HeldMessageAction, cause: EventId): Promise<number> {
     return attempt(() => this.#book.release(node, which, how, cause));
   }
 
@@ -314,7 +319,7 @@ export class SimulatedCluster implements ControllableCluster {
     const node = this.#simulation.nodes.get(id);
     if (node !== undefined) return node;
     const there = this.nodes.map((present) => present.id);
-    if (!this.#removed.has(id)) throw new RejectedError(unknownNodeMessage(id, there));
+    if (!this.#removed.has(id)) throw new RejectedError(formatUnknownNodeError(id, there));
     throw new RejectedError(
       `${id} was removed from this cluster. The remaining nodes are ${there.join(', ')}.`,
     );

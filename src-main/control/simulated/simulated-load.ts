@@ -5,7 +5,7 @@ import { ClientConsole } from '../../node/client/console.ts';
 import type { ClientSession } from '../../node/client/session.ts';
 import { Workload } from '../../node/client/workload.ts';
 import type { CallResult, ClientCall } from '../../node/node-messages.ts';
-import type { SessionPlan } from '../../simulation/engine/clients.ts';
+import type { ClientSessionSettings } from '../../simulation/engine/clients.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
@@ -15,14 +15,14 @@ import type { EventId } from '../../trace/model/events.ts';
  */
 const REST_MS = { min: 2, max: 12 };
 
-export class SimulatedLoad {
+export class SimulatedLoadGenerator {
   readonly #session: ClientSession;
   readonly #workload: Workload;
   readonly #console: ClientConsole;
   readonly #woken: () => void;
 
   /** @param woken Called when a call completes and its waiting caller can continue. */
-  constructor({ clients, streams }: Simulation, plan: SessionPlan, woken: () => void) {
+  constructor({ clients, streams }: Simulation, plan: ClientSessionSettings, woken: () => void) {
     const random = streams.of('workload');
     const restMs = (): number => REST_MS.min + random() * (REST_MS.max - REST_MS.min);
     this.#session = clients.connect('load', plan, streams.of('client load'));

@@ -2,8 +2,8 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';
-import { linksWithoutHold } from '../../trace/model/faults/conflicts.ts';
-import { allLinks } from '../../trace/model/faults/links.ts';
+import { excludeLinksOnHold } from '../../trace/model/faults/conflicts.ts';
+import { listAllLinks } from '../../trace/model/faults/links.ts';
 import { RejectedError } from '../../trace/model/rejected-error.ts';
 
 export class SimulatedStepMode {
@@ -18,7 +18,7 @@ export class SimulatedStepMode {
   begin(cause?: EventId): void {
     if (this.#isOn) throw new RejectedError('The cluster is already in step mode.');
     const { nodes, book } = this.#simulation;
-    const links = linksWithoutHold(allLinks([...nodes.keys()]), book.acting);
+    const links = excludeLinksOnHold(listAllLinks([...nodes.keys()]), book.acting);
     this.#ids = [...nodes.values()].flatMap(({ id: node, alive }) => {
       const isFrozen = book.acting.some(({ fault }) => fault.type === 'clock-freeze' && fault.node === node);
       return alive && !isFrozen ? [book.inject({ type: 'clock-freeze', node }, cause)] : [];

@@ -13,7 +13,7 @@ import {
   checkElectronBinary,
   checkDisplay,
   checkSandbox,
-  thisMachine,
+  localSystemInfo,
   type StartupProblem,
 } from './startup-checks.ts';
 import { downloadElectron, findElectron } from './electron-binary.ts';
@@ -31,17 +31,17 @@ type Decision = { readonly executable: string } | StartupProblem;
  * use it.
  */
 async function decide(given: StartArguments): Promise<Decision> {
-  const noDisplay = checkDisplay(thisMachine);
+  const noDisplay = checkDisplay(localSystemInfo);
   if (noDisplay) return noDisplay;
   const installed = findElectron(root);
   if (installed && !installed.found) return installed;
   if (!given.noSandbox) {
-    const noSandbox = await checkSandbox(thisMachine, installed?.executable);
+    const noSandbox = await checkSandbox(localSystemInfo, installed?.executable);
     if (noSandbox) return noSandbox;
   }
   const binary = installed ?? (await downloadElectron(root, say));
   if (!binary.found) return binary;
-  return (await checkElectronBinary(thisMachine, binary.executable)) ?? binary;
+  return (await checkElectronBinary(localSystemInfo, binary.executable)) ?? binary;
 }
 
 /** True once this process has been asked to stop. The browser fallback is then skipped. */

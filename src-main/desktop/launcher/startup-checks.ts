@@ -15,7 +15,7 @@ export interface StartupProblem {
 }
 
 /** The system information that the startup checks use. Tests substitute their own. */
-export interface Machine {
+export interface SystemInfoProvider {
   readonly platform: NodeJS.Platform;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly isRoot: boolean;
@@ -32,7 +32,7 @@ export interface Machine {
   ): Promise<{ code: number; output: string } | undefined>;
 }
 
-export const thisMachine: Machine = {
+export const localSystemInfo: SystemInfoProvider = {
   platform: process.platform,
   environment: process.env,
   isRoot: process.getuid?.() === 0,
@@ -60,7 +60,7 @@ export const thisMachine: Machine = {
 };
 
 /** Checks that an X or Wayland display is available. */
-export function checkDisplay(machine: Machine): StartupProblem | undefined {
+export function checkDisplay(machine: SystemInfoProvider): StartupProblem | undefined {
   if (machine.platform !== 'linux') return undefined;
   const { DISPLAY: x, WAYLAND_DISPLAY: wayland, XDG_RUNTIME_DIR: runtime } = machine.environment;
   if (wayland) {
@@ -100,7 +100,7 @@ function setuidRoot(file: string): boolean {
  * helper.
  */
 export async function checkSandbox(
-  machine: Machine,
+  machine: SystemInfoProvider,
   executable: string | undefined,
 ): Promise<StartupProblem | undefined> {
   if (machine.platform !== 'linux') return undefined;
@@ -158,7 +158,7 @@ const packageOf: Readonly<Record<string, string>> = {
  * Returns the packages to install. Ubuntu 24.04 and Debian 13 renamed packages for 64-bit `time_t`. Apt
  * resolves most old names, but not `libasound2`, because a second package also provides it.
  */
-function packagesOf(libraries: readonly string[], machine: Machine): string[] {
+function packagesOf(libraries: readonly string[], machine: SystemInfoProvider): string[] {
   const packages = new Set(libraries.map((library) => packageOf[library] ?? library));
   const isRenamed = /^Package: .*t64$/m.test(machine.readFile('/var/lib/dpkg/status') ?? '');
   return [...packages].map((name) => (name === 'libasound2' && isRenamed ? 'libasound2t64' : name));
@@ -168,7 +168,7 @@ function packagesOf(libraries: readonly string[], machine: Machine): string[] {
  * Checks that the binary runs: its shared libraries are installed and it matches this machine's architecture.
  */
 export async function checkElectronBinary(
-  machine: Machine,
+  machine: SystemInfoProvider,
   executable: string,
 ): Promise<StartupProblem | undefined> {
   const asNode = { ...machine.environment, ELECTRON_RUN_AS_NODE: '1' };

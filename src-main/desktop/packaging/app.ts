@@ -45,7 +45,7 @@ export async function packApp(
   form: PlatformPackaging,
   given?: LocalElectronArchive,
 ): Promise<string> {
-  addSqlite(root, staged, form, given?.sqliteBinding);
+  copySqliteModule(root, staged, form, given?.sqliteBinding);
   const electronVersion = given?.version ?? installedElectron(root);
   const [folder] = await packager({
     dir: staged,
@@ -100,7 +100,7 @@ function installedElectron(root: string): string {
 /**
  * Copies better-sqlite3 into `staged`, without its sources and with only the binary for the given platform.
  */
-export function addSqlite(
+export function copySqliteModule(
   root: string,
   staged: string,
   form: Pick<PlatformPackaging, 'platform' | 'arch'>,

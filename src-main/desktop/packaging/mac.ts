@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Options } from '@electron/packager';
 import { packApp } from './app.ts';
 import type { LocalElectronArchive } from './local-electron.ts';
-import { runTool } from './tool.ts';
+import { runExternalProgram } from './tool.ts';
 
 const BUNDLE = 'Quorum Lab.app';
 const RESOURCES = `${BUNDLE}/Contents/Resources`;
@@ -36,7 +36,7 @@ const documents = {
 /**
  * Packages the app and returns the folder that contains the bundle.
  *
- * @param signing The result of `macSigning`.
+ * @param signing The result of `getMacSigningOptions`.
  */
 export async function packMacApp(
   root: string,
@@ -71,7 +71,7 @@ export async function packMacApp(
   const folder = await packApp(root, staged, destination, form, given);
   // Apple silicon runs only signed code, so apply an ad hoc signature.
   if (signing.osxSign === undefined && process.platform === 'darwin')
-    runTool('codesign', ['--sign', '-', '--force', '--deep', path.join(folder, BUNDLE)]);
+    runExternalProgram('codesign', ['--sign', '-', '--force', '--deep', path.join(folder, BUNDLE)]);
   return folder;
 }
 
@@ -83,7 +83,7 @@ export function packDmg(folder: string, version: string, destination: string): s
   mkdirSync(shown);
   cpSync(path.join(folder, BUNDLE), path.join(shown, BUNDLE), { recursive: true, verbatimSymlinks: true });
   symlinkSync('/Applications', path.join(shown, 'Applications'));
-  runTool('hdiutil', [
+  runExternalProgram('hdiutil', [
     'create',
     '-volname',
     'Quorum Lab',
@@ -101,6 +101,13 @@ export function packDmg(folder: string, version: string, destination: string): s
 /** Builds a zip archive with `ditto`, which preserves the links and attributes that the signature covers. */
 export function packMacZip(folder: string, version: string, destination: string): string {
   const file = path.join(destination, `quorum-lab-${version}-macos-${process.arch}.zip`);
-  runTool('ditto', ['-c', '-k', '--sequesterRsrc', '--keepParent', path.join(folder, BUNDLE), file]);
+  runExternalProgram('ditto', [
+    '-c',
+    '-k',
+    '--sequesterRsrc',
+    '--keepParent',
+    path.join(folder, BUNDLE),
+    file,
+  ]);
   return file;
 }

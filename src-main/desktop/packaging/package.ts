@@ -8,10 +8,10 @@ import { LOCAL_ELECTRON_SYNTAX, parseLocalElectron, type LocalElectronArchive } 
 import { packLinuxApp } from './linux-app.ts';
 import { packDmg, packMacApp, packMacZip } from './mac.ts';
 import { packNpm } from './npm.ts';
-import { macSigning, signForWindows } from './signing.ts';
+import { getMacSigningOptions, signForWindows } from './signing.ts';
 import { stagePackageFiles } from './stage.ts';
-import { hasTool, runTool } from './tool.ts';
-import { packInstaller, packWindowsApp, packWindowsZip } from './windows.ts';
+import { isProgramInstalled, runExternalProgram } from './tool.ts';
+import { packWindowsInstaller, packWindowsApp, packWindowsZip } from './windows.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const dist = path.join(root, 'dist');
@@ -28,7 +28,7 @@ function once(make: () => Promise<string>): () => Promise<string> {
 }
 
 const linuxApp = once(() => packLinuxApp(root, staged, dist, givenElectron()));
-const macApp = once(() => packMacApp(root, staged, dist, macSigning(), givenElectron()));
+const macApp = once(() => packMacApp(root, staged, dist, getMacSigningOptions(), givenElectron()));
 const windowsApp = once(async () => {
   const app = await packWindowsApp(root, staged, dist, givenElectron());
   await signForWindows({ appDirectory: app }, 'the app');
@@ -41,12 +41,12 @@ async function packTar(): Promise<string> {
   const name = `quorum-lab-${version}-linux-${process.arch}`;
   const file = path.join(dist, `${name}.tar.gz`);
   const args = ['--create', '--gzip', '--file', file, '--directory', dist];
-  runTool('tar', [...args, '--transform', `s,^${folder},${name},`, folder]);
+  runExternalProgram('tar', [...args, '--transform', `s,^${folder},${name},`, folder]);
   return file;
 }
 
 async function packExe(): Promise<string> {
-  const file = packInstaller(root, await windowsApp(), version, dist);
+  const file = packWindowsInstaller(root, await windowsApp(), version, dist);
   await signForWindows({ files: [file] }, 'the installer');
   return file;
 }
@@ -105,7 +105,7 @@ function obstacle(name: string): string | undefined {
   const { madeOn, tools } = format;
   if (madeOn !== undefined && !(process.platform in madeOn))
     return `The "${name}" package can only be built on ${Object.values(madeOn).join(' or ')}.`;
-  const lacking = tools?.names.find((tool) => !hasTool(tool));
+  const lacking = tools?.names.find((tool) => !isProgramInstalled(tool));
   if (tools === undefined || lacking === undefined) return undefined;
   return `The "${name}" package needs ${lacking}, which is not installed: ${tools.remedy}.`;
 }

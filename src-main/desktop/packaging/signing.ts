@@ -12,7 +12,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * `APPLE_API_KEY` (a file), `APPLE_API_KEY_ID` and `APPLE_API_ISSUER` enable notarisation, without which
  * macOS refuses to open a downloaded app.
  */
-export function macSigning(
+export function getMacSigningOptions(
   environment: Environment = process.env,
   say: (line: string) => void = console.error,
 ): Pick<Options, 'osxSign' | 'osxNotarize'> {

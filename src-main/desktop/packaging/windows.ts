@@ -3,7 +3,7 @@ import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
 import type { LocalElectronArchive } from './local-electron.ts';
-import { runTool } from './tool.ts';
+import { runExternalProgram } from './tool.ts';
 
 const EXECUTABLE = 'Quorum Lab.exe';
 
@@ -40,7 +40,7 @@ export function packWindowsApp(
  *
  * @param more Extra arguments for makensis.
  */
-export function packInstaller(
+export function packWindowsInstaller(
   root: string,
   app: string,
   version: string,
@@ -58,7 +58,7 @@ export function packInstaller(
   };
   const definitions = Object.entries(given).map(([name, value]) => `-D${name}=${value}`);
   const script = path.join(root, 'resources/packaging/installer.nsi');
-  runTool('makensis', ['-V2', '-WX', '-INPUTCHARSET', 'UTF8', ...definitions, ...more, script]);
+  runExternalProgram('makensis', ['-V2', '-WX', '-INPUTCHARSET', 'UTF8', ...definitions, ...more, script]);
   return file;
 }
 
@@ -67,7 +67,7 @@ export function packWindowsZip(app: string, version: string, destination: string
   // Windows has no `zip`, but its `tar` picks the format from the file extension. Use the full path, because
   // Git's `tar` cannot do that and is often first on the PATH.
   if (process.platform === 'win32')
-    runTool(path.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'tar.exe'), [
+    runExternalProgram(path.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'tar.exe'), [
       '-a',
       '-c',
       '-f',
@@ -76,7 +76,7 @@ export function packWindowsZip(app: string, version: string, destination: string
       path.dirname(app),
       path.basename(app),
     ]);
-  else runTool('zip', ['-r', '-q', '-FS', file, path.basename(app)], path.dirname(app));
+  else runExternalProgram('zip', ['-r', '-q', '-FS', file, path.basename(app)], path.dirname(app));
   return file;
 }
 

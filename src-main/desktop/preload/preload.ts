@@ -3,7 +3,7 @@
  * API with no access to Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
-import { channels, type IpcReply, type SnapshotMessage } from '../channels.ts';
+import { IPC_CHANNELS, type IpcReply, type SnapshotMessage } from '../channels.ts';
 
 /**
  * How long a hidden app window waits before acknowledging a snapshot. This limits how often it receives them.
@@ -40,19 +40,19 @@ function end(subscription: number, reason: string): void {
   ended?.onEnd?.(reason);
 }
 
-ipcRenderer.on(channels.snapshot, (_event, { subscription, json }: SnapshotMessage) => {
+ipcRenderer.on(IPC_CHANNELS.snapshot, (_event, { subscription, json }: SnapshotMessage) => {
   subscriptions.get(subscription)?.onSnapshot(json);
-  whenTaken(() => ipcRenderer.send(channels.acknowledge, subscription));
+  whenTaken(() => ipcRenderer.send(IPC_CHANNELS.acknowledge, subscription));
 });
-ipcRenderer.on(channels.end, (_event, subscription: number, reason: string) => end(subscription, reason));
-ipcRenderer.on(channels.link, (_event, link: string) => {
+ipcRenderer.on(IPC_CHANNELS.end, (_event, subscription: number, reason: string) => end(subscription, reason));
+ipcRenderer.on(IPC_CHANNELS.link, (_event, link: string) => {
   for (const listener of linkListeners) listener(link);
 });
 
 contextBridge.exposeInMainWorld('quorumLab', {
   host: 'desktop',
 
-  call: (method: string, params: unknown) => ask(channels.call, method, JSON.stringify(params)),
+  call: (method: string, params: unknown) => ask(IPC_CHANNELS.call, method, JSON.stringify(params)),
 
   subscribe(
     stream: string,
@@ -63,23 +63,23 @@ contextBridge.exposeInMainWorld('quorumLab', {
     subscriptionsMade += 1;
     const subscription = subscriptionsMade;
     subscriptions.set(subscription, { onSnapshot, onEnd });
-    ask(channels.subscribe, subscription, stream, JSON.stringify(params)).catch((error: unknown) =>
+    ask(IPC_CHANNELS.subscribe, subscription, stream, JSON.stringify(params)).catch((error: unknown) =>
       end(subscription, error instanceof Error ? error.message : String(error)),
     );
     return () => {
-      if (subscriptions.delete(subscription)) ipcRenderer.send(channels.unsubscribe, subscription);
+      if (subscriptions.delete(subscription)) ipcRenderer.send(IPC_CHANNELS.unsubscribe, subscription);
     };
   },
 
   /** The preload script reads the paths of the files that the user provided. The page never sees them. */
   openFile: (...files: File[]) =>
-    ask(channels.openFile, ...files.map((file) => webUtils.getPathForFile(file))),
+    ask(IPC_CHANNELS.openFile, ...files.map((file) => webUtils.getPathForFile(file))),
 
-  saveReport: (report: unknown) => ask(channels.saveReport, JSON.stringify(report)),
+  saveReport: (report: unknown) => ask(IPC_CHANNELS.saveReport, JSON.stringify(report)),
 
   onOpenLink(listener: (link: string) => void): () => void {
     linkListeners.add(listener);
-    ipcRenderer.send(channels.listening);
+    ipcRenderer.send(IPC_CHANNELS.listening);
     return () => linkListeners.delete(listener);
   },
 });

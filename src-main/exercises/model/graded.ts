@@ -33,14 +33,14 @@ export interface GradedQuestion {
 }
 
 /** The result of clicking an exercise button. */
-export interface OfferAnswer {
+export interface ExerciseButtonResult {
   /** The value that was read, or a short status such as "ok". */
   readonly text: string;
   readonly atNs: Nanoseconds;
 }
 
 /** The help that the student used. */
-export interface HelpTaken {
+export interface HelpUsage {
   readonly hints: number;
   /** The total time that the student spent waiting for a teacher. */
   readonly stuckMs: number;
@@ -67,7 +67,7 @@ export interface AttemptGrade {
   /** Optional objectives for students who finish early. */
   readonly bonus: readonly GradedObjective[];
   readonly questions: readonly GradedQuestion[];
-  readonly help: HelpTaken;
+  readonly help: HelpUsage;
 }
 
 /** A graded attempt and the id of its run. */

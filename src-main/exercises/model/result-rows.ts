@@ -4,13 +4,13 @@
  */
 import { formatCsvRow, type CsvCell } from '../../trace/model/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
-import type { ObjectiveResult, ResultRow, Student } from './results.ts';
+import type { ObjectiveResult, StudentResultRow, StudentSubmission } from './results.ts';
 
 /**
  * Returns the rows sorted by student, with each student's exercises in the order they were first attempted.
  */
-export function resultRows(students: readonly Student[]): ResultRow[] {
-  return distinctStudents(students).flatMap((student) =>
+export function buildStudentResultRows(students: readonly StudentSubmission[]): StudentResultRow[] {
+  return mergeSubmissionsByStudent(students).flatMap((student) =>
     [...new Set(student.attempts.map(({ exercise }) => exercise))].map((exercise) =>
       rowOf(
         student,
@@ -24,13 +24,13 @@ export function resultRows(students: readonly Student[]): ResultRow[] {
  * Returns warnings for the teacher: several students share a seat code (the random id of a computer), or the
  * same run was submitted under several seat codes.
  */
-export function resultWarnings(students: readonly Student[]): string[] {
+export function findSubmissionWarnings(students: readonly StudentSubmission[]): string[] {
   return [...sharedSeats(students), ...sharedRuns(students)];
 }
 
-function sharedSeats(students: readonly Student[]): string[] {
+function sharedSeats(students: readonly StudentSubmission[]): string[] {
   const seats = new Map<string, string[]>();
-  for (const { seat, name } of distinctStudents(students))
+  for (const { seat, name } of mergeSubmissionsByStudent(students))
     seats.set(seat, [...(seats.get(seat) ?? []), name || '(no name)']);
   return [...seats].flatMap(([seat, names]) =>
     names.length < 2
@@ -41,7 +41,7 @@ function sharedSeats(students: readonly Student[]): string[] {
   );
 }
 
-function sharedRuns(students: readonly Student[]): string[] {
+function sharedRuns(students: readonly StudentSubmission[]): string[] {
   const seats = new Map<string, Set<string>>();
   for (const { seat, attempts } of students)
     for (const { runId } of attempts) seats.set(runId, (seats.get(runId) ?? new Set()).add(seat));
@@ -55,8 +55,8 @@ function sharedRuns(students: readonly Student[]): string[] {
  * seat code (the random id of a computer) is not enough to identify a student, because computers cloned from
  * one disk image share it.
  */
-export function distinctStudents(files: readonly Student[]): Student[] {
-  const students: Student[] = [];
+export function mergeSubmissionsByStudent(files: readonly StudentSubmission[]): StudentSubmission[] {
+  const students: StudentSubmission[] = [];
   // Process files with a student name first, so that an anonymous file can be matched to its student
   // regardless of the input order.
   for (const file of [...files.filter(isNamed), ...files.filter((one) => !isNamed(one))]) {
@@ -67,11 +67,11 @@ export function distinctStudents(files: readonly Student[]): Student[] {
   return students.sort((a, b) => a.seat.localeCompare(b.seat, 'en') || a.name.localeCompare(b.name, 'en'));
 }
 
-function nameKey({ name }: Student): string {
+function nameKey({ name }: StudentSubmission): string {
   return name.normalize().trim().toLowerCase();
 }
 
-function isNamed(student: Student): boolean {
+function isNamed(student: StudentSubmission): boolean {
   return nameKey(student) !== '';
 }
 
@@ -79,7 +79,7 @@ function isNamed(student: Student): boolean {
  * True if the results file belongs to this student. An anonymous file is matched by its runs, because a
  * student's later file contains all the runs of their earlier one.
  */
-function isSameStudent(known: Student, file: Student): boolean {
+function isSameStudent(known: StudentSubmission, file: StudentSubmission): boolean {
   if (known.seat !== file.seat) return false;
   if (isNamed(file)) return nameKey(known) === nameKey(file);
   if (isNamed(known) && known.attempts.length === 0) return file.attempts.length === 0;
@@ -88,7 +88,7 @@ function isSameStudent(known: Student, file: Student): boolean {
 }
 
 /** Merges two files. If a run is in both, keeps the attempt that got further. */
-function merged(known: Student, file: Student): Student {
+function merged(known: StudentSubmission, file: StudentSubmission): StudentSubmission {
   const runs = new Map<string, GradedRun>();
   for (const attempt of [...known.attempts, ...file.attempts]) {
     const before = runs.get(attempt.runId);
@@ -99,7 +99,7 @@ function merged(known: Student, file: Student): Student {
   return { ...file, name: file.name || known.name, attempts };
 }
 
-function rowOf({ seat, name, lab }: Student, attempts: readonly GradedRun[]): ResultRow {
+function rowOf({ seat, name, lab }: StudentSubmission, attempts: readonly GradedRun[]): StudentResultRow {
   const own = attempts.filter(({ played }) => played === null);
   const best = own.reduce<GradedRun | undefined>(
     (found, one) => (found === undefined || isFurther(one, found) ? one : found),
@@ -147,7 +147,10 @@ const yes = (is: boolean): string => (is ? 'yes' : 'no');
  *
  * @param each Whether to write one line per exercise or one per objective.
  */
-export function resultsCsv(rows: readonly ResultRow[], each: 'exercise' | 'objective' = 'exercise'): string {
+export function formatResultsAsCsv(
+  rows: readonly StudentResultRow[],
+  each: 'exercise' | 'objective' = 'exercise',
+): string {
   const lines: CsvCell[][] =
     each === 'objective'
       ? [

@@ -1,7 +1,7 @@
 /** Types for the results that students submit and for the results table of a class. */
 import type { GradedRun } from './graded.ts';
 
-export interface Student {
+export interface StudentSubmission {
   /** A random code that identifies the student's computer, so that students do not have to give a name. */
   readonly seat: string;
   /** The name or student number that the student entered. */
@@ -17,7 +17,7 @@ export interface ObjectiveResult {
 }
 
 /** The combined result of one student's attempts at one exercise. */
-export interface ResultRow {
+export interface StudentResultRow {
   readonly seat: string;
   /** The name that the student entered. May be empty. */
   readonly name: string;

@@ -6,15 +6,23 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
 import { z } from 'zod';
-import { MEASURES } from '../measures/measures.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
 import type { Claim } from '../model/claim.ts';
-import { experimentFolder, experimentSchema, type Experiment } from '../trials/experiment.ts';
-import { experimentFields, measureName } from '../trials/experiment-fields.ts';
-import { PlaceholderResolver, SOLE_PLACEHOLDER, type ParameterLabel } from '../trials/parameters.ts';
+import {
+  getBuiltInExperimentsFolder,
+  createExperimentSchema,
+  type Experiment,
+} from '../trials/experiment.ts';
+import { experimentFieldsSchema, measureNameSchema } from '../trials/experiment-fields.ts';
+import {
+  PlaceholderResolver,
+  SINGLE_PLACEHOLDER_PATTERN,
+  type ParameterLabel,
+} from '../trials/parameters.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 
-const amount = z.union([z.number(), z.string().regex(SOLE_PLACEHOLDER)], {
+const amount = z.union([z.number(), z.string().regex(SINGLE_PLACEHOLDER_PATTERN)], {
   error: 'expected a number, or an experiment parameter such as <tolerated>',
 });
 const bounds = z
@@ -29,7 +37,7 @@ const claimMetricSchema = z
     text: z.string().trim().min(1).max(120),
     /** The name of the experiment to use. Defaults to the claim's first experiment. */
     of: z.string().optional(),
-    measure: measureName,
+    measure: measureNameSchema,
     /** The statistic to compute over the trials of a grid point. */
     take: z.enum(['median', 'p10', 'p90', 'max', 'min', 'mean']).default('median'),
     /**
@@ -66,14 +74,14 @@ const claimMetricSchema = z
     path: ['elseOnlyWhen'],
     error: '"elseOnlyWhen" requires "is"',
   });
-export type ClaimMetricSpec = z.infer<typeof claimMetricSchema>;
+export type MetricDefinition = z.infer<typeof claimMetricSchema>;
 
-const partFields = experimentFields
+const partFields = experimentFieldsSchema
   .omit({ format: true, version: true, title: true, rows: true, published: true, closedForm: true })
-  .extend({ quantiles: experimentFields.shape.quantiles.unwrap().default([50]) });
+  .extend({ quantiles: experimentFieldsSchema.shape.quantiles.unwrap().default([50]) });
 
 const text = z.string().trim().min(1).max(2_000);
-export const claimFields = z.strictObject({
+export const claimFileSchema = z.strictObject({
   format: z.literal('quorum-lab/claim', 'a claim must start with "format: quorum-lab/claim"'),
   version: z.literal(1, 'this version of Quorum Lab supports only version 1 claims'),
   title: z.string().trim().min(1).max(80),
@@ -91,7 +99,7 @@ export const claimFields = z.strictObject({
   figures: z.array(claimMetricSchema).min(1, 'at least one figure is required'),
 });
 
-export interface ClaimExperiment {
+export interface NamedClaimExperiment {
   readonly name: string;
   readonly experiment: Experiment;
   /** The experiment as the text of a standalone experiment file. */
@@ -102,18 +110,18 @@ export interface ClaimFile {
   readonly claim: Claim;
   readonly comment: string | null;
   readonly onlyWhen: string | null;
-  readonly parts: readonly ClaimExperiment[];
-  readonly figures: readonly ClaimMetricSpec[];
+  readonly parts: readonly NamedClaimExperiment[];
+  readonly figures: readonly MetricDefinition[];
 }
 
 /** Reads a claim file. Throws {@link FileError} with the file, line and column. */
-export function readClaim(file: string): ClaimFile {
+export function readClaimFile(file: string): ClaimFile {
   const id = path.basename(file, '.yaml');
-  const schema = claimFields.transform((fields, context): ClaimFile => {
+  const schema = claimFileSchema.transform((fields, context): ClaimFile => {
     const { title, says, where, how, waitsFor = null, onlyWhen = null, comment = null, figures } = fields;
     const parts = Object.entries(fields.experiments).flatMap(([name, part]) => {
       const document = { format: 'quorum-lab/experiment', version: 1, title: `${title}: ${name}`, ...part };
-      const read = experimentSchema(path.dirname(file)).safeParse(document);
+      const read = createExperimentSchema(path.dirname(file)).safeParse(document);
       if (read.success) return [{ name, experiment: read.data, text: stringify(document) }];
       for (const { path: at, message } of read.error.issues)
         context.addIssue({ code: 'custom', path: ['experiments', name, ...at], message });
@@ -126,29 +134,29 @@ export function readClaim(file: string): ClaimFile {
   return readYamlFile(file, schema).value;
 }
 
-export function claimFolder(): string {
-  return path.join(experimentFolder(), 'claims');
+export function getBuiltInClaimsFolder(): string {
+  return path.join(getBuiltInExperimentsFolder(), 'claims');
 }
 
 /** Returns all built-in claims, sorted by name. */
 export function readBuiltInClaims(): ClaimFile[] {
-  return readdirSync(claimFolder())
+  return readdirSync(getBuiltInClaimsFolder())
     .filter((file) => file.endsWith('.yaml'))
     .sort()
-    .map((file) => readClaim(path.join(claimFolder(), file)));
+    .map((file) => readClaimFile(path.join(getBuiltInClaimsFolder(), file)));
 }
 
 /** True if any of the claim's experiments cannot be simulated. */
-export function needsProcesses({ parts }: Pick<ClaimFile, 'parts'>): boolean {
+export function requiresRealProcesses({ parts }: Pick<ClaimFile, 'parts'>): boolean {
   return parts.some(({ experiment }) =>
     experiment.points.some(({ scenario }) => !scenario.engines.includes('simulation')),
   );
 }
 
-export function findClaimExperiment(
+export function findExperimentForMetric(
   { parts, claim }: ClaimFile,
-  { of }: Pick<ClaimMetricSpec, 'of'>,
-): ClaimExperiment {
+  { of }: Pick<MetricDefinition, 'of'>,
+): NamedClaimExperiment {
   const part = of === undefined ? parts[0] : parts.find(({ name }) => name === of);
   if (part !== undefined) return part;
   throw new FileError(`The claim ${claim.id} has no experiment "${of ?? ''}".`);
@@ -169,7 +177,7 @@ function checkFigures(claimed: ClaimFile, context: z.RefinementCtx): void {
       report('measure', `the experiment ${part.name} does not measure ${figure.measure}`);
     for (const field of ['at', 'timesThat'] as const) {
       const wanted = figure[field];
-      if (wanted !== undefined && !all.some(({ labels }) => matchesLabels(labels, wanted)))
+      if (wanted !== undefined && !all.some(({ labels }) => matchesParameterLabels(labels, wanted)))
         report(field, `the experiment ${part.name} has no configuration with these values`);
     }
     const { exponentOver } = figure;
@@ -186,14 +194,14 @@ function checkFigures(claimed: ClaimFile, context: z.RefinementCtx): void {
   }
 }
 
-export function matchesLabels(
+export function matchesParameterLabels(
   labels: Readonly<Record<string, ParameterLabel>>,
   wanted: Readonly<Record<string, ParameterLabel>>,
 ): boolean {
   return Object.entries(wanted).every(([name, value]) => String(labels[name]) === String(value));
 }
 
-export interface RequiredBounds {
+export interface RequiredMetricRange {
   readonly atLeast: number;
   readonly atMost: number;
 }
@@ -203,9 +211,9 @@ export interface RequiredBounds {
  * requirement, or an error message if a parameter is invalid.
  */
 export function resolveRequiredBounds(
-  { is }: Pick<ClaimMetricSpec, 'is'>,
+  { is }: Pick<MetricDefinition, 'is'>,
   values: Readonly<Record<string, unknown>>,
-): RequiredBounds | null | string {
+): RequiredMetricRange | null | string {
   if (is === undefined) return null;
   const filling = new PlaceholderResolver(values);
   const { atLeast = -Infinity, atMost = Infinity } =
@@ -217,16 +225,16 @@ export function resolveRequiredBounds(
 }
 
 /** Returns the unit to display for a claim's metric. */
-export function claimMetricUnit({
+export function getMetricUnit({
   unit,
   measure,
   shareWithin,
   timesThat,
   exponentOver,
-}: ClaimMetricSpec): string {
+}: MetricDefinition): string {
   if (shareWithin !== undefined) return '%';
   if (timesThat !== undefined) return 'times';
   if (exponentOver !== undefined) return '';
-  const own = MEASURES.get(measure)?.unit ?? '';
+  const own = MEASURES_BY_ID.get(measure)?.unit ?? '';
   return unit ?? (own === 'count' ? '' : own);
 }

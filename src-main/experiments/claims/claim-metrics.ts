@@ -1,22 +1,22 @@
 /** Computes a claim's metrics from the trials of its experiments. */
 import type { ClaimMetric } from '../model/claim.ts';
-import { binomialInterval } from '../statistics/binomial.ts';
-import { growthExponent } from '../statistics/growth.ts';
-import { mean, quantile, quantileInterval } from '../statistics/quantiles.ts';
-import type { ExperimentPoint } from '../trials/points.ts';
+import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
+import { estimateGrowthExponent } from '../statistics/growth.ts';
+import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
+import type { ExperimentGridPoint } from '../trials/points.ts';
 import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { sortedLowerBounds, sortedValues } from '../trials/values.ts';
+import { getSortedLowerBounds, getSortedMeasureValues } from '../trials/values.ts';
 import {
   resolveRequiredBounds,
-  matchesLabels,
-  claimMetricUnit,
-  type RequiredBounds,
-  type ClaimMetricSpec,
+  matchesParameterLabels,
+  getMetricUnit,
+  type RequiredMetricRange,
+  type MetricDefinition,
 } from './claim-file.ts';
 
 /** The trials of one of a claim's experiments, grouped by grid point in grid order. */
-export interface ClaimExperimentTrials {
+export interface ExperimentTrialResults {
   readonly engine: ClaimMetric['engine'];
   readonly trials: readonly (readonly TrialResult[])[];
 }
@@ -38,12 +38,12 @@ interface Estimate {
  * single value for the whole grid.
  */
 export function computeClaimMetrics(
-  form: ClaimMetricSpec,
-  points: readonly ExperimentPoint[],
-  part: ClaimExperimentTrials,
+  form: MetricDefinition,
+  points: readonly ExperimentGridPoint[],
+  part: ExperimentTrialResults,
 ): ClaimMetric[] {
   const chosen = points.flatMap((point, at) =>
-    matchesLabels(point.labels, form.at ?? {}) ? [{ point, trials: part.trials[at] ?? [] }] : [],
+    matchesParameterLabels(point.labels, form.at ?? {}) ? [{ point, trials: part.trials[at] ?? [] }] : [],
   );
   if (form.exponentOver !== undefined) {
     const { parameter, less } = form.exponentOver;
@@ -51,7 +51,7 @@ export function computeClaimMetrics(
       x: Number(point.labels[parameter]) - less,
       y: estimateOf(form, trials, point).value,
     }));
-    const exponent = { ...UNKNOWN, value: growthExponent(grown) };
+    const exponent = { ...UNKNOWN, value: estimateGrowthExponent(grown) };
     const all = chosen.flatMap(({ trials }) => trials);
     return [figureOf(form, part, exponent, all, { labels: {}, values: {} })];
   }
@@ -59,7 +59,7 @@ export function computeClaimMetrics(
     const own = estimateOf(form, trials, point);
     if (form.timesThat === undefined) return [figureOf(form, part, own, trials, point)];
     const wanted = { ...point.labels, ...form.timesThat };
-    const at = points.findIndex(({ labels }) => matchesLabels(labels, wanted));
+    const at = points.findIndex(({ labels }) => matchesParameterLabels(labels, wanted));
     const other = points[at];
     // Skip the baseline grid point, which would be compared with itself.
     if (other === undefined || other === point) return [];
@@ -69,11 +69,11 @@ export function computeClaimMetrics(
 }
 
 function figureOf(
-  form: ClaimMetricSpec,
-  { engine }: ClaimExperimentTrials,
+  form: MetricDefinition,
+  { engine }: ExperimentTrialResults,
   taken: Estimate,
   trials: readonly TrialResult[],
-  { labels, values }: Pick<ExperimentPoint, 'labels' | 'values'>,
+  { labels, values }: Pick<ExperimentGridPoint, 'labels' | 'values'>,
 ): ClaimMetric {
   const demand = resolveRequiredBounds(form, values);
   const demanded = typeof demand === 'object' ? demand : null;
@@ -84,12 +84,12 @@ function figureOf(
       .map(([name, label]) => `${name} ${label}`)
       .join(', '),
     value: known(taken.value),
-    unit: claimMetricUnit(form),
+    unit: getMetricUnit(form),
     from: known(taken.low),
     to: known(taken.high),
-    trials: sortedValues(trials, form.measure).length,
+    trials: getSortedMeasureValues(trials, form.measure).length,
     engine,
-    wanted: demanded === null ? null : describeBounds(demanded, claimMetricUnit(form)),
+    wanted: demanded === null ? null : describeBounds(demanded, getMetricUnit(form)),
     met: demanded === null ? null : isMet(taken, demanded),
     noise,
     warning: noise?.warning ?? null,
@@ -100,7 +100,7 @@ function figureOf(
  * True if the estimate is within the required bounds. Null if nothing was measured, or if trials timed out
  * too early to decide.
  */
-function isMet({ value, least }: Estimate, { atLeast, atMost }: RequiredBounds): boolean | null {
+function isMet({ value, least }: Estimate, { atLeast, atMost }: RequiredMetricRange): boolean | null {
   if (Number.isNaN(value)) return null;
   if (value !== Infinity) return value >= atLeast && value <= atMost;
   if (least > atMost) return false;
@@ -111,11 +111,11 @@ const UNKNOWN: Estimate = { value: Number.NaN, least: Number.NaN, low: Number.Na
 const SHARES = { median: 0.5, p10: 0.1, p90: 0.9, max: 1, min: 0 } as const;
 
 function estimateOf(
-  { measure, take, shareWithin }: ClaimMetricSpec,
+  { measure, take, shareWithin }: MetricDefinition,
   trials: readonly TrialResult[],
-  point: Pick<ExperimentPoint, 'values'>,
+  point: Pick<ExperimentGridPoint, 'values'>,
 ): Estimate {
-  const values = sortedValues(trials, measure);
+  const values = getSortedMeasureValues(trials, measure);
   const bounds = resolveRequiredBounds({ is: shareWithin }, point.values);
   if (typeof bounds === 'object' && bounds !== null) {
     // A trial that timed out never counts as within the bounds.
@@ -123,14 +123,18 @@ function estimateOf(
       value >= bounds.atLeast && value <= bounds.atMost && value !== Infinity;
     const within = values.filter(isWithin).length;
     const share = (100 * within) / values.length;
-    const { low, high } = binomialInterval(within, values.length);
+    const { low, high } = computeClopperPearsonInterval(within, values.length);
     return { value: share, least: share, low: 100 * low, high: 100 * high };
   }
-  const least = sortedLowerBounds(trials, measure);
+  const least = getSortedLowerBounds(trials, measure);
   if (take === 'mean') return { ...UNKNOWN, value: mean(values), least: mean(least) };
   const share = SHARES[take];
   const found = { value: quantile(values, share), least: quantile(least, share) };
-  return { ...UNKNOWN, ...found, ...(share === 0 || share === 1 ? {} : quantileInterval(values, share)) };
+  return {
+    ...UNKNOWN,
+    ...found,
+    ...(share === 0 || share === 1 ? {} : computeQuantileInterval(values, share)),
+  };
 }
 
 /**

@@ -4,11 +4,11 @@
  */
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../model/claim.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { findClaimExperiment, type ClaimFile, type ClaimMetricSpec } from './claim-file.ts';
-import { computeClaimMetrics, type ClaimExperimentTrials } from './claim-metrics.ts';
+import { findExperimentForMetric, type ClaimFile, type MetricDefinition } from './claim-file.ts';
+import { computeClaimMetrics, type ExperimentTrialResults } from './claim-metrics.ts';
 
 interface MetricResults {
-  readonly form: ClaimMetricSpec;
+  readonly form: MetricDefinition;
   readonly figures: readonly ClaimMetric[];
 }
 
@@ -19,10 +19,10 @@ interface MetricResults {
  */
 export function evaluateClaim(
   claimed: ClaimFile,
-  trialsOf: ReadonlyMap<string, ClaimExperimentTrials>,
+  trialsOf: ReadonlyMap<string, ExperimentTrialResults>,
 ): Pick<ClaimReport, 'verdict' | 'when' | 'measured'> {
   const judged = claimed.figures.map((form): MetricResults => {
-    const { name, experiment } = findClaimExperiment(claimed, form);
+    const { name, experiment } = findExperimentForMetric(claimed, form);
     const part = trialsOf.get(name);
     return { form, figures: part === undefined ? [] : computeClaimMetrics(form, experiment.points, part) };
   });

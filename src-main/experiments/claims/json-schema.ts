@@ -1,10 +1,10 @@
 /** Generates the JSON Schema for claim files, which editors use for completion and validation. */
 import { z } from 'zod';
 import { overrideGridValueSchema } from '../trials/json-schema.ts';
-import { claimFields, type ClaimMetricSpec } from './claim-file.ts';
+import { claimFileSchema, type MetricDefinition } from './claim-file.ts';
 
 /** Reference text for each field of an entry in a claim's `figures` list. */
-export const CLAIM_METRIC_DOCS: Readonly<Record<keyof ClaimMetricSpec, string>> = {
+export const METRIC_FIELD_DOCS: Readonly<Record<keyof MetricDefinition, string>> = {
   text: 'the label of the metric',
   of: 'the experiment to use; defaults to the first',
   measure: 'the measure to read from the trials ([Measures](measures.md))',
@@ -22,9 +22,9 @@ export const CLAIM_METRIC_DOCS: Readonly<Record<keyof ClaimMetricSpec, string>> 
     'a condition to report if the requirement is not met; the verdict is then "holds only when" this condition is true',
 };
 
-export function claimJsonSchema(): object {
+export function buildClaimJsonSchema(): object {
   return {
-    ...z.toJSONSchema(claimFields, {
+    ...z.toJSONSchema(claimFileSchema, {
       io: 'input',
       unrepresentable: 'any',
       override: overrideGridValueSchema,

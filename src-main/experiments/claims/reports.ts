@@ -5,10 +5,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Engine } from '../../scenarios/evaluate-scenario.ts';
-import type { ClaimReport, ListedClaim } from '../model/claim.ts';
-import { commandText } from '../../runtime/command-text.ts';
+import type { ClaimReport, ClaimListItem } from '../model/claim.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
 import { parseTrialTracePath } from '../trials/trial.ts';
-import { readBuiltInClaims, needsProcesses, type ClaimFile } from './claim-file.ts';
+import { readBuiltInClaims, requiresRealProcesses, type ClaimFile } from './claim-file.ts';
 
 function fileIn(folder: string, id: string): string {
   return path.join(folder, `${id}.json`);
@@ -17,7 +17,7 @@ function fileIn(folder: string, id: string): string {
 /**
  * Writes a report atomically. Trace paths are stored relative to the folder, so that the folder can be moved.
  */
-export function writeReport(folder: string, report: ClaimReport): void {
+export function writeClaimReport(folder: string, report: ClaimReport): void {
   mkdirSync(folder, { recursive: true });
   const traces = report.traces.map((trace) => path.relative(folder, trace));
   const file = fileIn(folder, report.id);
@@ -26,25 +26,25 @@ export function writeReport(folder: string, report: ClaimReport): void {
 }
 
 /** Returns a claim's report, or undefined if it is missing or unreadable. */
-export function readReport(folder: string, id: string): ClaimReport | undefined {
+export function readClaimReport(folder: string, id: string): ClaimReport | undefined {
   const file = fileIn(folder, id);
   if (!existsSync(file)) return undefined;
   try {
-    // The file was written by `writeReport`, so it is not validated.
+    // The file was written by `writeClaimReport`, so it is not validated.
     const report = JSON.parse(readFileSync(file, 'utf8')) as ClaimReport;
     return {
       ...report,
       traces: report.traces.map((trace) => path.join(folder, trace)),
       // Older reports have no noise data and use the old `lab` command.
       measured: report.measured.map((figure) => ({ ...figure, noise: figure.noise ?? null })),
-      command: report.command.replace(/^lab (.*)/, (_, command: string) => commandText(command)),
+      command: report.command.replace(/^lab (.*)/, (_, command: string) => formatCliCommand(command)),
     };
   } catch {
     return undefined;
   }
 }
 
-export function claimsRoot(experiments: string): string {
+export function getClaimResultsFolder(experiments: string): string {
   return path.join(experiments, 'claims');
 }
 
@@ -54,14 +54,14 @@ export function claimsRoot(experiments: string): string {
  *
  * @param experiments The root folder of all results.
  */
-export function listClaimReports(experiments: string): ListedClaim[] {
-  const root = claimsRoot(experiments);
+export function listClaimReports(experiments: string): ClaimListItem[] {
+  const root = getClaimResultsFolder(experiments);
   const folders = existsSync(root) ? readdirSync(root).sort().reverse() : [];
-  return readBuiltInClaims().map((claimed): ListedClaim => {
+  return readBuiltInClaims().map((claimed): ClaimListItem => {
     const { claim, comment } = claimed;
-    const listed = { ...claim, comment, needsProcesses: needsProcesses(claimed) };
+    const listed = { ...claim, comment, needsProcesses: requiresRealProcesses(claimed) };
     for (const folder of folders) {
-      const report = readReport(path.join(root, folder), claim.id);
+      const report = readClaimReport(path.join(root, folder), claim.id);
       // Override the title and description stored in the report with the current ones from the claim file
       // (`listed`).
       if (report === undefined) continue;
@@ -73,7 +73,7 @@ export function listClaimReports(experiments: string): ListedClaim[] {
       verdict: 'unknown',
       when: 'not measured yet',
       measured: [],
-      command: claimCommand(claim.id),
+      command: formatRerunCommand(claim.id),
       measuredAt: null,
       traces: [],
       traceTitles: [],
@@ -100,7 +100,7 @@ function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
  *
  * @param engine The engine, if it overrides the one in the claim's file.
  */
-export function claimCommand(id: string, engine?: Engine): string {
+export function formatRerunCommand(id: string, engine?: Engine): string {
   const by = engine === undefined ? '' : ` --engine ${engine}`;
-  return commandText(`experiment claims --only claim=${id}${by}`);
+  return formatCliCommand(`experiment claims --only claim=${id}${by}`);
 }

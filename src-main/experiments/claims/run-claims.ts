@@ -8,17 +8,17 @@ import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import type { Engine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport } from '../model/claim.ts';
-import { withEngine } from '../trials/experiment.ts';
-import { resultsFileIn, timestampFolderName } from '../trials/results-location.ts';
-import { experimentFingerprint } from '../trials/fingerprint.ts';
+import { switchExperimentEngine } from '../trials/experiment.ts';
+import { getResultsFilePath, createTimestampedFolderName } from '../trials/results-location.ts';
+import { hashExperimentInputs } from '../trials/fingerprint.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
-import type { ClaimFile, ClaimExperiment } from './claim-file.ts';
+import type { ClaimFile, NamedClaimExperiment } from './claim-file.ts';
 import { evaluateClaim } from './evaluate-claim.ts';
-import { claimCommand, readReport, writeReport } from './reports.ts';
-import type { ClaimExperimentTrials } from './claim-metrics.ts';
+import { formatRerunCommand, readClaimReport, writeClaimReport } from './reports.ts';
+import type { ExperimentTrialResults } from './claim-metrics.ts';
 
-export interface ClaimsRun {
+export interface ClaimTestOptions {
   readonly claims: readonly ClaimFile[];
   /** The output folder, which gets a subfolder for each experiment. */
   readonly folder: string;
@@ -36,13 +36,13 @@ export interface ClaimsRun {
  * Returns the claims with their experiments switched to `engine`. Experiments that do not support it keep the
  * engine in their file.
  */
-export function withClaimsEngine(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
+export function applyEngineOverride(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
   return claims.map((claim) => ({
     ...claim,
     parts: claim.parts.map((part) => ({
       ...part,
       experiment: part.experiment.points.every(({ scenario }) => scenario.engines.includes(engine))
-        ? withEngine(part.experiment, engine)
+        ? switchExperimentEngine(part.experiment, engine)
         : part.experiment,
     })),
   }));
@@ -52,10 +52,10 @@ export function withClaimsEngine(claims: readonly ClaimFile[], engine: Engine): 
  * Runs the claims, skipping those that already have a report. Resolves to the reports completed before any
  * interruption.
  */
-export async function runClaims(run: ClaimsRun): Promise<ClaimReport[]> {
+export async function runClaimExperiments(run: ClaimTestOptions): Promise<ClaimReport[]> {
   const reports: ClaimReport[] = [];
   for (const claimed of run.claims) {
-    const known = readReport(run.folder, claimed.claim.id);
+    const known = readClaimReport(run.folder, claimed.claim.id);
     const report = known ?? (await runClaim(run, claimed));
     if (report === undefined) return reports;
     reports.push(report);
@@ -64,9 +64,9 @@ export async function runClaims(run: ClaimsRun): Promise<ClaimReport[]> {
 }
 
 /** Runs one claim. Resolves to undefined if it is interrupted. */
-async function runClaim(run: ClaimsRun, claimed: ClaimFile): Promise<ClaimReport | undefined> {
+async function runClaim(run: ClaimTestOptions, claimed: ClaimFile): Promise<ClaimReport | undefined> {
   const { id } = claimed.claim;
-  const trialsOf = new Map<string, ClaimExperimentTrials>();
+  const trialsOf = new Map<string, ExperimentTrialResults>();
   const traces: string[] = [];
   for (const part of claimed.parts) {
     const ran = await runPart(run, claimed, part);
@@ -79,21 +79,24 @@ async function runClaim(run: ClaimsRun, claimed: ClaimFile): Promise<ClaimReport
     ...claimed.claim,
     ...evaluateClaim(claimed, trialsOf),
     comment: claimed.comment,
-    command: claimCommand(id, run.engine),
+    command: formatRerunCommand(id, run.engine),
     measuredAt: new Date().toISOString(),
     traces,
   };
-  writeReport(run.folder, report);
+  writeClaimReport(run.folder, report);
   return report;
 }
 
 async function runPart(
-  { folder: root, threads, signal, begun, progress }: ClaimsRun,
+  { folder: root, threads, signal, begun, progress }: ClaimTestOptions,
   { claim }: ClaimFile,
-  { name, experiment, text }: ClaimExperiment,
-): Promise<ClaimExperimentTrials | undefined> {
+  { name, experiment, text }: NamedClaimExperiment,
+): Promise<ExperimentTrialResults | undefined> {
   const folder = partFolder(root, claim.id, name);
-  const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...describeEnvironment() });
+  const results = ResultsFile.open(getResultsFilePath(folder), experiment, {
+    text,
+    ...describeEnvironment(),
+  });
   try {
     begun?.(folder);
     const isWhole = await runExperiment({
@@ -121,14 +124,14 @@ const ASKED = 'asked.sha256';
  * `root` that holds an interrupted run of exactly the same claims. If there is none, creates a folder named
  * with a timestamp.
  */
-export function folderForClaims(root: string, claims: readonly ClaimFile[]): string {
+export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFile[]): string {
   const asked = createHash('sha256');
   for (const { parts, claim, figures } of claims)
     asked.update(
       JSON.stringify([
         claim,
         figures,
-        parts.map(({ experiment }) => [experiment.trials, experimentFingerprint(experiment)]),
+        parts.map(({ experiment }) => [experiment.trials, hashExperimentInputs(experiment)]),
       ]),
     );
   const mark = asked.digest('hex');
@@ -138,10 +141,10 @@ export function folderForClaims(root: string, claims: readonly ClaimFile[]): str
     .find((folder) => {
       const file = path.join(folder, ASKED);
       const isSame = existsSync(file) && readFileSync(file, 'utf8') === mark;
-      return isSame && claims.some(({ claim }) => readReport(folder, claim.id) === undefined);
+      return isSame && claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined);
     });
   if (left !== undefined) return left;
-  const folder = path.join(root, timestampFolderName(known));
+  const folder = path.join(root, createTimestampedFolderName(known));
   mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(folder, ASKED), mark);
   return folder;

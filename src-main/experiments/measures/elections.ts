@@ -3,11 +3,11 @@
  * trace.
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { ELECTION_KINDS, ElectionDetector } from '../../trace/model/elections.ts';
+import { ELECTION_EVENT_KINDS, ElectionDetector } from '../../trace/model/elections.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
-import type { Quorums } from '../../trace/model/quorums.ts';
+import type { QuorumSizes } from '../../trace/model/quorums.ts';
 import type { ElectionRow } from '../../trace/model/rows.ts';
-import type { Gauge, MeasureReading } from './gauge.ts';
+import type { IncrementalMetricCollector, MeasuredValue } from './gauge.ts';
 
 const NOTHING = {
   leaderless: null,
@@ -18,17 +18,17 @@ const NOTHING = {
   downtime: null,
   splitVotes: null,
   termsWithoutLeader: null,
-} as const satisfies Record<string, MeasureReading>;
+} as const satisfies Record<string, MeasuredValue>;
 
-export class ElectionGauge implements Gauge {
-  readonly kinds = ELECTION_KINDS;
+export class FailoverMetricsCollector implements IncrementalMetricCollector {
+  readonly kinds = ELECTION_EVENT_KINDS;
   readonly #detector: ElectionDetector;
   /** The nodes that were candidates in each term. */
   readonly #candidates = new Map<Term, Set<NodeId>>();
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
 
-  constructor(quorums: Quorums) {
+  constructor(quorums: QuorumSizes) {
     this.#detector = new ElectionDetector(undefined, quorums);
   }
 
@@ -48,7 +48,7 @@ export class ElectionGauge implements Gauge {
    * Returns the last leaderless period caused by a fault, with the phases of the election that ended it. If
    * the period had not ended, its length so far is a lower bound.
    */
-  read(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasureReading> {
+  read(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasuredValue> {
     const periods = this.#detector.leaderless();
     const lastLossNs = periods.at(-1)?.fromNs ?? 0;
     const faultNs = this.#faultsNs.findLast((atNs) => atNs <= lastLossNs) ?? 0;

@@ -2,13 +2,17 @@
  * Lists the kinds of data that each measure needs from a trial's trace. If the trace lacks that data, the
  * measure has no value.
  */
-import { certaintyFromNeeds, MEASURE_NEEDS, type MeasureRequirements } from '../../trace/model/certainty.ts';
+import {
+  getCertaintyForRequirements,
+  MEASURE_REQUIREMENTS,
+  type MeasureRequirements,
+} from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
-import type { MeasureReading } from './gauge.ts';
+import type { MeasuredValue } from './gauge.ts';
 import type { MeasureId } from './definitions.ts';
 
-const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_NEEDS;
-const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_NEEDS;
+const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_REQUIREMENTS;
+const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_REQUIREMENTS;
 
 const EVIDENCE: Readonly<Record<MeasureId, MeasureRequirements>> = {
   leaderless,
@@ -58,8 +62,12 @@ const EVIDENCE: Readonly<Record<MeasureId, MeasureRequirements>> = {
  * Adjusts a measured value for data that is missing from the trace (`coverage`). Returns the value unchanged,
  * as a lower bound, or as null if it cannot be trusted.
  */
-export function supportedReading(id: MeasureId, reading: MeasureReading, coverage: Coverage): MeasureReading {
-  const certainty = certaintyFromNeeds(EVIDENCE[id], coverage);
+export function adjustForMissingTraceData(
+  id: MeasureId,
+  reading: MeasuredValue,
+  coverage: Coverage,
+): MeasuredValue {
+  const certainty = getCertaintyForRequirements(EVIDENCE[id], coverage);
   if (certainty === 'unknown') return null;
   return certainty === 'at-least' && typeof reading === 'number' ? { atLeast: reading } : reading;
 }

@@ -1,7 +1,7 @@
 /** Computes measures from a trial's trace with SQL. */
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { MeasureReading } from './gauge.ts';
-import { MEASURE_QUERIES, MEASURE_VIEWS } from './sql.ts';
+import type { MeasuredValue } from './gauge.ts';
+import { MEASURE_QUERIES, MEASURE_VIEWS_SQL } from './sql.ts';
 
 /**
  * Returns the requested measures, with null for any that the trial has no value for. If the trial ended
@@ -11,11 +11,11 @@ import { MEASURE_QUERIES, MEASURE_VIEWS } from './sql.ts';
 export function readMeasuresFromTrace(
   trace: SqliteDatabase,
   ids: readonly string[],
-): Record<string, MeasureReading> {
+): Record<string, MeasuredValue> {
   const missing = new Set(ids);
-  const readings: Record<string, MeasureReading> = {};
+  const readings: Record<string, MeasuredValue> = {};
   if (missing.size === 0) return readings;
-  trace.exec(MEASURE_VIEWS);
+  trace.exec(MEASURE_VIEWS_SQL);
   for (const query of MEASURE_QUERIES) {
     const statement = trace.prepare(query);
     const wanted = statement.columns().filter(({ name }) => missing.delete(name));

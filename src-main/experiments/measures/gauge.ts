@@ -4,13 +4,13 @@ import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/event
  * A trial's result for one measure: a value, a lower bound if the trial ended first, or null if there is
  * none.
  */
-export type MeasureReading = number | { readonly atLeast: number } | null;
+export type MeasuredValue = number | { readonly atLeast: number } | null;
 
 /** Computes measures incrementally from a trial's events, which must be fed in order. */
-export interface Gauge {
+export interface IncrementalMetricCollector {
   /** The event kinds that must be passed to `feed`. */
   readonly kinds: ReadonlySet<EventKind>;
   feed(event: TraceEvent): void;
   /** Returns the readings, keyed by measure id. `endNs` is the time at which the trial ended. */
-  read(endNs: Nanoseconds): Readonly<Record<string, MeasureReading>>;
+  read(endNs: Nanoseconds): Readonly<Record<string, MeasuredValue>>;
 }

@@ -5,22 +5,22 @@
  */
 import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
-import { targetsInFault, type FaultField } from '../../scenarios/language/faults.ts';
+import { listNodesInFault, type FaultFieldName } from '../../scenarios/language/faults.ts';
 import {
-  getCallField,
+  getClientCallName,
   flattenSteps,
   getStepFault,
   type ScenarioStep,
 } from '../../scenarios/language/step.ts';
-import { withOverrides } from '../../scenarios/options.ts';
+import { applyOptionOverrides } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 
 const DEPOSING = ['nemesis', 'transfer', 'campaign', 'remove', 'demote', 'replace'] as const;
 /** Faults that never delay the leader's heartbeats, whichever node they target. */
-const HARMLESS: readonly FaultField[] = ['duplicate', 'replay', 'slowApply', 'lyingDisk'];
+const HARMLESS: readonly FaultFieldName[] = ['duplicate', 'replay', 'slowApply', 'lyingDisk'];
 /** Faults that do not make the affected follower start an election. */
-const SILENT: readonly FaultField[] = [
+const SILENT: readonly FaultFieldName[] = [
   'kill',
   'stop',
   'failingSync',
@@ -32,7 +32,7 @@ const SILENT: readonly FaultField[] = [
   'slowDisk',
 ];
 
-export function needsLostLeader({ steps, cluster }: Scenario): string | undefined {
+export function checkScenarioDisruptsLeader({ steps, cluster }: Scenario): string | undefined {
   if (cluster.nodes < 2) return 'a single-node cluster has no other node to take over';
   const all = flattenSteps(steps);
   if (all.some((step) => DEPOSING.some((field) => step[field] !== undefined))) return undefined;
@@ -43,7 +43,7 @@ export function needsLostLeader({ steps, cluster }: Scenario): string | undefine
   // With PreVote and CheckQuorum, nodes that still hear from the leader reject a disruptive follower.
   const isSticky = 'preVote' in options && options.preVote && checkQuorum;
   const harmless = faults.filter(({ field, draft }) => {
-    const targets = targetsInFault(draft);
+    const targets = listNodesInFault(draft);
     const isOnFollower = targets.length > 0 && targets.every((target) => followers.includes(target));
     return HARMLESS.includes(field) || (isOnFollower && (isSticky || SILENT.includes(field)));
   });
@@ -60,30 +60,33 @@ function namesOfFollowers({ let: names = {} }: ScenarioStep): string[] {
 }
 
 function optionsOf({ profile, protocol, options }: Scenario['cluster']): ProtocolOptions {
-  return withOverrides(readProfile(profile, protocol).options, options);
+  return applyOptionOverrides(readProfile(profile, protocol).options, options);
 }
 
-export function needsOperations({ steps, workload }: Scenario): string | undefined {
+export function checkScenarioHasOperations({ steps, workload }: Scenario): string | undefined {
   const calls = flattenSteps(steps).some(
-    (step) => getCallField(step) !== undefined || (step.workload?.clients ?? 0) > 0,
+    (step) => getClientCallName(step) !== undefined || (step.workload?.clients ?? 0) > 0,
   );
   return workload.clients > 0 || calls
     ? undefined
     : 'there are no client operations; add a workload such as { clients: 8 }';
 }
 
-export function needsMultipleNodes({ cluster }: Scenario): string | undefined {
+export function checkScenarioHasMultipleNodes({ cluster }: Scenario): string | undefined {
   return cluster.nodes < 2 ? 'a single-node cluster sends no messages between servers' : undefined;
 }
 
-export function needsWrites(scenario: Scenario): string | undefined {
+export function checkScenarioHasWrites(scenario: Scenario): string | undefined {
   const { steps, workload } = scenario;
   const calls = flattenSteps(steps).some((step) => step.put ?? step.cas ?? step.delete);
-  return needsOperations(scenario) ?? (calls || workload.readRatio < 1 ? undefined : 'its clients only read');
+  return (
+    checkScenarioHasOperations(scenario) ??
+    (calls || workload.readRatio < 1 ? undefined : 'its clients only read')
+  );
 }
 
 /** Returns an error message unless the scenario has a step that lets a failed or lagging node recover. */
-export function needsRecovery({ steps }: Scenario): string | undefined {
+export function checkScenarioHasRecovery({ steps }: Scenario): string | undefined {
   const returns = flattenSteps(steps).some(
     (step) =>
       [step.heal, step.resume, step.restart, step.replace].some((field) => field !== undefined) ||
@@ -93,14 +96,14 @@ export function needsRecovery({ steps }: Scenario): string | undefined {
   return returns ? undefined : 'no node recovers; add a step such as "restart: killed" or "heal: all"';
 }
 
-export function needsStaleReads({ steps }: Scenario): string | undefined {
+export function checkScenarioHasStaleReads({ steps }: Scenario): string | undefined {
   const reads = flattenSteps(steps).some((step) => step.get?.read === 'stale');
   return reads
     ? undefined
     : 'there are no stale reads; add a step such as "get: { key: x, read: stale, node: n2 }"';
 }
 
-export function needsSnapshots({ steps, cluster }: Scenario): string | undefined {
+export function checkScenarioTakesSnapshots({ steps, cluster }: Scenario): string | undefined {
   const { snapshotEveryEntries } = optionsOf(cluster);
   const asked = flattenSteps(steps).some((step) => step.snapshot !== undefined);
   return asked || snapshotEveryEntries > 0

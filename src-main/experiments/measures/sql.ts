@@ -1,7 +1,7 @@
 /** The SQL that defines the measures, using the trace's tables and the views below. */
 
 /** Views shared by the measure queries. They exclude the shutdown that follows the last step. */
-export const MEASURE_VIEWS = `CREATE TEMP VIEW trial_time AS SELECT
+export const MEASURE_VIEWS_SQL = `CREATE TEMP VIEW trial_time AS SELECT
   coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns,
   coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started'), 0) AS calm_ns
 FROM event WHERE kind IN ('operator', 'fault-started');

@@ -2,7 +2,7 @@
  * Types for claims (testable statements about Raft and Paxos) and their test results, shared by the UI, the
  * supervisor and the CLI.
  */
-import type { NoiseMetrics } from './results.ts';
+import type { MachineNoiseMetrics } from './results.ts';
 
 /**
  * The result of testing a claim.
@@ -14,7 +14,7 @@ import type { NoiseMetrics } from './results.ts';
 export type ClaimVerdict = 'holds' | 'does not hold' | 'holds only when' | 'waits' | 'unknown';
 
 /** The introductory text shown above every list of claims. It says where the statements come from. */
-export const CLAIMS_SOURCE =
+export const CLAIMS_SOURCE_NOTICE =
   'These claims are quoted from an introductory article on Paxos and Raft, not from any vendor’s documentation. Quorum Lab tests each one on its own implementations.';
 
 /** A testable statement from an introductory article on Paxos and Raft. */
@@ -59,7 +59,7 @@ export interface ClaimMetric {
   readonly wanted: string | null;
   readonly met: boolean | null;
   /** Interference from the host machine during the trials, such as late timers. Null for simulated trials. */
-  readonly noise: NoiseMetrics | null;
+  readonly noise: MachineNoiseMetrics | null;
   /** A warning if noise makes the value unreliable. */
   readonly warning: string | null;
 }
@@ -83,7 +83,7 @@ export interface ClaimReport extends Claim {
 }
 
 /** A claim report with extra fields for display. */
-export interface ListedClaim extends ClaimReport {
+export interface ClaimListItem extends ClaimReport {
   /** A title for each trace, such as `crash, servers 5, trial 3`. */
   readonly traceTitles: readonly string[];
   /** True if any of the claim's experiments cannot be simulated. */

@@ -1,5 +1,5 @@
 /** Formats the difference between the results of two experiment configurations, for the UI and the CLI. */
-import type { Comparison } from './results.ts';
+import type { StatisticalComparison } from './results.ts';
 
 /**
  * Formats the difference between the median and the reference median: `+82 ms (+48 %)`. The percentage is
@@ -9,7 +9,7 @@ import type { Comparison } from './results.ts';
  * @returns Null if either median is unknown.
  */
 export function formatEffectSize(
-  { median, referenceMedian }: Pick<Comparison, 'median' | 'referenceMedian'>,
+  { median, referenceMedian }: Pick<StatisticalComparison, 'median' | 'referenceMedian'>,
   unit: string,
 ): string | null {
   if (median === null || referenceMedian === null) return null;

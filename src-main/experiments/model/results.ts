@@ -19,7 +19,7 @@ export interface MeasureSummary {
 }
 
 /** The maximum length, in characters, of an experiment file submitted from the UI. */
-export const EXPERIMENT_CHARS_MAX = 100 * 1024;
+export const EXPERIMENT_FILE_CHARS_MAX = 100 * 1024;
 
 /** Describes a built-in or user-supplied experiment. */
 export interface ExperimentSummary {
@@ -81,7 +81,7 @@ export interface ConfidenceInterval {
  * reference grid point. The p-values assume independent samples. Simulated trial n uses the same seed at
  * every grid point, so in the simulation they are upper bounds.
  */
-export interface Comparison {
+export interface StatisticalComparison {
   /**
    * The medians at this grid point and at the reference grid point. Null if too many trials timed out to
    * determine the median.
@@ -119,11 +119,11 @@ export interface MeasureStatistics {
    * The comparison with the reference grid point. Null for the reference itself, if either side has no
    * values, or until the experiment is complete.
    */
-  readonly comparison: Comparison | null;
+  readonly comparison: StatisticalComparison | null;
 }
 
 /** Machine noise during trials on real processes, as medians over the trials. */
-export interface NoiseMetrics {
+export interface MachineNoiseMetrics {
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
   readonly timerLateMsMax: number | null;
@@ -140,7 +140,7 @@ export interface NoiseMetrics {
  * The key under which the predicted split-vote rate is reported next to the measured `splitVoteRate`, and a
  * description of the prediction's assumptions.
  */
-export const EXPECTED_SPLIT_RATE = {
+export const PREDICTED_SPLIT_VOTE_RATE_INFO = {
   rate: 'splitVoteRateExpected',
   assumes:
     'predicted by the closed-form model, which assumes a first election in which all timers start together, every vote request takes the same time, and any running server can win',
@@ -154,7 +154,7 @@ export interface QuantileCurve {
 }
 
 /** The results of the trials at one grid point. */
-export interface PointOutcome {
+export interface GridPointResults {
   /** The index of the grid point, starting at 0. */
   readonly point: number;
   readonly labels: Readonly<Record<string, ParameterValue>>;
@@ -172,11 +172,11 @@ export interface PointOutcome {
    */
   readonly medianNotWithin: number | null;
   readonly ksDistance: number | null;
-  readonly noise: NoiseMetrics | null;
+  readonly noise: MachineNoiseMetrics | null;
   readonly published: QuantileCurve | null;
 }
 
-export interface ResultsOutcome extends ResultsSummary {
+export interface ExperimentResults extends ResultsSummary {
   readonly description: string;
   readonly seed: number;
   /** The requested quantiles, in percent. */
@@ -184,7 +184,7 @@ export interface ResultsOutcome extends ResultsSummary {
   /** The reported measures. The first one is the primary measure. */
   readonly measures: readonly MeasureSummary[];
   /** The grid points that have trials. */
-  readonly points: readonly PointOutcome[];
+  readonly points: readonly GridPointResults[];
   /** The index of the grid point that the others are compared with. Null if there is only one. */
   readonly reference: number | null;
   readonly published: { readonly title: string; readonly source: string } | null;
@@ -193,7 +193,7 @@ export interface ResultsOutcome extends ResultsSummary {
 }
 
 /** The trials of one grid point as parallel arrays: index k in each array refers to the same trial. */
-export interface PointTrials {
+export interface GridPointTrials {
   readonly point: number;
   /** The trial numbers, starting at 1. */
   readonly trials: readonly number[];
@@ -208,12 +208,12 @@ export interface PointTrials {
 }
 
 /** The range from which election timeouts are picked uniformly at random. */
-export interface TimeoutRange {
+export interface ElectionTimeoutRange {
   readonly minMs: number;
   readonly maxMs: number;
 }
 /** The smallest and largest election timeouts that a user may enter when comparing timeout ranges. */
-export const TIMEOUT_MS = { min: 2, max: 10_000 } as const;
+export const ELECTION_TIMEOUT_LIMITS_MS = { min: 2, max: 10_000 } as const;
 
 /** Latency curves from a publication, for comparison with measured results. */
 export interface PublishedCurves {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { ResultsId } from '../model/results.ts';
-import { resultsFileIn } from '../trials/results-location.ts';
+import { getResultsFilePath } from '../trials/results-location.ts';
 
 const PART = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 /**
@@ -11,14 +11,14 @@ const PART = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 const LEVELS_MAX = 3;
 
 /** Returns the folder for a results id. Throws if the id is invalid. */
-export function folderOfResults(root: string, id: ResultsId): string {
+export function getResultsFolder(root: string, id: ResultsId): string {
   const parts = id.split('/');
   if (parts.length < 2 || parts.length > LEVELS_MAX || !parts.every((part) => PART.test(part)))
     throw new Error(`"${id.slice(0, 80)}" is not a valid results id.`);
   return path.join(root, ...parts);
 }
 
-export function idOfFolder(root: string, folder: string): ResultsId {
+export function getResultsIdFromFolder(root: string, folder: string): ResultsId {
   return path.relative(root, folder).split(path.sep).join('/');
 }
 
@@ -27,7 +27,7 @@ export function listResultIds(root: string): ResultsId[] {
   const found: ResultsId[] = [];
   const look = (parts: readonly string[]): void => {
     const folder = path.join(root, ...parts);
-    if (parts.length > 1 && existsSync(resultsFileIn(folder))) {
+    if (parts.length > 1 && existsSync(getResultsFilePath(folder))) {
       found.push(parts.join('/'));
       return;
     }

@@ -1,21 +1,25 @@
 /** Entry point of the child process that reads experiment results or runs an experiment. */
 import { constants, setPriority } from 'node:os';
-import { connectToLab } from '../../runtime/forked.ts';
+import { connectToSupervisor } from '../../runtime/forked.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { queryHandlers } from './query-handlers.ts';
-import type { FromExperimentProcess, ExperimentRequest, ToExperimentProcess } from './result-messages.ts';
+import type {
+  MessageFromExperimentProcess,
+  ExperimentRequest,
+  MessageToExperimentProcess,
+} from './result-messages.ts';
 import { runExperimentRequest } from './run.ts';
 
 const ended = new AbortController();
 
-const { say, leave } = connectToLab<FromExperimentProcess>();
+const { say, leave } = connectToSupervisor<MessageFromExperimentProcess>();
 
 async function answer({
   id,
   root,
   question,
   params,
-}: Extract<ToExperimentProcess, { kind: 'ask' }>): Promise<void> {
+}: Extract<MessageToExperimentProcess, { kind: 'ask' }>): Promise<void> {
   try {
     const found = queryHandlers[question] as (root: string, params: object) => unknown;
     say({ kind: 'answer', id, answer: await found(root, params) });
@@ -49,7 +53,7 @@ function lowerPriority(): void {
   }
 }
 
-process.on('message', (message: ToExperimentProcess) => {
+process.on('message', (message: MessageToExperimentProcess) => {
   if (message.kind === 'ask') void answer(message);
   else if (message.kind === 'run') run(message.root, message.order);
   else ended.abort();

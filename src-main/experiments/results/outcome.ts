@@ -1,13 +1,13 @@
 /** Computes an experiment's outcome from its results file alone, since its source files may have changed. */
 import { parse } from 'yaml';
 import { TRIALS_MAX } from '../model/results.ts';
-import type { MeasureSummary, PointOutcome, ResultsId, ResultsOutcome } from '../model/results.ts';
-import { MEASURES } from '../measures/measures.ts';
+import type { MeasureSummary, GridPointResults, ResultsId, ExperimentResults } from '../model/results.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { ReferenceSample } from '../trials/comparison.ts';
-import { experimentFields } from '../trials/experiment-fields.ts';
+import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
 import { expandGrid } from '../trials/parameters.ts';
-import { readPublication, type Publication } from '../trials/published.ts';
-import { summarizePoint } from '../trials/summary.ts';
+import { readPublishedCurveSet, type PublishedCurveSet } from '../trials/published.ts';
+import { summarizeGridPoint } from '../trials/summary.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { SavedResults } from './saved-results.ts';
 
@@ -16,11 +16,15 @@ import type { SavedResults } from './saved-results.ts';
  *
  * @param asked The index of the grid point to compare the others with. Defaults to the first that has trials.
  */
-export function computeOutcome(results: SavedResults, id: ResultsId, asked?: number): ResultsOutcome {
+export function computeExperimentResults(
+  results: SavedResults,
+  id: ResultsId,
+  asked?: number,
+): ExperimentResults {
   // Read the state first, because the experiment may finish while its trials are being read.
   const progress = results.summary(id);
   const { seed, text } = results.head;
-  const fields = experimentFields.parse(parse(text));
+  const fields = experimentFieldsSchema.parse(parse(text));
   const { description, measures, published } = fields;
   const { quantiles, trials: rule } = results.asked ?? fields;
   const publishedBy = published === undefined ? undefined : known(published.curves);
@@ -33,11 +37,11 @@ export function computeOutcome(results: SavedResults, id: ResultsId, asked?: num
     reference === null || progress.state !== 'complete'
       ? null
       : new ReferenceSample(read(reference), measures);
-  const points = grid.flatMap(({ labels }, point): PointOutcome[] => {
+  const points = grid.flatMap(({ labels }, point): GridPointResults[] => {
     const trials = read(point);
     if (trials.length === 0) return [];
     const curve = publishedBy?.curves.get(String(labels[published?.by ?? '']));
-    const { traces: _traces, ...summary } = summarizePoint(
+    const { traces: _traces, ...summary } = summarizeGridPoint(
       { measures, quantiles, trials: rule, closedForm: fields.closedForm },
       { labels, values: combinations[point]?.values ?? {}, published: curve },
       trials,
@@ -48,13 +52,13 @@ export function computeOutcome(results: SavedResults, id: ResultsId, asked?: num
   return {
     ...progress,
     ...{ description, seed, quantiles, points, reference, file: results.file },
-    measures: measures.map(measureSummary),
+    measures: measures.map(getMeasureSummary),
     published: publishedBy === undefined ? null : { title: publishedBy.title, source: publishedBy.source },
   };
 }
 
-export function measureSummary(id: string): MeasureSummary {
-  const { title, unit } = MEASURES.get(id) ?? { title: id, unit: 'count' };
+export function getMeasureSummary(id: string): MeasureSummary {
+  const { title, unit } = MEASURES_BY_ID.get(id) ?? { title: id, unit: 'count' };
   return { id, title, unit };
 }
 
@@ -62,9 +66,9 @@ export function measureSummary(id: string): MeasureSummary {
  * Returns a set of published reference curves, or undefined if it is missing. Saved results may use a name
  * that has since changed.
  */
-function known(name: string): Publication | undefined {
+function known(name: string): PublishedCurveSet | undefined {
   try {
-    return readPublication(name);
+    return readPublishedCurveSet(name);
   } catch {
     return undefined;
   }

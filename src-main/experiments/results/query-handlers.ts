@@ -3,14 +3,19 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { listClaimReports } from '../claims/reports.ts';
 import type { ExperimentSummary, ResultsId, ResultsSummary } from '../model/results.ts';
-import { shippedExperiments, trialsMax, withEngine, type Experiment } from '../trials/experiment.ts';
+import {
+  listBuiltInExperiments,
+  getMaxTrialCount,
+  switchExperimentEngine,
+  type Experiment,
+} from '../trials/experiment.ts';
 import { buildTimeoutExperiment } from '../trials/timeout-experiment.ts';
-import { resultsFileIn } from '../trials/results-location.ts';
+import { getResultsFilePath } from '../trials/results-location.ts';
 import { storeTracePath } from '../trials/results-file.ts';
 import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
-import { trialTracePath, type TrialKey } from '../trials/trial.ts';
-import { folderOfResults, listResultIds } from './folders.ts';
-import { measureSummary, computeOutcome } from './outcome.ts';
+import { getTrialTracePath, type TrialKey } from '../trials/trial.ts';
+import { getResultsFolder, listResultIds } from './folders.ts';
+import { getMeasureSummary, computeExperimentResults } from './outcome.ts';
 import {
   saveUserExperiment,
   loadExperimentByName,
@@ -34,7 +39,7 @@ type QueryHandlers = {
  */
 export const queryHandlers: QueryHandlers = {
   experiments: (root) => [
-    ...shippedExperiments().map((name) => summaryOf(root, name)),
+    ...listBuiltInExperiments().map((name) => summaryOf(root, name)),
     ...listUserExperiments(root).map((name) => summaryOfOwn(root, name)),
   ],
   keep: (root, { file, text }) => summaryOfOwn(root, saveUserExperiment(root, file, text)),
@@ -51,7 +56,7 @@ export const queryHandlers: QueryHandlers = {
       .map((id) => summaryOfResults(root, id))
       .sort((one, other) => other.startedAt.localeCompare(one.startedAt)),
   outcome: (root, { id, reference }) =>
-    withResults(root, id, (results) => computeOutcome(results, id, reference)),
+    withResults(root, id, (results) => computeExperimentResults(results, id, reference)),
   trials: (root, { id, measures }) =>
     withResults(root, id, (results) =>
       results.points
@@ -80,9 +85,11 @@ function summaryOf(root: string, name: string): ExperimentSummary {
   );
   return {
     ...{ name, title, description, engine, engines },
-    points: Object.fromEntries(engines.map((one) => [one, withEngine(experiment, one).chosen.length])),
-    trials: trialsMax(experiment),
-    measures: measures.map(measureSummary),
+    points: Object.fromEntries(
+      engines.map((one) => [one, switchExperimentEngine(experiment, one).chosen.length]),
+    ),
+    trials: getMaxTrialCount(experiment),
+    measures: measures.map(getMeasureSummary),
     isOwn: false,
     flaw: null,
   };
@@ -99,7 +106,7 @@ function summaryOfResults(root: string, id: ResultsId): ResultsSummary {
 }
 
 function withResults<T>(root: string, id: ResultsId, look: (results: SavedResults) => T): T {
-  const results = new SavedResults(resultsFileIn(folderOfResults(root, id)));
+  const results = new SavedResults(getResultsFilePath(getResultsFolder(root, id)));
   try {
     return look(results);
   } finally {
@@ -114,14 +121,14 @@ async function traceOfTrial(
   root: string,
   { id, point, trial }: ResultsQueries['trace']['params'],
 ): Promise<string> {
-  const folder = folderOfResults(root, id);
+  const folder = getResultsFolder(root, id);
   const key = { point, number: trial };
   const { kept, engine } = withResults(root, id, (results) => ({
     kept: results.read(point, trial).find(({ number }) => number === trial),
     engine: results.head.engine,
   }));
   if (kept === undefined) throw new Error(`This configuration has no trial ${trial}.`);
-  const trace = kept.trace ?? trialTracePath(key);
+  const trace = kept.trace ?? getTrialTracePath(key);
   const file = path.join(folder, trace);
   if (kept.trace !== null && existsSync(file)) return file;
   if (engine !== 'simulation')
@@ -135,7 +142,7 @@ async function traceOfTrial(
     recordAgain(withResults(root, id, loadStoredExperiment), key, file).finally(() => recorded.delete(file));
   recorded.set(file, recording);
   await recording;
-  storeTracePath(resultsFileIn(folder), key, trace);
+  storeTracePath(getResultsFilePath(folder), key, trace);
   return file;
 }
 

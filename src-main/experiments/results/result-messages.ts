@@ -1,12 +1,12 @@
 /** IPC messages between the supervisor and the child process that runs experiments or reads their results. */
-import type { ListedClaim } from '../model/claim.ts';
+import type { ClaimListItem } from '../model/claim.ts';
 import type {
   ExperimentSummary,
-  PointTrials,
+  GridPointTrials,
   ResultsId,
-  ResultsOutcome,
+  ExperimentResults,
   ResultsSummary,
-  TimeoutRange,
+  ElectionTimeoutRange,
   TrialEngine,
 } from '../model/results.ts';
 
@@ -17,7 +17,7 @@ export interface ResultsQueries {
   /** Stores a user's experiment file and adds it to the list. */
   keep: { params: { file: string; text: string }; answer: ExperimentSummary };
   /** Generates and stores an experiment that compares election timeout ranges. */
-  compareTimeouts: { params: { ranges: readonly TimeoutRange[] }; answer: ExperimentSummary };
+  compareTimeouts: { params: { ranges: readonly ElectionTimeoutRange[] }; answer: ExperimentSummary };
   remove: { params: { name: string }; answer: object };
   /** Lists all results, newest first. */
   results: { params: object; answer: ResultsSummary[] };
@@ -25,9 +25,9 @@ export interface ResultsQueries {
    * Returns an experiment's statistics. `reference` is the grid point that the others are compared with, by
    * default the first.
    */
-  outcome: { params: { id: ResultsId; reference?: number | undefined }; answer: ResultsOutcome };
-  trials: { params: { id: ResultsId; measures: readonly string[] }; answer: PointTrials[] };
-  claims: { params: object; answer: ListedClaim[] };
+  outcome: { params: { id: ResultsId; reference?: number | undefined }; answer: ExperimentResults };
+  trials: { params: { id: ResultsId; measures: readonly string[] }; answer: GridPointTrials[] };
+  claims: { params: object; answer: ClaimListItem[] };
   /** Returns the path of a trial's trace. A simulated trial without a trace is run again to record one. */
   trace: { params: { id: ResultsId; point: number; trial: number }; answer: string };
 }
@@ -42,7 +42,7 @@ export type ExperimentRequest =
   | { readonly id: ResultsId }
   | { readonly claims: readonly string[] };
 
-export type ToExperimentProcess =
+export type MessageToExperimentProcess =
   /** `root` is the root folder of all results. */
   | {
       readonly kind: 'ask';
@@ -55,7 +55,7 @@ export type ToExperimentProcess =
   /** Stops the experiment. Completed trials are kept. */
   | { readonly kind: 'stop' };
 
-export type FromExperimentProcess =
+export type MessageFromExperimentProcess =
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown }
   | { readonly kind: 'error'; readonly id: number; readonly error: string }
   | { readonly kind: 'begun'; readonly id: ResultsId; readonly engine: TrialEngine }

@@ -3,28 +3,28 @@
  */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { readBuiltInClaims, needsProcesses } from '../claims/claim-file.ts';
-import { claimsRoot } from '../claims/reports.ts';
-import { withClaimsEngine, folderForClaims, runClaims } from '../claims/run-claims.ts';
+import { readBuiltInClaims, requiresRealProcesses } from '../claims/claim-file.ts';
+import { getClaimResultsFolder } from '../claims/reports.ts';
+import { applyEngineOverride, findOrCreateOutputFolder, runClaimExperiments } from '../claims/run-claims.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import type { ResultsId, TrialEngine } from '../model/results.ts';
-import { minSampleSize } from '../statistics/quantiles.ts';
+import { getMinSampleSize } from '../statistics/quantiles.ts';
 import {
-  assertTrialsRunHere,
+  assertPlatformSupportsTrials,
   validateTrialCount,
-  withEngine,
+  switchExperimentEngine,
   type Experiment,
 } from '../trials/experiment.ts';
-import { chooseResultsFolder, resultsFileIn } from '../trials/results-location.ts';
+import { chooseResultsFolder, getResultsFilePath } from '../trials/results-location.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
-import { folderOfResults, idOfFolder } from './folders.ts';
+import { getResultsFolder, getResultsIdFromFolder } from './folders.ts';
 import { loadExperimentByName } from './user-experiments.ts';
 import type { ExperimentRequest } from './result-messages.ts';
 import { SavedResults } from './saved-results.ts';
 import { loadStoredExperiment } from './stored-experiment.ts';
 
-export interface RequestedRun {
+export interface ExperimentRequestOptions {
   readonly root: string;
   readonly order: ExperimentRequest;
   readonly signal: AbortSignal;
@@ -40,14 +40,17 @@ interface Planned {
 }
 
 /** Resolves when the work is complete or aborted. Rejects with a user-facing message if it cannot run. */
-export async function runExperimentRequest(run: RequestedRun): Promise<void> {
+export async function runExperimentRequest(run: ExperimentRequestOptions): Promise<void> {
   const { root, order, signal, begun, progress } = run;
   if ('claims' in order) return measureClaims(run, order.claims);
   const { experiment, text, folder } = 'id' in order ? planResume(root, order.id) : planNewRun(root, order);
-  assertTrialsRunHere(experiment);
-  const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...describeEnvironment() });
+  assertPlatformSupportsTrials(experiment);
+  const results = ResultsFile.open(getResultsFilePath(folder), experiment, {
+    text,
+    ...describeEnvironment(),
+  });
   try {
-    begun(idOfFolder(root, folder), experiment.engine);
+    begun(getResultsIdFromFolder(root, folder), experiment.engine);
     const threads = availableParallelism();
     await runExperiment({ experiment, results, folder, threads, signal, progress });
   } finally {
@@ -56,7 +59,7 @@ export async function runExperimentRequest(run: RequestedRun): Promise<void> {
 }
 
 async function measureClaims(
-  { root, signal, begun, progress }: RequestedRun,
+  { root, signal, begun, progress }: ExperimentRequestOptions,
   ids: readonly string[],
 ): Promise<void> {
   const all = readBuiltInClaims();
@@ -64,12 +67,12 @@ async function measureClaims(
   if (unknown !== undefined) throw new Error(`Unknown claim "${unknown}".`);
   const engine = 'simulation';
   const chosen = ids.length === 0 ? all : all.filter(({ claim }) => ids.includes(claim.id));
-  const claims = withClaimsEngine(chosen, engine);
-  const quietest = claims.some(needsProcesses) ? 'process' : engine;
-  await runClaims({
+  const claims = applyEngineOverride(chosen, engine);
+  const quietest = claims.some(requiresRealProcesses) ? 'process' : engine;
+  await runClaimExperiments({
     ...{ claims, engine, signal, threads: availableParallelism() },
-    folder: folderForClaims(claimsRoot(root), claims),
-    begun: (folder) => begun(idOfFolder(root, folder), quietest),
+    folder: findOrCreateOutputFolder(getClaimResultsFolder(root), claims),
+    begun: (folder) => begun(getResultsIdFromFolder(root, folder), quietest),
     progress: (_, at) => progress(at),
   });
 }
@@ -80,8 +83,8 @@ function planNewRun(
 ): Planned {
   const { experiment: read, text } = loadExperimentByName(root, name);
   // Drop the quantiles that cannot be estimated from the requested number of trials.
-  const quantiles = read.quantiles.filter((percent) => minSampleSize(percent / 100) <= trials);
-  const experiment = { ...withEngine(read, engine), trials, quantiles };
+  const quantiles = read.quantiles.filter((percent) => getMinSampleSize(percent / 100) <= trials);
+  const experiment = { ...switchExperimentEngine(read, engine), trials, quantiles };
   const flaw = quantiles.length === 0 ? validateTrialCount(trials, { quantiles: [50] }) : undefined;
   if (flaw !== undefined) throw new Error(`${flaw}.`);
   return { experiment, text, folder: chooseResultsFolder(path.join(root, name), experiment).folder };
@@ -89,8 +92,8 @@ function planNewRun(
 
 /** Builds the plan for resuming an interrupted experiment with its original settings. */
 function planResume(root: string, id: ResultsId): Planned {
-  const folder = folderOfResults(root, id);
-  const saved = new SavedResults(resultsFileIn(folder));
+  const folder = getResultsFolder(root, id);
+  const saved = new SavedResults(getResultsFilePath(folder));
   try {
     const experiment = { ...loadStoredExperiment(saved), ...saved.asked };
     return { experiment, text: saved.head.text, folder };

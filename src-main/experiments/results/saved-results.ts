@@ -4,9 +4,9 @@ import { z } from 'zod';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import { TRIALS_MAX } from '../model/results.ts';
-import type { PointTrials, ResultsId, ResultsSummary } from '../model/results.ts';
+import type { GridPointTrials, ResultsId, ResultsSummary } from '../model/results.ts';
 import {
-  runSettingsSchema,
+  experimentRunSettingsSchema,
   assertResultsDatabase,
   readTrials,
   type ExperimentRunSettings,
@@ -46,7 +46,8 @@ export class SavedResults {
       assertResultsDatabase(this.#database);
       this.head = headSchema.parse(this.#database.prepare('SELECT * FROM experiment').get());
       const { asked } = this.head;
-      this.asked = typeof asked === 'string' ? runSettingsSchema.parse(JSON.parse(asked)) : undefined;
+      this.asked =
+        typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined;
     } catch (error) {
       this.#database.close();
       throw error;
@@ -105,7 +106,7 @@ export class SavedResults {
    * @param counted The number of trials included in the statistics, or null to include all while the
    *   experiment is incomplete.
    */
-  trials(point: number, counted: number | null, measures: readonly string[]): PointTrials {
+  trials(point: number, counted: number | null, measures: readonly string[]): GridPointTrials {
     const last = counted ?? TRIALS_MAX;
     const some = this.read(point, Math.min(last, TRIALS_LISTED_MAX));
     const total = this.#database

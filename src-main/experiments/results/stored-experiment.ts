@@ -1,8 +1,8 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
 import { readStoredScenario } from '../../scenarios/scenario.ts';
-import { withEngine, withPoints, type Experiment } from '../trials/experiment.ts';
-import { experimentFields } from '../trials/experiment-fields.ts';
-import { initialProtocolAndOptions, type ExperimentPoint } from '../trials/points.ts';
+import { switchExperimentEngine, createExperimentFromGrid, type Experiment } from '../trials/experiment.ts';
+import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
+import { getInitialProtocolAndOptions, type ExperimentGridPoint } from '../trials/points.ts';
 import { expandGrid } from '../trials/parameters.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import type { SavedResults } from './saved-results.ts';
@@ -17,16 +17,16 @@ export function loadStoredExperiment({
   scenarios,
 }: Pick<SavedResults, 'file' | 'head' | 'scenarios'>): Experiment {
   const { text, engine, seed } = head;
-  const fields = readYaml(`the experiment in ${file}`, text, experimentFields).value;
+  const fields = readYaml(`the experiment in ${file}`, text, experimentFieldsSchema).value;
   const combinations = expandGrid(fields.grid ?? {});
-  const points = scenarios.map((said, at): ExperimentPoint => {
+  const points = scenarios.map((said, at): ExperimentGridPoint => {
     const scenario = readStoredScenario(`point ${at} in ${file}`, said);
     const { labels, values } = combinations[at] ?? { labels: {}, values: {} };
     return {
       ...{ labels, values, scenario, text: said },
-      ...initialProtocolAndOptions(scenario),
+      ...getInitialProtocolAndOptions(scenario),
       published: undefined,
     };
   });
-  return { ...withEngine(withPoints(fields, points), engine), seed };
+  return { ...switchExperimentEngine(createExperimentFromGrid(fields, points), engine), seed };
 }

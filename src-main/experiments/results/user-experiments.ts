@@ -8,8 +8,8 @@ import path from 'node:path';
 import {
   parseExperiment,
   readExperiment,
-  shippedExperimentFile,
-  shippedExperiments,
+  getBuiltInExperimentPath,
+  listBuiltInExperiments,
   type Experiment,
 } from '../trials/experiment.ts';
 import { FileError, readText } from '../../scenarios/text-file.ts';
@@ -59,7 +59,7 @@ export function removeUserExperiment(root: string, name: string): void {
 
 /** Loads a user's or built-in experiment by name. Throws {@link FileError}. */
 export function loadExperimentByName(root: string, name: string): NamedExperiment {
-  if (!listUserExperiments(root).includes(name)) return readExperiment(shippedExperimentFile(name));
+  if (!listUserExperiments(root).includes(name)) return readExperiment(getBuiltInExperimentPath(name));
   const file = ownFile(root, name);
   const text = readText(file);
   return { text, experiment: parseExperiment(path.basename(file), text, null) };
@@ -88,5 +88,5 @@ function nameOf(file: string): string {
     const begin = plain.slice(0, NAME_CHARS_MAX - HASH_CHARS - 1).replace(/-$/, '');
     return `${begin || 'own'}-${hash}`;
   }
-  return plain === CLAIMS || shippedExperiments().includes(plain) ? `own-${plain}` : plain;
+  return plain === CLAIMS || listBuiltInExperiments().includes(plain) ? `own-${plain}` : plain;
 }

@@ -2,9 +2,9 @@
  * A closed-form model of the split-vote rate in a first election (Ongaro, Consensus: Bridging Theory and
  * Practice, §9.2).
  */
-import { binomialAtLeast } from '../statistics/binomial.ts';
+import { computeBinomialUpperTail } from '../statistics/binomial.ts';
 
-export interface FirstElection {
+export interface FirstElectionParameters {
   readonly servers: number;
   /** The number of servers that are running. */
   readonly alive: number;
@@ -18,15 +18,15 @@ export interface FirstElection {
  * candidate's vote request reaches them, leaving it without a majority. The number of such servers is
  * binomially distributed.
  */
-export function splitVoteProbability({ servers, alive, latency }: FirstElection): number {
+export function computeSplitVoteProbability({ servers, alive, latency }: FirstElectionParameters): number {
   const candidates = alive - Math.floor(servers / 2) + 1;
-  return binomialAtLeast(alive, latency, candidates - 1);
+  return computeBinomialUpperTail(alive, latency, candidates - 1);
 }
 
 /**
  * Returns the expected number of terms needed to elect a leader, given the probability of a split in each
  * term.
  */
-export function expectedTerms(split: number): number {
+export function computeExpectedTermsToElect(split: number): number {
   return 1 / (1 - split);
 }

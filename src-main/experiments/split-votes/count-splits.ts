@@ -1,13 +1,17 @@
 /** Counts split votes in simulated first elections and compares the rate with the closed-form model. */
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { threadEntry } from '../../simulation/campaign/thread-entries.ts';
-import { binomialInterval } from '../statistics/binomial.ts';
-import { splitVoteProbability, expectedTerms, type FirstElection } from './closed-form.ts';
-import type { SplitBatchResult, SplitBatch } from './split-messages.ts';
+import { resolveThreadEntryPath } from '../../simulation/campaign/thread-entries.ts';
+import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
+import {
+  computeSplitVoteProbability,
+  computeExpectedTermsToElect,
+  type FirstElectionParameters,
+} from './closed-form.ts';
+import type { ElectionBatchResult, ElectionBatchRequest } from './split-messages.ts';
 
 /** The configurations to check, from a fast network to one where nearly half of the elections split. */
-export const SPLIT_VOTE_CASES: readonly FirstElection[] = [
+export const SPLIT_VOTE_CASES: readonly FirstElectionParameters[] = [
   { servers: 5, alive: 4, latency: 0.01 },
   { servers: 5, alive: 4, latency: 0.1 },
   { servers: 5, alive: 4, latency: 0.2 },
@@ -16,7 +20,7 @@ export const SPLIT_VOTE_CASES: readonly FirstElection[] = [
   { servers: 9, alive: 5, latency: 0.1 },
 ];
 
-export interface CountedSplits extends FirstElection {
+export interface SplitVoteCountResult extends FirstElectionParameters {
   readonly trials: number;
   readonly splits: number;
   readonly splitVoteRate: number;
@@ -40,14 +44,14 @@ const ORDER_TRIALS = 1_000;
  *
  * @param onResult Called with each configuration's result as it finishes.
  */
-export async function countSplits(
+export async function countSplitVotes(
   trials: number,
   threads: number,
-  onResult: (counted: CountedSplits) => void,
-): Promise<CountedSplits[]> {
+  onResult: (counted: SplitVoteCountResult) => void,
+): Promise<SplitVoteCountResult[]> {
   const workers = Array.from({ length: threads }, () => new Counter());
   try {
-    const all: CountedSplits[] = [];
+    const all: SplitVoteCountResult[] = [];
     for (const election of SPLIT_VOTE_CASES) {
       const orders = ordersOf(election, trials)[Symbol.iterator]();
       const counts = await Promise.all(workers.map((counter) => counter.work(orders)));
@@ -62,7 +66,7 @@ export async function countSplits(
   }
 }
 
-function ordersOf(election: FirstElection, trials: number): SplitBatch[] {
+function ordersOf(election: FirstElectionParameters, trials: number): ElectionBatchRequest[] {
   return Array.from({ length: Math.ceil(trials / ORDER_TRIALS) }, (_, at) => ({
     election,
     firstSeed: 1 + at * ORDER_TRIALS,
@@ -70,23 +74,29 @@ function ordersOf(election: FirstElection, trials: number): SplitBatch[] {
   }));
 }
 
-function compareWithModel(election: FirstElection, trials: number, splits: number): CountedSplits {
-  const expected = splitVoteProbability(election);
-  const { low, high } = binomialInterval(splits, trials, CONFIDENCE);
+function compareWithModel(
+  election: FirstElectionParameters,
+  trials: number,
+  splits: number,
+): SplitVoteCountResult {
+  const expected = computeSplitVoteProbability(election);
+  const { low, high } = computeClopperPearsonInterval(splits, trials, CONFIDENCE);
   return {
     ...election,
     ...{ trials, splits, splitVoteRate: splits / trials },
-    ...{ expected, termsExpected: expectedTerms(expected), from: low, to: high },
+    ...{ expected, termsExpected: computeExpectedTermsToElect(expected), from: low, to: high },
     holds: low <= expected && expected <= high,
   };
 }
 
 /** A worker thread that counts split votes. */
 class Counter {
-  readonly #worker = new Worker(threadEntry(path.join(import.meta.dirname, 'worker.ts'), 'split-votes'));
+  readonly #worker = new Worker(
+    resolveThreadEntryPath(path.join(import.meta.dirname, 'worker.ts'), 'split-votes'),
+  );
 
   /** Processes batches until none are left, and returns the number of elections that had a split vote. */
-  async work(orders: Iterator<SplitBatch>): Promise<number> {
+  async work(orders: Iterator<ElectionBatchRequest>): Promise<number> {
     let splits = 0;
     for (let next = orders.next(); next.done !== true; next = orders.next())
       splits += await this.#count(next.value);
@@ -97,10 +107,10 @@ class Counter {
     await this.#worker.terminate();
   }
 
-  #count(order: SplitBatch): Promise<number> {
+  #count(order: ElectionBatchRequest): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#worker.once('error', reject);
-      this.#worker.once('message', ({ splits }: SplitBatchResult) => {
+      this.#worker.once('message', ({ splits }: ElectionBatchResult) => {
         this.#worker.off('error', reject);
         resolve(splits);
       });

@@ -3,7 +3,7 @@ import { PROTOCOLS } from '../../consensus/protocols.ts';
 import { Simulation } from '../../simulation/engine/simulation.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type Schedule } from '../../simulation/schedule/schedule.ts';
 import type { EventPayload } from '../../trace/model/events.ts';
-import type { FirstElection } from './closed-form.ts';
+import type { FirstElectionParameters } from './closed-form.ts';
 
 const MS = 1e6;
 /**
@@ -15,7 +15,7 @@ const RANGE_MS = 100;
 /**
  * True if the vote is split, meaning that a node starts the second term before any node has won the first.
  */
-export function firstElectionSplits(election: FirstElection, seed: number): boolean {
+export function hasSplitVoteInFirstElection(election: FirstElectionParameters, seed: number): boolean {
   let outcome: boolean | undefined;
   const listener = (event: EventPayload): void => {
     if (event.kind !== 'role' || event.to === 'follower') return;
@@ -30,7 +30,7 @@ export function firstElectionSplits(election: FirstElection, seed: number): bool
   return outcome;
 }
 
-function scheduleOf({ servers, alive, latency }: FirstElection, seed: number): Schedule {
+function scheduleOf({ servers, alive, latency }: FirstElectionParameters, seed: number): Schedule {
   const voters = Array.from({ length: servers }, (_, at) => `n${at + 1}`);
   const delayNs = latency * RANGE_MS * MS;
   const links = { delayNs: { min: delayNs, max: delayNs }, loss: 0, duplicate: 0, straggle: 0 };

@@ -5,7 +5,7 @@ import type { Interval } from './quantiles.ts';
  * Returns the probability of at least `successes` in `trials`, where each trial succeeds with probability
  * `chance`.
  */
-export function binomialAtLeast(trials: number, chance: number, successes: number): number {
+export function computeBinomialUpperTail(trials: number, chance: number, successes: number): number {
   if (successes <= 0) return 1;
   if (successes > trials) return 0;
   return incompleteBeta(chance, successes, trials - successes + 1);
@@ -15,11 +15,18 @@ export function binomialAtLeast(trials: number, chance: number, successes: numbe
  * Returns the exact confidence interval for a proportion (Clopper & Pearson, 1934). It contains the true
  * proportion with probability at least `confidence`.
  */
-export function binomialInterval(successes: number, trials: number, confidence: number = 0.95): Interval {
+export function computeClopperPearsonInterval(
+  successes: number,
+  trials: number,
+  confidence: number = 0.95,
+): Interval {
   const tail = (1 - confidence) / 2;
-  const low = successes === 0 ? 0 : bisect((share) => binomialAtLeast(trials, share, successes) >= tail);
+  const low =
+    successes === 0 ? 0 : bisect((share) => computeBinomialUpperTail(trials, share, successes) >= tail);
   const high =
-    successes === trials ? 1 : bisect((share) => binomialAtLeast(trials, share, successes + 1) >= 1 - tail);
+    successes === trials
+      ? 1
+      : bisect((share) => computeBinomialUpperTail(trials, share, successes + 1) >= 1 - tail);
   return { low, high };
 }
 

@@ -4,11 +4,11 @@ const RESAMPLES = 2_000;
 
 /**
  * Returns the percentile bootstrap interval of a statistic, by resampling with replacement. The same random
- * stream gives the same interval. For quantiles, `quantileInterval` is exact and faster.
+ * stream gives the same interval. For quantiles, `computeQuantileInterval` is exact and faster.
  *
  * @param random Returns uniform values in [0, 1).
  */
-export function bootstrapInterval(
+export function computeBootstrapInterval(
   values: ArrayLike<number>,
   statistic: (resample: Float64Array) => number,
   random: () => number,

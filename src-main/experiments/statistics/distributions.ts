@@ -16,14 +16,14 @@ function countUpTo(sorted: ArrayLike<number>, value: number): number {
   return low;
 }
 
-export interface CurvePoint {
+export interface CdfPoint {
   readonly value: number;
   /** The fraction of values that are at most `value`. */
   readonly share: number;
 }
 
 /** Samples the distribution function at up to `pointsMax` points, including the first and last values. */
-export function distributionCurve(sorted: ArrayLike<number>, pointsMax: number = 200): CurvePoint[] {
+export function sampleEmpiricalCdf(sorted: ArrayLike<number>, pointsMax: number = 200): CdfPoint[] {
   const { length } = sorted;
   const points = Math.min(length, pointsMax);
   return Array.from({ length: points }, (_, point) => {
@@ -40,7 +40,10 @@ export interface KolmogorovSmirnovResult {
 }
 
 /** The two-sample Kolmogorov–Smirnov test. */
-export function kolmogorovSmirnov(one: ArrayLike<number>, other: ArrayLike<number>): KolmogorovSmirnovResult {
+export function runKolmogorovSmirnovTest(
+  one: ArrayLike<number>,
+  other: ArrayLike<number>,
+): KolmogorovSmirnovResult {
   let distance = 0;
   for (const values of [one, other])
     for (let at = 0; at < values.length; at++) {
@@ -49,11 +52,11 @@ export function kolmogorovSmirnov(one: ArrayLike<number>, other: ArrayLike<numbe
     }
   const size = Math.sqrt((one.length * other.length) / (one.length + other.length));
   // Stephens' correction makes the asymptotic distribution accurate for samples of a few dozen values.
-  return { distance, chance: kolmogorovTail((size + 0.12 + 0.11 / size) * distance) };
+  return { distance, chance: computeKolmogorovTailProbability((size + 0.12 + 0.11 / size) * distance) };
 }
 
 /** Returns the probability that the Kolmogorov distribution exceeds x (Kolmogorov, 1933). */
-export function kolmogorovTail(x: number): number {
+export function computeKolmogorovTailProbability(x: number): number {
   // Below this threshold the result is 1 to twelve digits, and the series converges slowly.
   if (x < 0.2) return 1;
   let sum = 0;
@@ -69,7 +72,7 @@ export function kolmogorovTail(x: number): number {
  * Returns the largest distance to a distribution of which only some quantiles are known, evaluated at those
  * quantiles. This is a lower bound on the Kolmogorov–Smirnov distance, because nothing is interpolated.
  */
-export function distanceToQuantiles(sorted: ArrayLike<number>, known: readonly CurvePoint[]): number {
+export function computeDistanceToQuantiles(sorted: ArrayLike<number>, known: readonly CdfPoint[]): number {
   return known.reduce(
     (most, { value, share }) => Math.max(most, Math.abs(empiricalCdf(sorted, value) - share)),
     0,
@@ -87,7 +90,7 @@ export interface MannWhitneyResult {
 }
 
 /** The Mann–Whitney U test, using the normal approximation with a correction for ties. */
-export function mannWhitney(one: ArrayLike<number>, other: ArrayLike<number>): MannWhitneyResult {
+export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<number>): MannWhitneyResult {
   const [n, m] = [one.length, other.length];
   let wins = 0;
   for (let at = 0; at < n; at++) {

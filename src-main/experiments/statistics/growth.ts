@@ -2,7 +2,9 @@
  * Estimates k such that y grows as x^k, by a least-squares fit on a log-log scale. Returns NaN if there are
  * fewer than two points or a value is not positive.
  */
-export function growthExponent(points: readonly { readonly x: number; readonly y: number }[]): number {
+export function estimateGrowthExponent(
+  points: readonly { readonly x: number; readonly y: number }[],
+): number {
   const logs = points.map(({ x, y }) => ({ x: Math.log(x), y: Math.log(y) }));
   const middle = (of: (point: { x: number; y: number }) => number): number =>
     logs.reduce((sum, point) => sum + of(point), 0) / logs.length;

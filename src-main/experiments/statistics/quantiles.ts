@@ -2,7 +2,7 @@
  * Quantiles and their confidence intervals. A trial that timed out has the value Infinity, so it sorts last.
  * A quantile that equals Infinity is treated as unknown.
  */
-import { binomialAtLeast } from './binomial.ts';
+import { computeBinomialUpperTail } from './binomial.ts';
 
 export interface Interval {
   readonly low: number;
@@ -33,7 +33,7 @@ function rankOf(share: number, count: number): number {
  * Returns the minimum sample size for a meaningful estimate of a quantile, such as 100 for the 99th
  * percentile.
  */
-export function minSampleSize(share: number): number {
+export function getMinSampleSize(share: number): number {
   const tail = Math.min(share, 1 - share);
   return tail <= 0 ? 1 : Math.ceil(1 / tail - 1e-9);
 }
@@ -43,7 +43,7 @@ export function minSampleSize(share: number): number {
  * at most the j-th value if at least `rank` of its draws are among the first j, and that count is binomial
  * (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, §13.3).
  */
-export function quantileInterval(
+export function computeQuantileInterval(
   sorted: ArrayLike<number>,
   share: number,
   confidence: number = 0.95,
@@ -56,7 +56,7 @@ export function quantileInterval(
     let high = count;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (binomialAtLeast(count, middle / count, rank) >= chance) high = middle;
+      if (computeBinomialUpperTail(count, middle / count, rank) >= chance) high = middle;
       else low = middle + 1;
     }
     return sorted[low - 1] ?? Number.NaN;
@@ -74,7 +74,7 @@ export function mean(values: ArrayLike<number>): number {
  * Returns the threshold for extreme outliers: three interquartile ranges above the upper quartile ("far out"
  * in Tukey, Exploratory Data Analysis, 1977). Outliers are still included in all statistics.
  */
-export function outlierThreshold(sorted: ArrayLike<number>): number {
+export function computeOutlierThreshold(sorted: ArrayLike<number>): number {
   const [lower, upper] = [quantile(sorted, 0.25), quantile(sorted, 0.75)];
   return upper + 3 * (upper - lower);
 }

@@ -1,9 +1,9 @@
 /** Compares the trials of two grid points (parameter combinations), one measure at a time. */
-import type { Comparison } from '../model/results.ts';
-import { kolmogorovSmirnov, mannWhitney } from '../statistics/distributions.ts';
+import type { StatisticalComparison } from '../model/results.ts';
+import { runKolmogorovSmirnovTest, runMannWhitneyTest } from '../statistics/distributions.ts';
 import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
-import { earliestTimeout, sortedValues } from './values.ts';
+import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 
 /** A measure's sorted values, and the smallest value at which any trial timed out. */
 interface Sample {
@@ -12,7 +12,10 @@ interface Sample {
 }
 
 function sampleOf(trials: readonly TrialResult[], measure: string): Sample {
-  return { values: sortedValues(trials, measure), seenTo: earliestTimeout(trials, measure) };
+  return {
+    values: getSortedMeasureValues(trials, measure),
+    seenTo: findEarliestTrialTimeout(trials, measure),
+  };
 }
 
 function medianOf({ values }: Sample): number | null {
@@ -29,7 +32,7 @@ export class ReferenceSample {
   }
 
   /** Compares `trials` with the reference. Returns null if either has no values for the measure. */
-  compare(trials: readonly TrialResult[], measure: string): Comparison | null {
+  compare(trials: readonly TrialResult[], measure: string): StatisticalComparison | null {
     const [here, there] = [sampleOf(trials, measure), this.#samples.get(measure)];
     if (there === undefined || here.values.length === 0 || there.values.length === 0) return null;
     // A trial that timed out gives only a lower bound, so values above the earliest timeout cannot be ranked
@@ -38,8 +41,8 @@ export class ReferenceSample {
     const [one, other] = [here, there].map(({ values }) =>
       values.map((value) => (value > allSeenTo ? Infinity : value)),
     ) as [Float64Array, Float64Array];
-    const { larger, chance: largerP } = mannWhitney(one, other);
-    const { distance, chance: distanceP } = kolmogorovSmirnov(one, other);
+    const { larger, chance: largerP } = runMannWhitneyTest(one, other);
+    const { distance, chance: distanceP } = runKolmogorovSmirnovTest(one, other);
     const medians = { median: medianOf(here), referenceMedian: medianOf(there) };
     return { ...medians, larger, largerP, distance, distanceP };
   }

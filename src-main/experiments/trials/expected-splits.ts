@@ -3,17 +3,17 @@
  * experiment.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-errors.ts';
-import { splitVoteProbability } from '../split-votes/closed-form.ts';
-import { PlaceholderResolver, SOLE_PLACEHOLDER } from './parameters.ts';
+import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { computeSplitVoteProbability } from '../split-votes/closed-form.ts';
+import { PlaceholderResolver, SINGLE_PLACEHOLDER_PATTERN } from './parameters.ts';
 
 const election = z
   .strictObject({
-    servers: z.int(errorWithLimits('a number of servers')).min(1).max(99),
+    servers: z.int(createRangeErrorOptions('a number of servers')).min(1).max(99),
     /** The number of servers that are running. */
-    alive: z.int(errorWithLimits('a number of servers')).min(1).max(99),
+    alive: z.int(createRangeErrorOptions('a number of servers')).min(1).max(99),
     /** The time from an election timeout until the vote request arrives. */
-    latencyMs: z.number(errorWithLimits('a number of milliseconds')).gt(0),
+    latencyMs: z.number(createRangeErrorOptions('a number of milliseconds')).gt(0),
     /** The range of election timeouts. */
     timeoutMs: z
       .strictObject({ min: z.number(), max: z.number() }, 'expected a range such as { min: 150, max: 300 }')
@@ -23,12 +23,12 @@ const election = z
     error: '"alive" must not be greater than "servers"',
   });
 
-const place = z.string().regex(SOLE_PLACEHOLDER);
+const place = z.string().regex(SINGLE_PLACEHOLDER_PATTERN);
 /**
  * The schema of an experiment's `closedForm` field, which holds the inputs for predicting the split-vote
  * rate. Each input may be a parameter placeholder.
  */
-export const closedFormSchema = z.strictObject({
+export const splitVoteModelSchema = z.strictObject({
   servers: z.union([election.shape.servers, place]),
   alive: z.union([election.shape.alive, place]),
   latencyMs: z.union([election.shape.latencyMs, place]),
@@ -36,8 +36,8 @@ export const closedFormSchema = z.strictObject({
 });
 
 /** Returns the predicted rate from 0 to 1, or an error message if the parameters are invalid. */
-export function predictSplitRate(
-  form: z.infer<typeof closedFormSchema>,
+export function predictSplitVoteRate(
+  form: z.infer<typeof splitVoteModelSchema>,
   values: Readonly<Record<string, unknown>>,
 ): number | string {
   const filling = new PlaceholderResolver(values);
@@ -47,5 +47,5 @@ export function predictSplitRate(
   const { servers, alive, latencyMs, timeoutMs } = read.data;
   // If the timeout range is narrower than the latency, all servers become candidates.
   const latency = Math.min(1, latencyMs / (timeoutMs.max - timeoutMs.min));
-  return splitVoteProbability({ servers, alive, latency });
+  return computeSplitVoteProbability({ servers, alive, latency });
 }

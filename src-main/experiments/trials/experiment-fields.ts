@@ -1,15 +1,15 @@
 /** The schema of an experiment file, before its parameter grid is expanded into scenarios. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
 import { ENGINES } from '../../scenarios/evaluate-scenario.ts';
-import { MEASURES } from '../measures/measures.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { TRIALS_MAX } from '../model/results.ts';
 import { ScalarWithSource } from '../../scenarios/preserve-source-text.ts';
-import { closedFormSchema } from './expected-splits.ts';
+import { splitVoteModelSchema } from './expected-splits.ts';
 
-export const measureName = z.enum([...MEASURES.keys()], {
+export const measureNameSchema = z.enum([...MEASURES_BY_ID.keys()], {
   error: ({ input }) =>
-    `unknown measure "${String(input)}"; available measures: ${[...MEASURES.keys()].join(', ')}`,
+    `unknown measure "${String(input)}"; available measures: ${[...MEASURES_BY_ID.keys()].join(', ')}`,
 });
 
 const trialsForm = z.union(
@@ -23,7 +23,7 @@ const trialsForm = z.union(
          * Stop running trials once the median of the primary measure is known to this relative precision:
          * both ends of its confidence interval are within this fraction of it.
          */
-        medianWithin: z.number(errorWithLimits('a fraction such as 0.05')).gt(0).lt(1),
+        medianWithin: z.number(createRangeErrorOptions('a fraction such as 0.05')).gt(0).lt(1),
       })
       .refine(({ atLeast, atMost }) => atLeast <= atMost, {
         path: ['atLeast'],
@@ -42,7 +42,7 @@ const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
  * One of the values listed for a grid parameter. A value such as `007` becomes a string or a number,
  * depending on the field it is substituted into.
  */
-export const gridLabel = z.union(
+export const gridValueSchema = z.union(
   [label, z.instanceof(ScalarWithSource).refine(({ value }) => value !== null)],
   {
     error: LABEL,
@@ -58,7 +58,7 @@ const gridForm = z
       ),
     z.union(
       [
-        z.array(gridLabel).min(1, 'this parameter has no values, so the grid is empty'),
+        z.array(gridValueSchema).min(1, 'this parameter has no values, so the grid is empty'),
         z.record(z.string(), z.unknown()).refine((values) => Object.keys(values).length > 0, {
           error: 'this parameter has no values, so the grid is empty',
         }),
@@ -73,7 +73,7 @@ const gridForm = z
 
 const anyRecord = z.record(z.string(), z.unknown());
 
-export const experimentFields = z.strictObject({
+export const experimentFieldsSchema = z.strictObject({
   format: z.literal('quorum-lab/experiment', 'an experiment must start with "format: quorum-lab/experiment"'),
   version: z.literal(1, 'this version of Quorum Lab supports only version 1 experiments'),
   title: z.string().trim().min(1).max(120),
@@ -90,13 +90,13 @@ export const experimentFields = z.strictObject({
   trials: trialsForm.default(100),
   /** Trial n uses this seed plus n - 1 at every grid point. */
   seed: z
-    .int(errorWithLimits('an integer seed'))
+    .int(createRangeErrorOptions('an integer seed'))
     .min(0)
     .max(2 ** 48)
     .default(1),
   engine: z.enum(ENGINES, `the engine must be ${ENGINES.join(' or ')}`).default('simulation'),
   /** The measures to report. The first one is the primary measure. */
-  measures: z.array(measureName).min(1, 'at least one measure is required').max(MEASURES.size),
+  measures: z.array(measureNameSchema).min(1, 'at least one measure is required').max(MEASURES_BY_ID.size),
   /** The quantiles to report, in percent. */
   quantiles: z
     .array(z.number().gt(0, 'must be greater than 0').lt(100, 'must be less than 100'))
@@ -125,6 +125,6 @@ export const experimentFields = z.strictObject({
    * The parameters of the measured election. The predicted split-vote rate is then reported next to the
    * measured one.
    */
-  closedForm: closedFormSchema.optional(),
+  closedForm: splitVoteModelSchema.optional(),
 });
-export type ExperimentFields = z.infer<typeof experimentFields>;
+export type ExperimentFields = z.infer<typeof experimentFieldsSchema>;

@@ -5,20 +5,20 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
-import { assertRunsHere } from '../../scenarios/cluster-setup.ts';
+import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import type { Engine } from '../../scenarios/evaluate-scenario.ts';
-import { resourceFolder } from '../../runtime/resources.ts';
-import { minSampleSize } from '../statistics/quantiles.ts';
+import { getResourceFolder } from '../../runtime/resources.ts';
+import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
-import { experimentFields, type ExperimentFields } from './experiment-fields.ts';
-import { buildGridPoints, type ExperimentPoint } from './points.ts';
+import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
+import { buildGridPoints, type ExperimentGridPoint } from './points.ts';
 
 export interface Experiment extends Omit<
   ExperimentFields,
   'scenario' | 'with' | 'grid' | 'published' | 'format'
 > {
-  readonly points: readonly ExperimentPoint[];
+  readonly points: readonly ExperimentGridPoint[];
   /** The indexes in `points` of the grid points to run. */
   readonly chosen: readonly number[];
 }
@@ -28,23 +28,26 @@ export interface Experiment extends Omit<
  *
  * @param folder The folder for resolving relative paths, or null if the file may not refer to other files.
  */
-export function experimentSchema(folder: string | null): z.ZodType<Experiment> {
-  return experimentFields.transform((fields, context): Experiment => {
+export function createExperimentSchema(folder: string | null): z.ZodType<Experiment> {
+  return experimentFieldsSchema.transform((fields, context): Experiment => {
     const points = buildGridPoints(fields, folder, context);
     checkQuantiles(fields, context);
-    return withPoints(fields, points);
+    return createExperimentFromGrid(fields, points);
   });
 }
 
 /** Combines an experiment's fields with its expanded grid points. */
-export function withPoints(fields: ExperimentFields, points: readonly ExperimentPoint[]): Experiment {
+export function createExperimentFromGrid(
+  fields: ExperimentFields,
+  points: readonly ExperimentGridPoint[],
+): Experiment {
   const { scenario: _scenario, with: _with, grid: _grid, published: _published, format: _, ...rest } = fields;
   return chooseFor(fields.engine, { ...rest, points, chosen: [...points.keys()] });
 }
 
 /** Reads an experiment file. Throws {@link FileError} with the file, line and column. */
 export function readExperiment(file: string): { experiment: Experiment; text: string } {
-  const { value, text } = readYamlFile(file, experimentSchema(path.dirname(path.resolve(file))));
+  const { value, text } = readYamlFile(file, createExperimentSchema(path.dirname(path.resolve(file))));
   return { experiment: value, text };
 }
 
@@ -57,25 +60,25 @@ export function parseExperiment(
   text: string,
   folder: string | null = path.dirname(path.resolve(file)),
 ): Experiment {
-  return readYaml(file, text, experimentSchema(folder)).value;
+  return readYaml(file, text, createExperimentSchema(folder)).value;
 }
 
-export function experimentFolder(): string {
-  return path.join(resourceFolder(), 'experiments');
+export function getBuiltInExperimentsFolder(): string {
+  return path.join(getResourceFolder(), 'experiments');
 }
 
 /** Returns the names of the built-in experiments, sorted. */
-export function shippedExperiments(): string[] {
-  return readdirSync(experimentFolder())
+export function listBuiltInExperiments(): string[] {
+  return readdirSync(getBuiltInExperimentsFolder())
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => file.slice(0, -'.yaml'.length))
     .sort();
 }
 
 /** Returns the path of a built-in experiment. Throws {@link FileError} if the name is unknown. */
-export function shippedExperimentFile(name: string): string {
-  const known = shippedExperiments();
-  if (known.includes(name)) return path.join(experimentFolder(), `${name}.yaml`);
+export function getBuiltInExperimentPath(name: string): string {
+  const known = listBuiltInExperiments();
+  if (known.includes(name)) return path.join(getBuiltInExperimentsFolder(), `${name}.yaml`);
   throw new FileError(`Unknown experiment "${name}". Available experiments: ${known.join(', ')}.`);
 }
 
@@ -84,13 +87,13 @@ export function validateTrialCount(
   trials: number,
   { quantiles }: Pick<Experiment, 'quantiles'>,
 ): string | undefined {
-  const asked = quantiles.find((quantile) => minSampleSize(quantile / 100) > trials);
+  const asked = quantiles.find((quantile) => getMinSampleSize(quantile / 100) > trials);
   if (asked === undefined) return undefined;
-  const needed = minSampleSize(asked / 100);
+  const needed = getMinSampleSize(asked / 100);
   return `${trials} trials are too few for the quantile p${asked}, which needs at least ${needed}; run more trials or choose other quantiles`;
 }
 
-export function trialsMax({ trials }: Pick<Experiment, 'trials'>): number {
+export function getMaxTrialCount({ trials }: Pick<Experiment, 'trials'>): number {
   return typeof trials === 'number' ? trials : trials.atMost;
 }
 
@@ -98,13 +101,13 @@ export function trialsMax({ trials }: Pick<Experiment, 'trials'>): number {
  * Returns the minimum number of trials to run before checking whether the results are precise enough to stop.
  * It is always enough to estimate the requested quantiles.
  */
-export function trialsMin({ trials, quantiles }: Pick<Experiment, 'trials' | 'quantiles'>): number {
+export function getMinTrialCount({ trials, quantiles }: Pick<Experiment, 'trials' | 'quantiles'>): number {
   if (typeof trials === 'number') return trials;
-  return Math.max(trials.atLeast, ...quantiles.map((percent) => minSampleSize(percent / 100)));
+  return Math.max(trials.atLeast, ...quantiles.map((percent) => getMinSampleSize(percent / 100)));
 }
 
 function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): void {
-  const message = validateTrialCount(trialsMax(fields), fields);
+  const message = validateTrialCount(getMaxTrialCount(fields), fields);
   if (message !== undefined) context.addIssue({ code: 'custom', path: ['trials'], message });
 }
 
@@ -112,7 +115,7 @@ function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): voi
  * Switches the experiment to another engine. Throws {@link FileError} if its scenario does not support that
  * engine.
  */
-export function withEngine(experiment: Experiment, engine: Engine): Experiment {
+export function switchExperimentEngine(experiment: Experiment, engine: Engine): Experiment {
   const refusing = experiment.points.find(({ scenario }) => !scenario.engines.includes(engine));
   if (refusing !== undefined)
     throw new FileError(
@@ -127,15 +130,15 @@ export function withEngine(experiment: Experiment, engine: Engine): Experiment {
  * @throws FileError if a selected grid point would run on real processes and needs a feature that this
  *   operating system lacks.
  */
-export function assertTrialsRunHere(experiment: Experiment): void {
+export function assertPlatformSupportsTrials(experiment: Experiment): void {
   if (experiment.engine !== 'process') return;
   for (const at of experiment.chosen)
-    assertRunsHere({ ...pointAt(experiment, at).scenario, title: experiment.title });
+    assertPlatformSupportsScenario({ ...pointAt(experiment, at).scenario, title: experiment.title });
 }
 
 function chooseFor(engine: Engine, experiment: Experiment): Experiment {
   if (engine === 'simulation') return experiment;
-  const isLeftOut = ({ labels }: ExperimentPoint): boolean =>
+  const isLeftOut = ({ labels }: ExperimentGridPoint): boolean =>
     Object.entries(experiment.onlySimulated).some(([name, values]) =>
       values.some((value) => value === labels[name]),
     );
@@ -143,7 +146,7 @@ function chooseFor(engine: Engine, experiment: Experiment): Experiment {
   return { ...experiment, chosen };
 }
 
-function pointAt({ points }: Experiment, at: number): ExperimentPoint {
+function pointAt({ points }: Experiment, at: number): ExperimentGridPoint {
   const point = points[at];
   if (point === undefined) throw new RangeError(`there is no point ${at}`);
   return point;

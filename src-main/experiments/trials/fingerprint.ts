@@ -33,7 +33,7 @@ const OPTIONS_IN_ORDER = [
  *
  * @param texts The scenario text of each grid point. Defaults to the experiment's own.
  */
-export function experimentFingerprint(
+export function hashExperimentInputs(
   { engine, seed, measures, points, disks }: Experiment,
   texts: readonly string[] = points.map(({ text }) => text),
 ): string {

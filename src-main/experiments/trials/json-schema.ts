@@ -1,6 +1,6 @@
 /** Generates the JSON Schema for experiments, which editors use for completion and validation. */
 import { z } from 'zod';
-import { experimentFields, gridLabel, type ExperimentFields } from './experiment-fields.ts';
+import { experimentFieldsSchema, gridValueSchema, type ExperimentFields } from './experiment-fields.ts';
 
 /** Reference text for each field of an experiment, used by editors and the manual. */
 export const EXPERIMENT_FIELD_DOCS: Readonly<
@@ -39,7 +39,7 @@ export function overrideGridValueSchema({
   readonly zodSchema: unknown;
   readonly jsonSchema: z.core.JSONSchema.BaseSchema;
 }): void {
-  if (zodSchema !== gridLabel) return;
+  if (zodSchema !== gridValueSchema) return;
   delete jsonSchema.anyOf;
   Object.assign(jsonSchema, { type: ['string', 'number', 'boolean'] });
 }
@@ -48,9 +48,9 @@ export function overrideGridValueSchema({
  * Returns the JSON Schema for experiment files. It cannot check that the scenario produces the requested
  * measures; the parser does that.
  */
-export function experimentJsonSchema(): object {
+export function buildExperimentJsonSchema(): object {
   const words: Readonly<Record<string, string>> = EXPERIMENT_FIELD_DOCS;
-  const schema = z.toJSONSchema(experimentFields, {
+  const schema = z.toJSONSchema(experimentFieldsSchema, {
     io: 'input',
     unrepresentable: 'any',
     override: ({ zodSchema, jsonSchema, path }) => {

@@ -1,7 +1,7 @@
 /** Selects the trials whose traces are worth keeping. */
-import { outlierThreshold, quantile } from '../statistics/quantiles.ts';
+import { computeOutlierThreshold, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
-import { sortedValues } from './values.ts';
+import { getSortedMeasureValues } from './values.ts';
 
 const FAR_OUT_MAX = 2;
 
@@ -9,10 +9,10 @@ const FAR_OUT_MAX = 2;
  * Returns the numbers of the median trial, the slowest trials if they are extreme outliers, and the first
  * failed trial.
  */
-export function tracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
-  const values = sortedValues(trials, measure);
+export function selectTracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
+  const values = getSortedMeasureValues(trials, measure);
   const median = quantile(values, 0.5);
-  const from = outlierThreshold(values);
+  const from = computeOutlierThreshold(values);
   const measured = trials.flatMap(({ number, readings }) => {
     const reading = readings[measure] ?? null;
     return reading === null ? [] : [{ number, value: typeof reading === 'number' ? reading : Infinity }];

@@ -3,13 +3,13 @@
  * and `<timers.heartbeat>` by one of its fields.
  */
 
-import { isCallStringField } from '../../scenarios/language/calls.ts';
+import { isClientKeyOrValueField } from '../../scenarios/language/calls.ts';
 import { ScalarWithSource } from '../../scenarios/preserve-source-text.ts';
 
 export type ParameterLabel = string | number | boolean;
 
 /** One combination of parameter values. */
-export interface Combination {
+export interface ParameterCombination {
   /** The display label of each parameter's value. */
   readonly labels: Readonly<Record<string, ParameterLabel>>;
   readonly values: Readonly<Record<string, unknown>>;
@@ -20,18 +20,18 @@ export interface Combination {
 /**
  * Each parameter has either a mapping of named values or a list of scalars, which serve as their own labels.
  */
-export type Grid = Readonly<
+export type ParameterGrid = Readonly<
   Record<string, readonly (ParameterLabel | ScalarWithSource)[] | Readonly<Record<string, unknown>>>
 >;
 
 /** Returns the number of combinations without generating them. */
-export function countCombinations(grid: Grid): number {
+export function countCombinations(grid: ParameterGrid): number {
   return Object.values(grid).reduce((count, given) => count * valuesIn(given).length, 1);
 }
 
 /** Returns every combination of the grid's values. The last parameter varies fastest. */
-export function expandGrid(grid: Grid): Combination[] {
-  let combinations: Combination[] = [{ labels: {}, values: {}, typed: {} }];
+export function expandGrid(grid: ParameterGrid): ParameterCombination[] {
+  let combinations: ParameterCombination[] = [{ labels: {}, values: {}, typed: {} }];
   for (const [name, given] of Object.entries(grid)) {
     combinations = combinations.flatMap(({ labels, values, typed }) =>
       valuesIn(given).map(([label, value]) => ({
@@ -44,7 +44,7 @@ export function expandGrid(grid: Grid): Combination[] {
   return combinations;
 }
 
-function valuesIn(given: Grid[string]): readonly (readonly [ParameterLabel, unknown])[] {
+function valuesIn(given: ParameterGrid[string]): readonly (readonly [ParameterLabel, unknown])[] {
   if (!isList(given)) return Object.entries(given);
   const values = given.map((value) =>
     value instanceof ScalarWithSource ? (value.value as ParameterLabel) : value,
@@ -62,7 +62,7 @@ function hasLostDigits(value: ParameterLabel): boolean {
   return Number.isInteger(value) && !Number.isSafeInteger(value);
 }
 
-function isList(given: Grid[string]): given is readonly (ParameterLabel | ScalarWithSource)[] {
+function isList(given: ParameterGrid[string]): given is readonly (ParameterLabel | ScalarWithSource)[] {
   return Array.isArray(given);
 }
 
@@ -71,7 +71,7 @@ function isList(given: Grid[string]): given is readonly (ParameterLabel | Scalar
  * text, and other fields get the parsed YAML value.
  */
 function resolveForPath(value: unknown, path: readonly (string | number)[]): unknown {
-  if (value instanceof ScalarWithSource) return isCallStringField(path) ? value.text : value.value;
+  if (value instanceof ScalarWithSource) return isClientKeyOrValueField(path) ? value.text : value.value;
   if (Array.isArray(value)) return value.map((item, at) => resolveForPath(item, [...path, at]));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
@@ -81,7 +81,7 @@ function resolveForPath(value: unknown, path: readonly (string | number)[]): unk
 
 const PLACEHOLDER = /<([a-z][A-Za-z0-9]*(?:\.[A-Za-z0-9]+)*)>/g;
 /** Matches a string that consists of a single placeholder. */
-export const SOLE_PLACEHOLDER = new RegExp(`^${PLACEHOLDER.source}$`);
+export const SINGLE_PLACEHOLDER_PATTERN = new RegExp(`^${PLACEHOLDER.source}$`);
 
 export interface UnknownPlaceholder {
   readonly path: readonly (string | number)[];

@@ -6,26 +6,31 @@ import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import type { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
-import { isLeaderlessProtocol, protocolName } from '../../trace/model/protocols.ts';
-import { MEASURES } from '../measures/measures.ts';
+import { isLeaderlessProtocol, getProtocolName } from '../../trace/model/protocols.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
-import { readScenario, scenarioSchema, shippedScenario, type Scenario } from '../../scenarios/scenario.ts';
+import {
+  readScenario,
+  scenarioSchema,
+  loadBuiltInScenario,
+  type Scenario,
+} from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
-import { predictSplitRate } from './expected-splits.ts';
+import { predictSplitVoteRate } from './expected-splits.ts';
 import type { ExperimentFields } from './experiment-fields.ts';
 import {
   expandGrid,
   countCombinations,
   PlaceholderResolver,
-  type Combination,
-  type Grid,
+  type ParameterCombination,
+  type ParameterGrid,
   type ParameterLabel,
 } from './parameters.ts';
-import { publishedCurves, type PublishedCurve } from './published.ts';
+import { readPublishedCurves, type PublishedCurve } from './published.ts';
 
 const POINTS_MAX = 1_000;
 
-export interface ExperimentPoint {
+export interface ExperimentGridPoint {
   readonly labels: Readonly<Record<string, ParameterLabel>>;
   /** The value of each parameter. */
   readonly values: Readonly<Record<string, unknown>>;
@@ -47,8 +52,8 @@ export function buildGridPoints(
   fields: ExperimentFields,
   folder: string | null,
   context: z.RefinementCtx,
-): ExperimentPoint[] {
-  const grid: Grid = fields.grid ?? {};
+): ExperimentGridPoint[] {
+  const grid: ParameterGrid = fields.grid ?? {};
   const count = countCombinations(grid);
   if (count > POINTS_MAX) {
     const message = `the grid has ${count} configurations, but the limit is ${POINTS_MAX}`;
@@ -59,11 +64,11 @@ export function buildGridPoints(
   const curves = curvesOf(fields, context);
   if (base === undefined) return [];
   const used = new Set<string>();
-  const points: ExperimentPoint[] = [];
+  const points: ExperimentGridPoint[] = [];
   for (const combination of expandGrid(grid)) {
     const staged = scenarioAt(base, combination, fields, used, context);
     if (staged === undefined) return points;
-    const splits = fields.closedForm && predictSplitRate(fields.closedForm, combination.values);
+    const splits = fields.closedForm && predictSplitVoteRate(fields.closedForm, combination.values);
     if (typeof splits === 'string') {
       context.addIssue({ code: 'custom', path: ['closedForm'], message: splits });
       return points;
@@ -74,7 +79,7 @@ export function buildGridPoints(
       ...{ labels, values },
       scenario,
       text,
-      ...initialProtocolAndOptions(scenario),
+      ...getInitialProtocolAndOptions(scenario),
       published: curves?.get(String(labels[fields.published?.by ?? ''])),
     });
   }
@@ -93,18 +98,20 @@ export function buildGridPoints(
  */
 function checkLeader(
   { measures: [first = ''] }: ExperimentFields,
-  points: readonly ExperimentPoint[],
+  points: readonly ExperimentGridPoint[],
   context: z.RefinementCtx,
 ): void {
   const [point] = points;
-  if (point === undefined || MEASURES.get(first)?.needsLeader !== true) return;
+  if (point === undefined || MEASURES_BY_ID.get(first)?.needsLeader !== true) return;
   if (!points.every(({ protocol }) => isLeaderlessProtocol(protocol))) return;
-  const message = `the scenario cannot produce the measure ${first}: ${protocolName(point.protocol)} has no leader; use another measure, such as outage`;
+  const message = `the scenario cannot produce the measure ${first}: ${getProtocolName(point.protocol)} has no leader; use another measure, such as outage`;
   context.addIssue({ code: 'custom', path: ['measures', 0], message });
 }
 
 /** Returns the protocol and options that a scenario's nodes start with. */
-export function initialProtocolAndOptions(scenario: Scenario): Pick<ExperimentPoint, 'protocol' | 'options'> {
+export function getInitialProtocolAndOptions(
+  scenario: Scenario,
+): Pick<ExperimentGridPoint, 'protocol' | 'options'> {
   const { protocol, options } = resolveClusterSetup(scenario);
   return { protocol, options };
 }
@@ -130,7 +137,9 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
     return undefined;
   }
   try {
-    const { text } = isName ? shippedScenario(scenario) : readScenario(path.resolve(folder ?? '', scenario));
+    const { text } = isName
+      ? loadBuiltInScenario(scenario)
+      : readScenario(path.resolve(folder ?? '', scenario));
     return { value: over(parse(text)), path: fields.with === undefined ? ['scenario'] : ['with'] };
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
@@ -153,7 +162,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Builds the scenario for one combination. Returns undefined after reporting an error. */
 function scenarioAt(
   base: Base,
-  { labels, typed }: Combination,
+  { labels, typed }: ParameterCombination,
   fields: ExperimentFields,
   used: Set<string>,
   context: z.RefinementCtx,
@@ -179,7 +188,7 @@ function scenarioAt(
   }
   const scenario = read.data;
   for (const [at, id] of fields.measures.entries()) {
-    const missing = MEASURES.get(id)?.missing(scenario);
+    const missing = MEASURES_BY_ID.get(id)?.missing(scenario);
     if (missing === undefined) continue;
     const message = `the scenario cannot produce the measure ${id}: ${missing}${there}`;
     context.addIssue({ code: 'custom', path: ['measures', at], message });
@@ -203,7 +212,7 @@ function curvesOf(
   if (grid === undefined || !Object.hasOwn(grid, published.by))
     return report('by', `the grid has no parameter "${published.by}"`);
   try {
-    return publishedCurves(published.curves);
+    return readPublishedCurves(published.curves);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     return report('curves', error.message.replace(/\.$/, ''));

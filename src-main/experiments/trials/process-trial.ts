@@ -8,12 +8,12 @@ import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import { MeasureCollector } from '../measures/measures.ts';
 import { recordScenario } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
-import { NOISE_KINDS, NoiseMeter } from './noise.ts';
+import { NOISE_EVENT_KINDS, MachineNoiseMeter } from './noise.ts';
 import {
   createTrialHeader,
-  getTrialPoint,
-  trialSeed,
-  trialTracePath,
+  getTrialGridPoint,
+  getTrialSeed,
+  getTrialTracePath,
   type TrialKey,
   type TrialResult,
 } from './trial.ts';
@@ -28,13 +28,13 @@ export async function runProcessTrial(
   folder: string,
   signal: AbortSignal | undefined,
 ): Promise<TrialResult> {
-  const { scenario, options } = getTrialPoint(experiment, key);
-  const trace = trialTracePath(key);
+  const { scenario, options } = getTrialGridPoint(experiment, key);
+  const trace = getTrialTracePath(key);
   const traceFile = path.join(folder, trace);
   mkdirSync(path.dirname(traceFile), { recursive: true });
   removeTrace(traceFile);
   const disks = createScratchFolder('disks', experiment.disks === 'memory' ? memoryFolder(folder) : folder);
-  const noise = new NoiseMeter();
+  const noise = new MachineNoiseMeter();
   try {
     const header = createTrialHeader(experiment, key);
     const { failure, met } = await recordScenario({
@@ -43,7 +43,7 @@ export async function runProcessTrial(
     });
     const readings = measure(traceFile, new MeasureCollector(experiment.measures, options), noise);
     return {
-      ...{ ...key, seed: trialSeed(experiment.seed, key), readings, failure, trace },
+      ...{ ...key, seed: getTrialSeed(experiment.seed, key), readings, failure, trace },
       unmet: met.flatMap((one) => (one.met ? [] : [`${one.text}: ${one.measured}`])),
       noise: noise.read(),
     };
@@ -52,10 +52,14 @@ export async function runProcessTrial(
   }
 }
 
-function measure(traceFile: string, readings: MeasureCollector, noise: NoiseMeter): TrialResult['readings'] {
+function measure(
+  traceFile: string,
+  readings: MeasureCollector,
+  noise: MachineNoiseMeter,
+): TrialResult['readings'] {
   const database = openDatabase(traceFile, { readonly: true });
   try {
-    const kinds = new Set([...readings.kinds, ...NOISE_KINDS]);
+    const kinds = new Set([...readings.kinds, ...NOISE_EVENT_KINDS]);
     for (const event of readEventsOfKinds(database, kinds)) {
       noise.feed(event);
       if (readings.kinds.has(event.kind)) readings.feed(event);

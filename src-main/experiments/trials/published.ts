@@ -5,14 +5,14 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { resourceFolder } from '../../runtime/resources.ts';
-import type { CurvePoint } from '../statistics/distributions.ts';
+import { getResourceFolder } from '../../runtime/resources.ts';
+import type { CdfPoint } from '../statistics/distributions.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 
 export interface PublishedCurve {
   /** The quantiles between the minimum and the maximum, in ascending order. */
-  readonly quantiles: readonly CurvePoint[];
+  readonly quantiles: readonly CdfPoint[];
   readonly min: number;
   readonly max: number;
   readonly mean: number;
@@ -38,7 +38,7 @@ const publishedSchema = z.strictObject({
 });
 
 /** A set of published curves with their source and licence. */
-export interface Publication {
+export interface PublishedCurveSet {
   readonly title: string;
   readonly source: string;
   readonly licence: string;
@@ -46,20 +46,20 @@ export interface Publication {
 }
 
 /** Returns a publication's curves, keyed by name. Throws {@link FileError} if the publication is unknown. */
-export function publishedCurves(name: string): ReadonlyMap<string, PublishedCurve> {
-  return readPublication(name).curves;
+export function readPublishedCurves(name: string): ReadonlyMap<string, PublishedCurve> {
+  return readPublishedCurveSet(name).curves;
 }
 
 /** Returns the names of all built-in publications. */
-export function listPublications(): string[] {
+export function listPublishedCurveSets(): string[] {
   return readdirSync(publishedFolder())
     .map((file) => file.replace(/\.yaml$/, ''))
     .sort();
 }
 
 /** Loads a publication. Throws {@link FileError} if the name is unknown. */
-export function readPublication(name: string): Publication {
-  const known = listPublications();
+export function readPublishedCurveSet(name: string): PublishedCurveSet {
+  const known = listPublishedCurveSets();
   if (!known.includes(name))
     throw new FileError(`Unknown published curves "${name}". Available curves: ${known.join(', ')}.`);
   const { value } = readYamlFile(path.join(publishedFolder(), `${name}.yaml`), publishedSchema);
@@ -68,7 +68,7 @@ export function readPublication(name: string): Publication {
 }
 
 function publishedFolder(): string {
-  return path.join(resourceFolder(), 'experiments', 'published');
+  return path.join(getResourceFolder(), 'experiments', 'published');
 }
 
 function curvesOf(curves: z.infer<typeof publishedSchema>['curves']): Map<string, PublishedCurve> {

@@ -5,12 +5,12 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { isRecorderAlive, recorderToken } from '../../runtime/liveness.ts';
+import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
-import type { MeasureReading } from '../measures/gauge.ts';
+import type { MeasuredValue } from '../measures/gauge.ts';
 import type { Experiment } from './experiment.ts';
-import { experimentFingerprint, hasEquivalentScenarios } from './fingerprint.ts';
-import type { Noise } from './noise.ts';
+import { hashExperimentInputs, hasEquivalentScenarios } from './fingerprint.ts';
+import type { MachineNoise } from './noise.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
 
 /** The SQLite `application_id` that identifies a results file: `QLex` in ASCII. */
@@ -63,7 +63,7 @@ const STATEMENTS = [
  * The settings needed to resume an experiment: the number of trials per grid point, the indexes of the
  * selected grid points, and the quantiles to report.
  */
-export const runSettingsSchema = z.object({
+export const experimentRunSettingsSchema = z.object({
   trials: z.union([
     z.number(),
     z.object({ atLeast: z.number(), atMost: z.number(), medianWithin: z.number() }),
@@ -71,7 +71,7 @@ export const runSettingsSchema = z.object({
   chosen: z.array(z.number()),
   quantiles: z.array(z.number()),
 });
-export type ExperimentRunSettings = z.infer<typeof runSettingsSchema>;
+export type ExperimentRunSettings = z.infer<typeof experimentRunSettingsSchema>;
 
 /**
  * Thrown if the file is not a results file, belongs to another experiment, or is in use. The message says
@@ -203,7 +203,7 @@ export class ResultsFile {
           VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)`,
         )
         .run(
-          ...[title, engine, seed, experimentFingerprint(experiment), text],
+          ...[title, engine, seed, hashExperimentInputs(experiment), text],
           ...[JSON.stringify(versions), JSON.stringify(machine), new Date().toISOString()],
         );
       const add = this.#database.prepare('INSERT INTO point (point, parameters, scenario) VALUES (?, ?, ?)');
@@ -232,7 +232,7 @@ export class ResultsFile {
     const asked: ExperimentRunSettings = { trials, chosen: [...chosen], quantiles };
     this.#database
       .prepare('UPDATE experiment SET pid = ?, token = ?, asked = ?')
-      .run(process.pid, recorderToken(), JSON.stringify(asked));
+      .run(process.pid, getProcessIdentityToken(), JSON.stringify(asked));
   }
 }
 
@@ -245,11 +245,9 @@ function isOfExperiment(
   { fingerprint }: ExperimentRow,
   experiment: Experiment,
 ): boolean {
-  if (fingerprint === experimentFingerprint(experiment)) return true;
+  if (fingerprint === hashExperimentInputs(experiment)) return true;
   const texts = database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
-  return (
-    fingerprint === experimentFingerprint(experiment, texts) && hasEquivalentScenarios(experiment, texts)
-  );
+  return fingerprint === hashExperimentInputs(experiment, texts) && hasEquivalentScenarios(experiment, texts);
 }
 
 /**
@@ -257,7 +255,7 @@ function isOfExperiment(
  * completed.
  */
 export function readTrials(database: SqliteDatabase, point: number, count: number): TrialResult[] {
-  const readings = new Map<number, Record<string, MeasureReading>>();
+  const readings = new Map<number, Record<string, MeasuredValue>>();
   const values = database
     .prepare('SELECT trial, measure, value, at_least FROM value WHERE point = ? AND trial <= ?')
     .raw()
@@ -274,7 +272,7 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
     ...{ point, number: trial, seed, failure, trace },
     readings: readings.get(trial) ?? {},
     unmet: JSON.parse(unmet) as string[],
-    noise: noise === null ? null : (JSON.parse(noise) as Noise),
+    noise: noise === null ? null : (JSON.parse(noise) as MachineNoise),
   }));
 }
 

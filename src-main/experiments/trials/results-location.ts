@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Experiment } from './experiment.ts';
 import { classifyInterruptedRun } from './results-file.ts';
 
-export function resultsFileIn(folder: string): string {
+export function getResultsFilePath(folder: string): string {
   return path.join(folder, 'results.db');
 }
 
@@ -23,17 +23,17 @@ export function chooseResultsFolder(root: string, experiment: Experiment): Resul
   let leftBehind: string | undefined;
   for (const name of known) {
     const folder = path.join(root, name);
-    const left = existsSync(resultsFileIn(folder))
-      ? classifyInterruptedRun(resultsFileIn(folder), experiment)
+    const left = existsSync(getResultsFilePath(folder))
+      ? classifyInterruptedRun(getResultsFilePath(folder), experiment)
       : undefined;
     if (left === 'same') return { folder, leftBehind: undefined };
     if (left === 'changed') leftBehind ??= folder;
   }
-  return { folder: path.join(root, timestampFolderName(known)), leftBehind };
+  return { folder: path.join(root, createTimestampedFolderName(known)), leftBehind };
 }
 
 /** Returns a folder name from the current time, with a numeric suffix if that name is taken. */
-export function timestampFolderName(known: readonly string[]): string {
+export function createTimestampedFolderName(known: readonly string[]): string {
   const name = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
   const taken = known.filter((other) => other === name || other.startsWith(`${name}.`)).length;
   return taken === 0 ? name : `${name}.${taken + 1}`;

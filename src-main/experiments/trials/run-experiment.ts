@@ -5,15 +5,15 @@
 import path from 'node:path';
 import type { ResultsFile } from './results-file.ts';
 import { runTrialPool } from './worker-pool.ts';
-import { trialsMax, trialsMin, type Experiment } from './experiment.ts';
-import { tracesToKeep } from './outliers.ts';
+import { getMaxTrialCount, getMinTrialCount, type Experiment } from './experiment.ts';
+import { selectTracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { runProcessTrial } from './process-trial.ts';
 import type { TrialBatch } from './worker-messages.ts';
 import { isMedianPrecise } from './stop-rule.ts';
-import { trialTracePath, type TrialKey, type TrialResult } from './trial.ts';
+import { getTrialTracePath, type TrialKey, type TrialResult } from './trial.ts';
 
-export interface ExperimentRun {
+export interface ExperimentRunOptions {
   readonly experiment: Experiment;
   readonly results: ResultsFile;
   /** The results folder, which also holds the traces. */
@@ -41,11 +41,11 @@ export interface ExperimentProgress {
  * Resolves to true if the experiment completed, or false if it was stopped. Rejects if a trial cannot run at
  * all.
  */
-export async function runExperiment(run: ExperimentRun): Promise<boolean> {
+export async function runExperiment(run: ExperimentRunOptions): Promise<boolean> {
   const { experiment, results, signal } = run;
   const isStopped = (): boolean => signal?.aborted === true;
   const wanted = experiment.points.map((_, at) =>
-    experiment.chosen.includes(at) ? trialsMin(experiment) : 0,
+    experiment.chosen.includes(at) ? getMinTrialCount(experiment) : 0,
   );
   for (;;) {
     const missing = missingTrials(results, wanted);
@@ -70,7 +70,7 @@ export async function runExperiment(run: ExperimentRun): Promise<boolean> {
  */
 function nextStage(experiment: Experiment, results: ResultsFile, point: number, count: number): number {
   const { trials, measures } = experiment;
-  const most = trialsMax(experiment);
+  const most = getMaxTrialCount(experiment);
   if (typeof trials === 'number' || count >= most || count === 0) return count;
   const isEnough = isMedianPrecise(results.read(point, count), measures[0] ?? '', trials.medianWithin);
   return isEnough ? count : Math.min(most, Math.ceil(count * 1.5));
@@ -91,7 +91,7 @@ function missingTrials(results: ResultsFile, wanted: readonly number[]): TrialKe
 }
 
 async function runTrials(
-  run: ExperimentRun,
+  run: ExperimentRunOptions,
   missing: readonly TrialKey[],
   wanted: readonly number[],
 ): Promise<void> {
@@ -122,7 +122,7 @@ async function runTrials(
     });
     // Discard an interrupted trial.
     if (result === undefined || signal?.aborted === true) {
-      removeTrace(path.join(folder, trialTracePath(key)));
+      removeTrace(path.join(folder, getTrialTracePath(key)));
       return;
     }
     results.add([result]);
@@ -149,14 +149,14 @@ function toBatches(keys: readonly TrialKey[], record: boolean): TrialBatch[] {
  * are run again to record them. On real processes every trial is recorded, so the unwanted traces are
  * deleted.
  */
-async function keepTraces(run: ExperimentRun, wanted: readonly number[]): Promise<void> {
+async function keepTraces(run: ExperimentRunOptions, wanted: readonly number[]): Promise<void> {
   const { experiment, results, folder, threads, signal } = run;
   if (experiment.traces === 'all') return;
   const keys: TrialKey[] = [];
   for (const [point, count] of wanted.entries()) {
     const trials = results.read(point, count);
     if (count === 0) continue;
-    const kept = experiment.traces === 'none' ? [] : tracesToKeep(trials, experiment.measures[0] ?? '');
+    const kept = experiment.traces === 'none' ? [] : selectTracesToKeep(trials, experiment.measures[0] ?? '');
     for (const { number, trace } of trials) {
       const isKept = kept.includes(number);
       if (isKept && trace === null) keys.push({ point, number });

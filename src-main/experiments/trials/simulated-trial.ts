@@ -12,8 +12,14 @@ import { openDatabase } from '../../trace/sqlite.ts';
 import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { VirtualRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
-import type { ExperimentPoint } from './points.ts';
-import { createTrialHeader, getTrialPoint, trialSeed, type TrialKey, type TrialResult } from './trial.ts';
+import type { ExperimentGridPoint } from './points.ts';
+import {
+  createTrialHeader,
+  getTrialGridPoint,
+  getTrialSeed,
+  type TrialKey,
+  type TrialResult,
+} from './trial.ts';
 
 /**
  * Runs a trial without keeping a trace. Throws if the grid point does not exist.
@@ -63,7 +69,7 @@ export async function recordSimulatedTrial(
 }
 
 function readingsOf(experiment: Experiment, key: TrialKey): MeasureCollector {
-  return new MeasureCollector(experiment.measures, getTrialPoint(experiment, key).options);
+  return new MeasureCollector(experiment.measures, getTrialGridPoint(experiment, key).options);
 }
 
 async function performTrial(
@@ -72,8 +78,8 @@ async function performTrial(
   readings: MeasureCollector,
   keep?: (event: TraceEvent) => void,
 ): Promise<TrialResult> {
-  const point = getTrialPoint(experiment, key);
-  const seed = trialSeed(experiment.seed, key);
+  const point = getTrialGridPoint(experiment, key);
+  const seed = getTrialSeed(experiment.seed, key);
   const { kinds } = readings;
   const staged = new VirtualRun({ ...point, nodes: nodesOf(point), seed }, (event) => {
     keep?.(event);
@@ -92,6 +98,6 @@ async function performTrial(
   };
 }
 
-function nodesOf({ scenario }: ExperimentPoint): string[] {
+function nodesOf({ scenario }: ExperimentGridPoint): string[] {
   return Array.from({ length: scenario.cluster.nodes }, (_, position) => `n${position + 1}`);
 }

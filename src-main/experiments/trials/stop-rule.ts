@@ -1,5 +1,5 @@
-import { quantile, quantileInterval } from '../statistics/quantiles.ts';
-import { sortedValues } from './values.ts';
+import { quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
+import { getSortedMeasureValues } from './values.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
@@ -7,8 +7,8 @@ import type { TrialResult } from './trial.ts';
  * differ from it by at most the fraction `within`.
  */
 export function isMedianPrecise(trials: readonly TrialResult[], measure: string, within: number): boolean {
-  const values = sortedValues(trials, measure);
+  const values = getSortedMeasureValues(trials, measure);
   const median = quantile(values, 0.5);
-  const { low, high } = quantileInterval(values, 0.5);
+  const { low, high } = computeQuantileInterval(values, 0.5);
   return median - low <= within * median && high - median <= within * median;
 }

@@ -1,22 +1,22 @@
 /** Summarizes an experiment's results, with one row of statistics per grid point. */
-import { MEASURES } from '../measures/measures.ts';
-import { EXPECTED_SPLIT_RATE, TRIALS_MAX } from '../model/results.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
+import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts';
 import type { ConfidenceInterval, MeasureStatistics } from '../model/results.ts';
-import { distanceToQuantiles } from '../statistics/distributions.ts';
-import { mean, quantile, quantileInterval } from '../statistics/quantiles.ts';
+import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
+import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
 import { ReferenceSample } from './comparison.ts';
-import { predictSplitRate } from './expected-splits.ts';
+import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment } from './experiment.ts';
-import type { ExperimentPoint } from './points.ts';
+import type { ExperimentGridPoint } from './points.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ParameterLabel } from './parameters.ts';
 import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
 import { isMedianPrecise } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
-import { earliestTimeout, sortedValues } from './values.ts';
+import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 
-export interface PointSummary {
+export interface GridPointSummary {
   readonly labels: Readonly<Record<string, ParameterLabel>>;
   /** The number of trials that produced the primary measure. */
   readonly trials: number;
@@ -55,13 +55,13 @@ export function summarizeExperiment(
   experiment: Experiment,
   results: ResultsFile,
   reference = experiment.chosen[0] ?? 0,
-): PointSummary[] {
+): GridPointSummary[] {
   const { counted } = results;
   const read = (at: number): TrialResult[] => results.read(at, counted[at] ?? TRIALS_MAX);
   const against = new ReferenceSample(read(reference), experiment.measures);
   return experiment.points.flatMap((point, at) =>
     experiment.chosen.includes(at)
-      ? [summarizePoint(experiment, point, read(at), at === reference ? null : against)]
+      ? [summarizeGridPoint(experiment, point, read(at), at === reference ? null : against)]
       : [],
   );
 }
@@ -71,28 +71,28 @@ export function summarizeExperiment(
  *
  * @param against The reference to compare with, or null for no comparison.
  */
-export function summarizePoint(
+export function summarizeGridPoint(
   { measures, quantiles, trials: rule, closedForm }: SummarisedExperiment,
-  { labels, values: parameters, published }: Pick<ExperimentPoint, 'labels' | 'values' | 'published'>,
+  { labels, values: parameters, published }: Pick<ExperimentGridPoint, 'labels' | 'values' | 'published'>,
   trials: readonly TrialResult[],
   against: ReferenceSample | null,
-): PointSummary {
+): GridPointSummary {
   const first = measures[0] ?? '';
-  const values = sortedValues(trials, first);
+  const values = getSortedMeasureValues(trials, first);
   const censored = values.filter((value) => value === Infinity).length;
-  const allSeenTo = earliestTimeout(trials, first);
+  const allSeenTo = findEarliestTrialTimeout(trials, first);
   const without = trials.filter(({ readings }) => (readings[first] ?? null) === null);
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
-    return [id, { ...computeStatistics(sortedValues(trials, id), quantiles), comparison }] as const;
+    return [id, { ...computeStatistics(getSortedMeasureValues(trials, id), quantiles), comparison }] as const;
   });
   const rates = measures.flatMap((id) => {
-    const name = MEASURES.get(id)?.rate;
-    const counts = sortedValues(trials, id);
+    const name = MEASURES_BY_ID.get(id)?.rate;
+    const counts = getSortedMeasureValues(trials, id);
     return name === undefined ? [] : [[name, counts.filter((count) => count > 0).length / counts.length]];
   });
-  const expected = closedForm && predictSplitRate(closedForm, parameters);
-  if (typeof expected === 'number') rates.push([EXPECTED_SPLIT_RATE.rate, expected]);
+  const expected = closedForm && predictSplitVoteRate(closedForm, parameters);
+  if (typeof expected === 'number') rates.push([PREDICTED_SPLIT_VOTE_RATE_INFO.rate, expected]);
   const isLoose =
     typeof rule === 'object' &&
     trials.length >= rule.atMost &&
@@ -118,7 +118,7 @@ export function summarizePoint(
  * earliest trial timeout (`allSeenTo`) are compared, because the measured distribution is unknown beyond it.
  */
 function distanceTo({ quantiles }: PublishedCurve, values: Float64Array, allSeenTo: number): number {
-  return distanceToQuantiles(
+  return computeDistanceToQuantiles(
     values,
     quantiles.filter(({ value }) => value <= allSeenTo),
   );
@@ -142,7 +142,7 @@ function computeStatistics(
 }
 
 function intervalOf(values: Float64Array, percent: number): ConfidenceInterval {
-  const { low, high } = quantileInterval(values, percent / 100);
+  const { low, high } = computeQuantileInterval(values, percent / 100);
   return { from: known(low), to: known(high) };
 }
 

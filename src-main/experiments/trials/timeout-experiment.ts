@@ -1,20 +1,20 @@
 /** Generates a variant of the built-in election timeout experiment with ranges that the user chose. */
 import { parseDocument } from 'yaml';
-import type { TimeoutRange } from '../model/results.ts';
+import type { ElectionTimeoutRange } from '../model/results.ts';
 import { readText } from '../../scenarios/text-file.ts';
-import { shippedExperimentFile } from './experiment.ts';
+import { getBuiltInExperimentPath } from './experiment.ts';
 
 /** The built-in experiment that is used as the template. */
-export const RANGES_EXPERIMENT = 'election-latency';
+export const TEMPLATE_EXPERIMENT_NAME = 'election-latency';
 const TRIALS = 200;
 
 /** Returns the name and text of an experiment file that compares the ranges. */
-export function buildTimeoutExperiment(ranges: readonly TimeoutRange[]): {
+export function buildTimeoutExperiment(ranges: readonly ElectionTimeoutRange[]): {
   readonly file: string;
   readonly text: string;
 } {
   const names = ranges.map(({ minMs, maxMs }) => `${minMs}-${maxMs}`);
-  const document = parseDocument(readText(shippedExperimentFile(RANGES_EXPERIMENT)));
+  const document = parseDocument(readText(getBuiltInExperimentPath(TEMPLATE_EXPERIMENT_NAME)));
   document.commentBefore = null;
   document.set('title', `Election timeouts of ${names.join(' and ')} ms`);
   document.set(
@@ -47,7 +47,7 @@ function setUpOf(description: unknown): string {
  * The heartbeat interval is half the minimum timeout, and the leader crashes at a random time between two
  * heartbeats.
  */
-function timersOf({ minMs, maxMs }: TimeoutRange): object {
+function timersOf({ minMs, maxMs }: ElectionTimeoutRange): object {
   return {
     timers: { electionTimeoutMs: { min: minMs, max: maxMs }, heartbeatMs: minMs / 2 },
     crash: `${minMs}ms to ${minMs * 1.5}ms`,

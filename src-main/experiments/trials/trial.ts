@@ -1,8 +1,8 @@
-import type { MeasureReading } from '../measures/gauge.ts';
+import type { MeasuredValue } from '../measures/gauge.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import type { Experiment } from './experiment.ts';
-import type { ExperimentPoint } from './points.ts';
-import type { Noise } from './noise.ts';
+import type { ExperimentGridPoint } from './points.ts';
+import type { MachineNoise } from './noise.ts';
 
 /** Identifies one trial of one grid point (parameter combination) of an experiment. */
 export interface TrialKey {
@@ -15,24 +15,24 @@ export interface TrialKey {
 export interface TrialResult extends TrialKey {
   readonly seed: number;
   /** The measured values, keyed by measure id. */
-  readonly readings: Readonly<Record<string, MeasureReading>>;
+  readonly readings: Readonly<Record<string, MeasuredValue>>;
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
   /** The scenario expectations that were not met. */
   readonly unmet: readonly string[];
   /** Machine noise during the trial. Null in virtual time. */
-  readonly noise: Noise | null;
+  readonly noise: MachineNoise | null;
   /** The path of the trace, relative to the results folder. Null if none was kept. */
   readonly trace: string | null;
 }
 
 /** Returns a trial's seed. Trial n has the same seed at every grid point. */
-export function trialSeed(experimentSeed: number, { number }: TrialKey): number {
+export function getTrialSeed(experimentSeed: number, { number }: TrialKey): number {
   return experimentSeed + number - 1;
 }
 
 /** Returns the path of a trial's trace, relative to the results folder. */
-export function trialTracePath({ point, number }: TrialKey): string {
+export function getTrialTracePath({ point, number }: TrialKey): string {
   return `traces/point-${point + 1}-trial-${number}.qlab`;
 }
 
@@ -43,7 +43,7 @@ export function parseTrialTracePath(file: string): TrialKey | undefined {
 }
 
 /** Returns a trial's grid point. Throws if it does not exist. */
-export function getTrialPoint({ points, title }: Experiment, { point }: TrialKey): ExperimentPoint {
+export function getTrialGridPoint({ points, title }: Experiment, { point }: TrialKey): ExperimentGridPoint {
   const found = points[point];
   if (found === undefined)
     throw new RangeError(`"${title}" has no configuration ${point + 1}; it has only ${points.length}`);
@@ -52,7 +52,7 @@ export function getTrialPoint({ points, title }: Experiment, { point }: TrialKey
 
 /** Builds the run header for a trial's trace. */
 export function createTrialHeader(experiment: Experiment, key: TrialKey): ReturnType<typeof createRunHeader> {
-  const { scenario, text, protocol, options, labels } = getTrialPoint(experiment, key);
+  const { scenario, text, protocol, options, labels } = getTrialGridPoint(experiment, key);
   const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
   return createRunHeader({
     title: [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120),
@@ -60,7 +60,7 @@ export function createTrialHeader(experiment: Experiment, key: TrialKey): Return
     profile: scenario.cluster.profile,
     options,
     nodes: scenario.cluster.nodes,
-    seed: trialSeed(experiment.seed, key),
+    seed: getTrialSeed(experiment.seed, key),
     scenario: text,
   });
 }

@@ -5,15 +5,15 @@ import type { TrialResult } from './trial.ts';
  * Returns a measure's values over the trials, sorted. A trial that timed out counts as Infinity, so it sorts
  * last. Trials without a value are omitted.
  */
-export function sortedValues(trials: readonly TrialResult[], measure: string): Float64Array {
+export function getSortedMeasureValues(trials: readonly TrialResult[], measure: string): Float64Array {
   return readingsOf(trials, measure, () => Infinity);
 }
 
 /**
- * Like {@link sortedValues}, but a trial that timed out counts as its value at the timeout. Any quantile of the
+ * Like {@link getSortedMeasureValues}, but a trial that timed out counts as its value at the timeout. Any quantile of the
  * result is a lower bound on the true one.
  */
-export function sortedLowerBounds(trials: readonly TrialResult[], measure: string): Float64Array {
+export function getSortedLowerBounds(trials: readonly TrialResult[], measure: string): Float64Array {
   return readingsOf(trials, measure, (atLeast) => atLeast);
 }
 
@@ -21,7 +21,7 @@ export function sortedLowerBounds(trials: readonly TrialResult[], measure: strin
  * Returns the smallest value at which a trial timed out, or Infinity if none did. The distribution is known
  * exactly below this value.
  */
-export function earliestTimeout(trials: readonly TrialResult[], measure: string): number {
+export function findEarliestTrialTimeout(trials: readonly TrialResult[], measure: string): number {
   return trials.reduce((least, { readings }) => {
     const reading = readings[measure] ?? null;
     return typeof reading === 'object' && reading !== null ? Math.min(least, reading.atLeast) : least;

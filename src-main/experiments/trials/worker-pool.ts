@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createScratchFolder } from '../../runtime/scratch.ts';
-import { threadEntry } from '../../simulation/campaign/thread-entries.ts';
+import { resolveThreadEntryPath } from '../../simulation/campaign/thread-entries.ts';
 import type { TrialWorkerData, TrialBatchResult, TrialBatch } from './worker-messages.ts';
 import type { TrialResult } from './trial.ts';
 
@@ -46,7 +46,7 @@ async function runThread(
   take: (results: readonly TrialResult[]) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const worker = new Worker(threadEntry(path.join(import.meta.dirname, 'worker.ts'), 'trials'), {
+  const worker = new Worker(resolveThreadEntryPath(path.join(import.meta.dirname, 'worker.ts'), 'trials'), {
     workerData: start,
   });
   try {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { TrialWorkerData, TrialBatchResult, TrialBatch } from './worker-messages.ts';
 import { recordSimulatedTrial, runSimulatedTrial } from './simulated-trial.ts';
-import { trialTracePath, type TrialResult } from './trial.ts';
+import { getTrialTracePath, type TrialResult } from './trial.ts';
 
 const { experiment, folder, scratch } = workerData as TrialWorkerData;
 
@@ -12,7 +12,7 @@ parentPort?.on('message', ({ point, numbers, record }: TrialBatch) => {
     const results: TrialResult[] = [];
     for (const number of numbers) {
       const key = { point, number };
-      const trace = trialTracePath(key);
+      const trace = getTrialTracePath(key);
       results.push(
         record
           ? { ...(await recordSimulatedTrial(experiment, key, path.join(folder, trace), scratch)), trace }

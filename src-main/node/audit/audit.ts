@@ -7,13 +7,13 @@
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { Configuration, LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import { discardedUntilNs } from '../../trace/reader/discarded-range.ts';
+import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { ChosenLog } from '../../checks/trace/chosen-log.ts';
 import { CommittedLog } from '../../checks/trace/committed-log.ts';
-import { readProtocolFacts, usedClientSessions, readProtocol } from '../../checks/trace/run-options.ts';
+import { readProtocolSettings, usedClientSessions, readProtocol } from '../../checks/trace/run-options.ts';
 import { hasBallots, getVocabulary } from '../../trace/model/protocols.ts';
 import { formsQuorum } from '../../trace/model/quorums.ts';
 import { readDisk, type AuditedDisk } from './disk.ts';
@@ -49,11 +49,11 @@ export function auditDiskFolders(traceFile: string, disks: readonly string[]): A
 export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): AuditResult {
   const trace = openDatabase(traceFile, { readonly: true });
   try {
-    const isWhole = discardedUntilNs(trace) === 0;
+    const isWhole = getDiscardedRangeEndNs(trace) === 0;
     const { entry } = getVocabulary(readProtocol(trace));
     const compared = isWhole ? compare(trace, read, entry) : compareWithEachOther(read, entry);
     const configuration = lastConfiguration(trace);
-    const quorum = readProtocolFacts(trace).quorums?.accept ?? 0;
+    const quorum = readProtocolSettings(trace).quorums?.accept ?? 0;
     const lost: AuditResult['lost'] = [];
     let acknowledgedWrites = 0;
     for (const write of writesIn(trace)) {

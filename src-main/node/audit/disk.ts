@@ -1,7 +1,7 @@
 /** Reads a node's databases independently of the code that wrote them. The node must be down. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { chainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
@@ -44,7 +44,7 @@ export function createAuditedDisk(node: NodeId, log: LogContents, state: StateCo
   for (const { index, value } of log.rows) held[index - compacted - 1] = value;
   const hashes = [log.start.hash];
   for (let entry = held[0]; entry !== undefined; entry = held[hashes.length - 1])
-    hashes.push(chainHash(hashes.at(-1) ?? EMPTY_LOG_HASH, entry));
+    hashes.push(extendChainHash(hashes.at(-1) ?? EMPTY_LOG_HASH, entry));
   return {
     node,
     snapshot: log.snapshot,

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import type { Recorder } from '../host/ports.ts';
+import type { TraceEventRecorder } from '../host/ports.ts';
 import type { CallResult, ClientCall } from '../node-messages.ts';
 import type { OperationCompletion } from './operation.ts';
 import type { ClientClock } from './ports.ts';
@@ -13,11 +13,11 @@ import type { ClientSession } from './session.ts';
 export class ClientConsole {
   readonly #session: ClientSession;
   readonly #clock: ClientClock;
-  readonly #recorder: Recorder;
+  readonly #recorder: TraceEventRecorder;
   #number: number;
 
   /** Operation numbers start at `firstNumber`. */
-  constructor(session: ClientSession, clock: ClientClock, recorder: Recorder, firstNumber = 1) {
+  constructor(session: ClientSession, clock: ClientClock, recorder: TraceEventRecorder, firstNumber = 1) {
     this.#session = session;
     this.#clock = clock;
     this.#recorder = recorder;

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { NodeConnection } from './node-connection.ts';
-import type { NodeRing } from './node-ring.ts';
+import type { NodeConnectionPool } from './node-ring.ts';
 import type { ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 
@@ -23,7 +23,7 @@ const probeMs = { min: 10, max: 50 };
  */
 export class LeaderSearch {
   readonly #clock: ClientClock;
-  readonly #ring: NodeRing;
+  readonly #ring: NodeConnectionPool;
   readonly #random: () => number;
   readonly #asking: OperationSender;
   #leader: NodeConnection | undefined;
@@ -32,7 +32,7 @@ export class LeaderSearch {
   #over = false;
 
   /** `random` returns a uniform number in [0, 1). */
-  constructor(clock: ClientClock, ring: NodeRing, random: () => number, asking: OperationSender) {
+  constructor(clock: ClientClock, ring: NodeConnectionPool, random: () => number, asking: OperationSender) {
     this.#clock = clock;
     this.#ring = ring;
     this.#random = random;

@@ -2,15 +2,15 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { openSpool } from '../../trace/spool/open-spool.ts';
 import type { Spool } from '../../trace/spool/open-spool.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import { LOAD_PROCESS_NAME } from '../node-messages.ts';
+import { LOAD_GENERATOR_NAME } from '../node-messages.ts';
 import type {
   CallResult,
   ClientCall,
-  LoadStartMessage,
+  LoadGeneratorStartMessage,
   WorkloadMetrics,
   PeerAddress,
 } from '../node-messages.ts';
-import { randomStream } from '../random.ts';
+import { createSeededRandom } from '../random.ts';
 import { ClientConsole } from './console.ts';
 import { LatencyMeter } from './meter.ts';
 import { ProcessClock } from './process-clock.ts';
@@ -30,24 +30,24 @@ const numbersPerIncarnation = 1e9;
  * Runs all clients of the cluster: the generated workload, and the single operations that users or scenarios
  * request.
  */
-export class LoadProcess {
+export class LoadGeneratorProcess {
   readonly #recorder: Spool;
   readonly #clock = new FreezableClock(new ProcessClock());
   readonly #session: ClientSession;
   readonly #workload: Workload;
   readonly #console: ClientConsole;
 
-  constructor(start: LoadStartMessage) {
+  constructor(start: LoadGeneratorStartMessage) {
     const { runId, incarnation, members, spoolFolder, untraced, originNs, secret, seed } = start;
     const { spoolPartBytes: partBytes } = start;
     const { timeoutMs, reads, asksAny, retries, operationsFrom = 1 } = start;
     const recorder = openSpool(
-      { folder: spoolFolder, source: LOAD_PROCESS_NAME, incarnation, originNs, partBytes },
+      { folder: spoolFolder, source: LOAD_GENERATOR_NAME, incarnation, originNs, partBytes },
       untraced,
     );
-    const random = randomStream(seed);
+    const random = createSeededRandom(seed);
     const clock = this.#clock;
-    const connect = createTcpConnectionFactory({ runId, secret, id: LOAD_PROCESS_NAME, incarnation });
+    const connect = createTcpConnectionFactory({ runId, secret, id: LOAD_GENERATOR_NAME, incarnation });
     const session = new ClientSession({
       ...{ clock, connect, members, recorder, timeoutMs, reads, asksAny, retries, random },
     });

@@ -1,25 +1,25 @@
 /**
- * The entry point of the load process. It is forked with `serialization: 'advanced'` and exchanges `MessageToLoad`
- * and `MessageFromLoad` messages over IPC.
+ * The entry point of the load process. It is forked with `serialization: 'advanced'` and exchanges `MessageToLoadGenerator`
+ * and `MessageFromLoadGenerator` messages over IPC.
  */
 import { connectToParent } from '../child.ts';
-import { enableEarlyOptimization, whenBusy } from '../early-optimization.ts';
-import type { MessageFromLoad, MessageToLoad } from '../node-messages.ts';
-import { LoadProcess } from './load-process.ts';
+import { enableEarlyJitOptimization, runOnceWhenBusy } from '../early-optimization.ts';
+import type { MessageFromLoadGenerator, MessageToLoadGenerator } from '../node-messages.ts';
+import { LoadGeneratorProcess } from './load-process.ts';
 
-let load: LoadProcess | undefined;
+let load: LoadGeneratorProcess | undefined;
 
-const { say, fail } = connectToParent<MessageFromLoad>({
+const { say, fail } = connectToParent<MessageFromLoadGenerator>({
   end: () => load?.end(),
   rescue: () => load?.end(),
 });
 
-process.on('message', (message: MessageToLoad) => {
+process.on('message', (message: MessageToLoadGenerator) => {
   switch (message.kind) {
     case 'start':
       if (load !== undefined) throw new Error('this load process has already been started');
-      load = new LoadProcess(message);
-      whenBusy(() => load?.begun ?? 0, enableEarlyOptimization);
+      load = new LoadGeneratorProcess(message);
+      runOnceWhenBusy(() => load?.begun ?? 0, enableEarlyJitOptimization);
       load.run().then(() => say({ kind: 'ready' }), fail);
       return;
     case 'workload':

@@ -3,7 +3,7 @@ import type { PeerAddress } from '../node-messages.ts';
 import type { NodeConnection } from './node-connection.ts';
 
 /** The connections to all known nodes. They are tried in round-robin order while the leader is unknown. */
-export class NodeRing {
+export class NodeConnectionPool {
   readonly #lineTo: (member: PeerAddress) => NodeConnection;
   readonly #byId = new Map<NodeId, NodeConnection>();
   #lines: readonly NodeConnection[] = [];

@@ -1,7 +1,7 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
 /** A real or virtual clock. A scheduled task may run slightly early. */
-export interface ArrivalClock {
+export interface SchedulerClock {
   nowNs(): Nanoseconds;
   at(dueNs: Nanoseconds, task: () => void): void;
 }
@@ -13,7 +13,7 @@ export interface ArrivalClock {
  * calls spend waiting during a stall.
  */
 export class OpenLoopScheduler {
-  readonly #clock: ArrivalClock;
+  readonly #clock: SchedulerClock;
   readonly #call: (client: number, waitedNs: Nanoseconds) => void;
   readonly #everyNs: Nanoseconds;
   readonly #firstNs: Nanoseconds;
@@ -28,7 +28,7 @@ export class OpenLoopScheduler {
   constructor(
     perSecond: number,
     random: () => number,
-    clock: ArrivalClock,
+    clock: SchedulerClock,
     call: (client: number, waitedNs: Nanoseconds) => void,
   ) {
     this.#everyNs = 1e9 / perSecond;

@@ -1,5 +1,5 @@
 import { encodeCommand } from '../../consensus/kv/command.ts';
-import type { KeyCommand } from '../../consensus/kv/command.ts';
+import type { KeyValueCommand } from '../../consensus/kv/command.ts';
 import type { LogIndex, Milliseconds, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
 import type { EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import type { ClientReadMode } from '../host/ports.ts';
@@ -53,7 +53,7 @@ export interface ClientOperation extends Invocation {
   refusal: string;
 }
 
-export function newOperation(invocation: Invocation): ClientOperation {
+export function createClientOperation(invocation: Invocation): ClientOperation {
   // Copy field by field, because a spread would make V8 store most properties out of object, where access is
   // slower.
   const { id, call, data, done, read, preferred, invokedMs, invokeSeq, invokeId } = invocation;
@@ -88,7 +88,7 @@ export function encodeClientCall(call: ClientCall): string {
   return encodeCommand(commandOf(call));
 }
 
-function commandOf(call: ClientCall): KeyCommand {
+function commandOf(call: ClientCall): KeyValueCommand {
   switch (call.call) {
     case 'put':
       return { op: 'put', key: call.key, value: call.value };
@@ -109,7 +109,7 @@ export function resolveReadMode(call: ClientCall, defaultMode: 'log' | ReadMode)
   return call.stale === true ? 'stale' : (call.read ?? defaultMode);
 }
 
-export function clientOf(operation: OperationId): string {
+export function getOperationClientId(operation: OperationId): string {
   return operation.slice(0, operation.indexOf('/'));
 }
 
@@ -118,12 +118,12 @@ export function clientOf(operation: OperationId): string {
  *
  * @param waitedNs How long the call was overdue, in an open-loop workload.
  */
-export function invokePayload(
+export function createInvokeEventPayload(
   operation: OperationId,
   call: ClientCall,
   waitedNs?: Nanoseconds,
 ): EventPayload {
-  const client = clientOf(operation);
+  const client = getOperationClientId(operation);
   // Fast path without spreads for a closed-loop put.
   if (call.call === 'put' && waitedNs === undefined)
     return { kind: 'invoke', operation, client, call: 'put', key: call.key, value: call.value };
@@ -137,7 +137,7 @@ export function invokePayload(
   return { kind: 'invoke', operation, client, call: 'get', key, ...how, ...waited };
 }
 
-export function completePayload(
+export function createCompleteEventPayload(
   { id, call, attempts }: ClientOperation,
   completion: OperationCompletion,
 ): EventPayload {

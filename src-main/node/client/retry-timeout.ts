@@ -15,7 +15,7 @@ const fractionMax = 1 / 4;
  * Returns the retry timeout bounds for operations that time out after `timeoutMs`. The lower bound prevents a
  * brief pause of the local machine from being mistaken for an unresponsive node.
  */
-export function retryTimeoutBoundsFor(timeoutMs: Milliseconds): RetryTimeoutBounds {
+export function computeRetryTimeoutBounds(timeoutMs: Milliseconds): RetryTimeoutBounds {
   const max = Math.max(20, timeoutMs * fractionMax);
   return { min: Math.min(150, max), max, first: 500 };
 }

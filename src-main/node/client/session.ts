@@ -1,29 +1,29 @@
 import type { Milliseconds, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
-import { eventId } from '../../trace/model/events.ts';
+import { formatEventId } from '../../trace/model/events.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
-import type { ClientReply, Recorder } from '../host/ports.ts';
+import type { ClientReply, TraceEventRecorder } from '../host/ports.ts';
 import type { ClientCall, PeerAddress } from '../node-messages.ts';
 import { HighChurnMap } from '../high-churn-map.ts';
 import { LeaderSearch } from './leader-search.ts';
 import { NodeConnection, type NodeConnectionEvents } from './node-connection.ts';
-import { NodeRing } from './node-ring.ts';
+import { NodeConnectionPool } from './node-ring.ts';
 import {
-  clientOf,
+  getOperationClientId,
   encodeClientCall,
-  completePayload,
-  invokePayload,
-  newOperation,
+  createCompleteEventPayload,
+  createInvokeEventPayload,
+  createClientOperation,
   resolveReadMode,
 } from './operation.ts';
 import type { OperationCompletion, ClientOperation } from './operation.ts';
-import { RetryTimeout, retryTimeoutBoundsFor, type RetryTimeoutBounds } from './retry-timeout.ts';
+import { RetryTimeout, computeRetryTimeoutBounds, type RetryTimeoutBounds } from './retry-timeout.ts';
 import type { ClientClock, ConnectionFactory } from './ports.ts';
 
 export interface SessionOptions {
   readonly clock: ClientClock;
   readonly connect: ConnectionFactory;
   readonly members: readonly PeerAddress[];
-  readonly recorder: Recorder;
+  readonly recorder: TraceEventRecorder;
   /** An operation with no reply after this long times out. */
   readonly timeoutMs: number;
   /** The default read mode. */
@@ -71,7 +71,7 @@ const sweepsPerRetryTimeout = 7.5;
  */
 export class ClientSession {
   readonly #clock: ClientClock;
-  readonly #recorder: Recorder;
+  readonly #recorder: TraceEventRecorder;
   #timeoutMs: number;
   /** The timeout as a phrase for error messages. */
   #waited: string;
@@ -80,7 +80,7 @@ export class ClientSession {
   readonly #retries: boolean;
   readonly #retryTimeout: RetryTimeout;
   readonly #sweepMs: Milliseconds;
-  readonly #ring: NodeRing;
+  readonly #ring: NodeConnectionPool;
   /** Operations in flight, in invocation order, so the first one is the next to time out. */
   readonly #inFlight = new HighChurnMap<ClientOperation, ClientOperation>();
   readonly #search: LeaderSearch;
@@ -98,7 +98,7 @@ export class ClientSession {
     this.#reads = reads;
     this.#asksAny = asksAny;
     this.#retries = retries;
-    const patience = options.patience ?? retryTimeoutBoundsFor(timeoutMs);
+    const patience = options.patience ?? computeRetryTimeoutBounds(timeoutMs);
     this.#retryTimeout = new RetryTimeout(patience);
     this.#sweepMs = Math.max(sweepMsMin, patience.min / sweepsPerRetryTimeout);
     const retryTimeoutFor = ({ isBound, lates }: ClientOperation): Milliseconds =>
@@ -108,7 +108,7 @@ export class ClientSession {
       down: (node, lost, reason) => this.#down(node, lost, reason),
       answered: (node, operation, answer, tookMs) => this.#answered(operation, node, answer, tookMs),
     };
-    this.#ring = new NodeRing(
+    this.#ring = new NodeConnectionPool(
       members,
       (member) => new NodeConnection(member, options, retryTimeoutFor, events),
     );
@@ -160,8 +160,12 @@ export class ClientSession {
     options: { node?: NodeId; cause?: EventId; waitedNs?: Nanoseconds } = {},
   ): void {
     const data = encodeClientCall(call);
-    const head = this.#recorder.record(invokePayload(id, call, options.waitedNs), 0, options.cause);
-    const operation = newOperation({
+    const head = this.#recorder.record(
+      createInvokeEventPayload(id, call, options.waitedNs),
+      0,
+      options.cause,
+    );
+    const operation = createClientOperation({
       id,
       call,
       data,
@@ -170,7 +174,7 @@ export class ClientSession {
       preferred: options.node,
       invokedMs: this.#clock.now(),
       invokeSeq: head.seq,
-      invokeId: eventId(head),
+      invokeId: formatEventId(head),
     });
     this.#inFlight.set(operation, operation);
     this.#sweepSoon();
@@ -210,7 +214,7 @@ export class ClientSession {
   }
 
   #toServer(operation: ClientOperation): void {
-    const node = this.#asksAny ? this.#ring.homeOf(clientOf(operation.id)) : this.#search.leader;
+    const node = this.#asksAny ? this.#ring.homeOf(getOperationClientId(operation.id)) : this.#search.leader;
     if (node === undefined || node.silent) this.#search.park(operation);
     else this.#ask(operation, node);
   }
@@ -388,7 +392,7 @@ export class ClientSession {
     operation.ended = true;
     if (operation.unanswered > 0) for (const node of this.#ring.lines) node.forget(operation);
     this.#inFlight.delete(operation);
-    this.#recorder.record(completePayload(operation, completion), 0, operation.invokeId);
+    this.#recorder.record(createCompleteEventPayload(operation, completion), 0, operation.invokeId);
     this.#flushSoon();
     operation.done(operation, completion);
     if (this.#inFlight.size > 0 || this.#idle === undefined) return;

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { DamagedDiskError } from './disk-errors.ts';
-import type { SyncedClaim } from './synced-mark.ts';
+import type { WalSyncPosition } from './synced-mark.ts';
 import { scanWal } from './wal-scan.ts';
-import type { WalScan } from './wal-scan.ts';
+import type { WalScanResult } from './wal-scan.ts';
 
 /**
  * Checks a database's files before SQLite opens them, because SQLite would silently treat corruption in the
@@ -13,10 +13,10 @@ import type { WalScan } from './wal-scan.ts';
  *   the main database file, which happens if another program ran a checkpoint.
  * @throws DamagedDiskError if synced commits are missing or unreadable.
  */
-export function checkBeforeOpen(
+export function checkDatabaseBeforeOpen(
   databaseFile: string,
   pageBytes: number,
-  claim: SyncedClaim | undefined,
+  claim: WalSyncPosition | undefined,
 ): DamagedDiskError | undefined {
   const walFile = `${databaseFile}-wal`;
   const wal = existsSync(walFile) ? readFileSync(walFile) : new Uint8Array(0);
@@ -39,8 +39,8 @@ export function checkBeforeOpen(
 function uncovered(
   walFile: string,
   bytes: number,
-  scan: WalScan,
-  claim: SyncedClaim,
+  scan: WalScanResult,
+  claim: WalSyncPosition,
 ): DamagedDiskError | undefined {
   const sameLog = scan.salt1 === claim.salt1 && scan.salt2 === claim.salt2;
   if (sameLog && scan.committedFrames >= claim.frames) return undefined;

@@ -15,7 +15,10 @@ export interface FlippedBit {
 const pageBytes = 4096;
 
 /** Returns a phrase that explains why no bit can be flipped in this kind of file, or undefined if one can. */
-export function explainCannotCorrupt(folder: string, file: CorruptibleFile | undefined): string | undefined {
+export function explainWhyFileCannotBeCorrupted(
+  folder: string,
+  file: CorruptibleFile | undefined,
+): string | undefined {
   return findFileToCorrupt(folder, file) === undefined
     ? `there is no ${file ?? 'log'} on its disk yet`
     : undefined;
@@ -93,20 +96,20 @@ function holdsSomething(folder: string, name: string): boolean {
 
 function committedBytes(folder: string): number {
   const path = join(folder, 'log.db-wal');
-  return existsSync(path) ? committedWalBytes(readFileSync(path)) : 0;
+  return existsSync(path) ? countCommittedWalBytes(readFileSync(path)) : 0;
 }
 
 /**
  * Returns the length of the write-ahead log up to its last commit. Only zeros or leftovers from an earlier
  * log follow.
  */
-export function committedWalBytes(wal: Buffer): number {
+export function countCommittedWalBytes(wal: Buffer): number {
   const { committedFrames } = scanWal(wal, pageBytes);
   return committedFrames === 0 ? 0 : walHeaderBytes + committedFrames * (walFrameHeaderBytes + pageBytes);
 }
 
 function pickCommittedByte(wal: Buffer, random: () => number): number {
-  return Math.floor(random() * committedWalBytes(wal));
+  return Math.floor(random() * countCommittedWalBytes(wal));
 }
 
 function pickNonZeroByte(bytes: Buffer, random: () => number): number {

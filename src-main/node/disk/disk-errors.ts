@@ -11,18 +11,18 @@ export class DamagedDiskError extends Error {
    * `place` names the row, frame or byte offset, `found` describes the problem, and `remedy` tells the user
    * what to do.
    */
-  constructor(file: string, place: string, found: string, remedy: string = restoreRemedy) {
+  constructor(file: string, place: string, found: string, remedy: string = RESTORE_DISK_ADVICE) {
     super(`${file} is damaged at ${place}: ${found}. ${remedy}`);
     this.name = 'DamagedDiskError';
     this.file = file;
   }
 }
 
-export const restoreRemedy =
+export const RESTORE_DISK_ADVICE =
   "The node was not started, because it may have lost votes or entries that other nodes rely on. Restore the node's folder from a copy made while it was stopped, or start a new cluster.";
 
 /** The remedy for a disk that has lost data and cannot be repaired. */
-export const replaceRemedy =
+export const REPLACE_NODE_ADVICE =
   'The node was not started, because it may have lost votes or entries that other nodes rely on. Replace the node: it rejoins as a learner with an empty disk and a new storage id, and catches up from the others.';
 
 /**

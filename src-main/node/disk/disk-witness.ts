@@ -4,7 +4,7 @@
  * disk itself shows that votes and entries are missing. Sealed storage uses the same idea, with a counter
  * that cannot be rolled back.
  *
- * Before each commit, the witness file stores the old and the new digest of the rows (`LastRows`). After the
+ * Before each commit, the witness file stores the old and the new digest of the rows (`LastRowDigestTracker`). After the
  * commit, it stores only the new one. The disk must match a stored digest. The file is not synced: a kill
  * leaves it intact, and a power loss that reverts it also reverts the writes.
  */
@@ -15,7 +15,7 @@ import { crc32 } from 'node:zlib';
 const magic = 0x514c5754;
 const noteBytes = 16;
 
-export class DiskWitness {
+export class DiskRollbackDetector {
   readonly #note: number;
   readonly #bytes = Buffer.alloc(noteBytes);
   #now = 0;

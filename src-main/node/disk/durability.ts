@@ -4,25 +4,25 @@ import { killOwnProcess } from '../faults/armed-points.ts';
 import { createWriteError } from './disk-errors.ts';
 import { NO_DISK_FAULTS } from './disk-faults.ts';
 import type { DiskFaults } from './disk-faults.ts';
-import { DiskWitness } from './disk-witness.ts';
+import { DiskRollbackDetector } from './disk-witness.ts';
 import { clearSyncedState, saveSyncedState, readSyncedState } from './power-loss.ts';
 import type { SyncedDiskState } from './power-loss.ts';
-import { SyncedMark } from './synced-mark.ts';
-import type { SyncedClaim } from './synced-mark.ts';
+import { WalSyncMarker } from './synced-mark.ts';
+import type { WalSyncPosition } from './synced-mark.ts';
 import { WalFile } from './wal-file.ts';
 import { walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 
 /** SQLite's maximum page count. */
 const pagesMax = 4_294_967_294;
 
-export interface LogDurabilityOptions {
+export interface LogSyncManagerOptions {
   /** The node's data folder. */
   readonly folder: string;
   readonly databaseFile: string;
   readonly pageBytes: number;
   /**
    * The path of a file outside the data folder that records the last write, to detect a rolled-back disk (see
-   * `DiskWitness`).
+   * `DiskRollbackDetector`).
    */
   readonly witness?: string;
   readonly faults?: DiskFaults;
@@ -32,17 +32,17 @@ export interface LogDurabilityOptions {
 
 /**
  * Syncs commits to the node's log database and records how much is durable. It keeps three records: a marker
- * file next to the log (`SyncedMark`), a file outside the disk that detects rollback (`DiskWitness`), and the
+ * file next to the log (`WalSyncMarker`), a file outside the disk that detects rollback (`DiskRollbackDetector`), and the
  * state that would survive a simulated power loss. It also injects the disk faults: skipped fsync, failed
  * fsync, full disk and power loss.
  */
-export class LogDurability {
+export class LogSyncManager {
   readonly #folder: string;
   readonly #file: string;
   readonly #frameBytes: number;
   #wal: WalFile | undefined;
-  readonly #mark: SyncedMark;
-  readonly #witness: DiskWitness | undefined;
+  readonly #mark: WalSyncMarker;
+  readonly #witness: DiskRollbackDetector | undefined;
   readonly #faults: DiskFaults;
   readonly #die: () => void;
   #syncedFrames = 0;
@@ -54,18 +54,18 @@ export class LogDurability {
   #syncs = true;
   #bytesLeft: number | undefined;
 
-  constructor({ folder, databaseFile, pageBytes, witness, faults, die }: LogDurabilityOptions) {
+  constructor({ folder, databaseFile, pageBytes, witness, faults, die }: LogSyncManagerOptions) {
     this.#folder = folder;
     this.#file = databaseFile;
     this.#frameBytes = walFrameHeaderBytes + pageBytes;
-    this.#mark = new SyncedMark(join(folder, 'log.synced'), `${databaseFile}-shm`);
-    this.#witness = witness === undefined ? undefined : new DiskWitness(witness);
+    this.#mark = new WalSyncMarker(join(folder, 'log.synced'), `${databaseFile}-shm`);
+    this.#witness = witness === undefined ? undefined : new DiskRollbackDetector(witness);
     this.#faults = faults ?? NO_DISK_FAULTS;
     this.#die = die ?? killOwnProcess;
   }
 
   /** How much of the write-ahead log has been synced, according to the marker file `log.synced`. */
-  get claim(): SyncedClaim | undefined {
+  get claim(): WalSyncPosition | undefined {
     return this.#mark.read();
   }
 

@@ -10,7 +10,7 @@ import { DirtySet } from './dirty-set.ts';
 import { SnapshotFolder } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 
-export interface KeyValueMachineOptions {
+export interface KeyValueStateMachineOptions {
   /** The node's data folder. It is created if missing. */
   readonly folder: string;
   /** If true, a retried operation is applied only once (dissertation §6.3). */
@@ -39,7 +39,7 @@ const storeMsMax = 1000;
  * `state.db` in batches, always in one transaction with the applied index, so the two are consistent after a
  * restart.
  */
-export class KeyValueMachine implements StateMachine {
+export class KeyValueStateMachine implements StateMachine {
   readonly #store: KeyValueStore;
   readonly #file: StateFile;
   readonly #snapshots: SnapshotFolder;
@@ -63,7 +63,7 @@ export class KeyValueMachine implements StateMachine {
     reliedOn,
     storesApart = false,
     failpoints = NO_FAILPOINTS,
-  }: KeyValueMachineOptions) {
+  }: KeyValueStateMachineOptions) {
     this.#failpoints = failpoints;
     mkdirSync(folder, { recursive: true });
     this.#store = new KeyValueStore(sessions);

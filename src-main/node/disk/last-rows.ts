@@ -10,7 +10,7 @@ interface LastRow {
  * contains the chain hash of the whole log, so two databases with the same digest have the same term, vote,
  * log and snapshot.
  */
-export class LastRows {
+export class LastRowDigestTracker {
   readonly #bySpace = new Map<string, LastRow | undefined>();
 
   /** True if the key range `from..to` includes the last row of the given table (`space`). */

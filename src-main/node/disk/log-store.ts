@@ -2,22 +2,22 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProtocolId } from '../../consensus/protocols.ts';
-import type { LogIndex, PersistRequest, Row } from '../../consensus/replica.ts';
-import { ROW_SPACES } from '../../consensus/row-spaces.ts';
+import type { LogIndex, PersistRequest, StorageRow } from '../../consensus/replica.ts';
+import { STORAGE_TABLES_BY_PROTOCOL } from '../../consensus/row-spaces.ts';
 import { openDatabase, enableFullSync } from '../../trace/sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
 import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
-import type { Disk, DurableFacts } from '../host/ports.ts';
-import { checkBeforeOpen } from './before-open.ts';
-import { DamagedDiskError, createWriteError, WrongDiskError, replaceRemedy } from './disk-errors.ts';
+import type { Disk, DurableStateSummary } from '../host/ports.ts';
+import { checkDatabaseBeforeOpen } from './before-open.ts';
+import { DamagedDiskError, createWriteError, WrongDiskError, REPLACE_NODE_ADVICE } from './disk-errors.ts';
 import type { DiskFaults } from './disk-faults.ts';
-import { LogDurability } from './durability.ts';
-import { DISK_FACTS_FACTORIES, type DiskFacts } from './disk-facts.ts';
-import { startOfLog } from './raft-facts.ts';
+import { LogSyncManager } from './durability.ts';
+import { DISK_SUMMARY_TRACKER_FACTORIES, type DiskSummaryTracker } from './disk-facts.ts';
+import { getLogStartIndex } from './raft-facts.ts';
 import { isEmptyDisk, createLostDiskError } from './empty-disk.ts';
-import { LastRows } from './last-rows.ts';
-import { assertContiguous, lastRowSql, loadRows, rowChecksum, createTableSql } from './rows.ts';
+import { LastRowDigestTracker } from './last-rows.ts';
+import { assertContiguous, buildLastRowQuery, loadRows, computeRowChecksum, createTableSql } from './rows.ts';
 import { syncFolder } from './sync-folder.ts';
 
 export interface LogStoreOptions {
@@ -69,15 +69,15 @@ const format = { format: 'quorum-lab-log', version: 2 };
 export class LogStore implements Disk {
   readonly file: string;
   /** All rows found when the store was opened, ordered by table and key. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly StorageRow[];
   readonly #database: SqliteDatabase;
-  readonly #durability: LogDurability;
+  readonly #durability: LogSyncManager;
   readonly #failpoints: Failpoints;
   readonly #statements = new Map<string, SpaceStatements>();
   readonly #begin: SqliteStatement;
   readonly #commit: SqliteStatement;
-  readonly #facts: DiskFacts;
-  readonly #lastRows = new LastRows();
+  readonly #facts: DiskSummaryTracker;
+  readonly #lastRows = new LastRowDigestTracker();
   #storageId = '';
 
   /**
@@ -88,18 +88,18 @@ export class LogStore implements Disk {
    */
   constructor(options: LogStoreOptions) {
     const { folder, storageId, protocol, node, mayBeEmpty, anyDisk = false } = options;
-    const spaces = ROW_SPACES[protocol].map(({ name }) => name);
-    this.#facts = DISK_FACTS_FACTORIES[protocol]();
+    const spaces = STORAGE_TABLES_BY_PROTOCOL[protocol].map(({ name }) => name);
+    this.#facts = DISK_SUMMARY_TRACKER_FACTORIES[protocol]();
     this.file = join(folder, 'log.db');
     if (isEmptyDisk(this.file) && !mayBeEmpty && !anyDisk)
       throw createLostDiskError(this.file, node, storageId);
     mkdirSync(folder, { recursive: true });
-    this.#durability = new LogDurability({ ...options, databaseFile: this.file, pageBytes });
+    this.#durability = new LogSyncManager({ ...options, databaseFile: this.file, pageBytes });
     this.#failpoints = options.failpoints ?? NO_FAILPOINTS;
     let database: SqliteDatabase | undefined;
     try {
       const { claim } = this.#durability;
-      const missing = checkBeforeOpen(this.file, pageBytes, claim);
+      const missing = checkDatabaseBeforeOpen(this.file, pageBytes, claim);
       database = withFileNamed(this.file, () => openDatabase(this.file));
       this.#database = database;
       this.rows = withFileNamed(this.file, () => {
@@ -123,7 +123,7 @@ export class LogStore implements Disk {
         put: this.#database.prepare(insertStatement(space, 1)),
         putMany: this.#database.prepare(insertStatement(space, rowsAtOnce)),
         remove: this.#database.prepare(`DELETE FROM ${space} WHERE key BETWEEN ? AND ?`),
-        last: this.#database.prepare(lastRowSql(space)),
+        last: this.#database.prepare(buildLastRowQuery(space)),
       });
     }
   }
@@ -164,7 +164,7 @@ export class LogStore implements Disk {
     return this.#facts.snapshotIndex;
   }
 
-  durable(): DurableFacts {
+  durable(): DurableStateSummary {
     return this.#facts.copy();
   }
 
@@ -200,7 +200,7 @@ export class LogStore implements Disk {
    * Inserts the rows from position `from` in `puts` onwards, as long as they belong to the same table.
    * Returns the position of the first row that was not inserted.
    */
-  #putRun(puts: readonly Row[], from: number): number {
+  #putRun(puts: readonly StorageRow[], from: number): number {
     const space = puts[from]?.space ?? '';
     let end = from + 1;
     while (puts[end]?.space === space) end++;
@@ -214,14 +214,14 @@ export class LogStore implements Disk {
   /**
    * Returns the column values of the rows as a flat list, and updates the record of each table's last row.
    */
-  #columnsOf(puts: readonly Row[], from: number, end: number): (number | string)[] {
+  #columnsOf(puts: readonly StorageRow[], from: number, end: number): (number | string)[] {
     const columns: (number | string)[] = [];
     for (let at = from; at < end; at++) {
       const row = puts[at];
       if (row === undefined) break;
       const { space, key, value } = row;
       const text = JSON.stringify(value);
-      const checksum = rowChecksum(space, key, text);
+      const checksum = computeRowChecksum(space, key, text);
       columns.push(key, text, checksum);
       this.#lastRows.put(space, key, checksum);
     }
@@ -239,8 +239,8 @@ export class LogStore implements Disk {
     this.#database.pragma('wal_checkpoint(RESTART)');
   }
 
-  #load({ protocol, storageId, node, mayBeEmpty, anyDisk = false }: LogStoreOptions): Row[] {
-    const kinds = ROW_SPACES[protocol];
+  #load({ protocol, storageId, node, mayBeEmpty, anyDisk = false }: LogStoreOptions): StorageRow[] {
+    const kinds = STORAGE_TABLES_BY_PROTOCOL[protocol];
     const spaces = kinds.map(({ name }) => name);
     assertIntegrity(this.#database);
     const tables = ['disk', ...spaces].map(createTableSql);
@@ -262,11 +262,11 @@ export class LogStore implements Disk {
       );
     }
     const rows = spaces.map((space) => ({ space, found: loadRows(this.#database, space) }));
-    const start = startOfLog(rows.find(({ space }) => space === 'snapshot')?.found[0]?.value);
+    const start = getLogStartIndex(rows.find(({ space }) => space === 'snapshot')?.found[0]?.value);
     for (const [at, { space, found }] of rows.entries())
       if (kinds[at]?.isContiguous === true) assertContiguous(this.#database, space, found, start + 1);
     for (const space of spaces) {
-      const last = this.#database.prepare(lastRowSql(space)).get();
+      const last = this.#database.prepare(buildLastRowQuery(space)).get();
       this.#lastRows.replace(space, last as { key: number; checksum: number } | undefined);
     }
     return rows.flatMap(({ found }) => found);
@@ -279,7 +279,7 @@ export class LogStore implements Disk {
       for (const table of tables) this.#database.exec(table);
       this.#database
         .prepare('INSERT INTO disk VALUES (0, ?, ?)')
-        .run(identity, rowChecksum('disk', 0, identity));
+        .run(identity, computeRowChecksum('disk', 0, identity));
     })();
     this.#durability.committed(this.#lastRows.digest);
   }
@@ -310,7 +310,7 @@ export class LogStore implements Disk {
  */
 function createRollbackError(file: string, node: string): DamagedDiskError {
   const found = `it is a valid but older copy of what ${node} wrote, so all later writes are missing`;
-  return new DamagedDiskError(file, 'its last rows', found, replaceRemedy);
+  return new DamagedDiskError(file, 'its last rows', found, REPLACE_NODE_ADVICE);
 }
 
 function insertStatement(space: string, rows: number): string {

@@ -9,7 +9,7 @@
  */
 import { existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { committedWalBytes } from './disk-damage.ts';
+import { countCommittedWalBytes } from './disk-damage.ts';
 
 /** The part of a node's disk that is guaranteed to survive a power loss. */
 export interface SyncedDiskState {
@@ -18,7 +18,7 @@ export interface SyncedDiskState {
   /** The contents of the marker file `log.synced` at the last real fsync, in base64. */
   readonly mark: string;
   /**
-   * The contents of the rollback-detection file (see `DiskWitness`) at the last real fsync, in base64. Empty
+   * The contents of the rollback-detection file (see `DiskRollbackDetector`) at the last real fsync, in base64. Empty
    * if it has no digest, and null if the node has no such file.
    */
   readonly witness: string | null;
@@ -30,7 +30,7 @@ interface Note extends SyncedDiskState {
 }
 
 /** The effect of a power loss on the write-ahead log. */
-export interface PowerLoss {
+export interface PowerLossResult {
   /**
    * The length of `log.db-wal` before the power loss. `syncedBytes` is its synced length, and `cutAt` its
    * length after truncation.
@@ -69,14 +69,14 @@ export function clearSyncedState(folder: string): void {
  * another way.
  *
  * @param kept The fraction of unsynced bytes that survive, from 0 to 1.
- * @param witness The path of the node's rollback-detection file (see `DiskWitness`).
+ * @param witness The path of the node's rollback-detection file (see `DiskRollbackDetector`).
  */
-export function applyPowerLoss(folder: string, kept: number, witness?: string): PowerLoss | undefined {
+export function applyPowerLoss(folder: string, kept: number, witness?: string): PowerLossResult | undefined {
   const note = readNote(folder);
   if (note?.lost !== true) return undefined;
   const wal = join(folder, 'log.db-wal');
   const syncedBytes = Math.min(note.walBytes, sizeOf(wal));
-  const bytes = existsSync(wal) ? Math.max(syncedBytes, committedWalBytes(readFileSync(wal))) : 0;
+  const bytes = existsSync(wal) ? Math.max(syncedBytes, countCommittedWalBytes(readFileSync(wal))) : 0;
   const cutAt = syncedBytes + Math.floor(kept * (bytes - syncedBytes));
   if (bytes > 0) truncateSync(wal, cutAt);
   writeFileSync(join(folder, 'log.synced'), Buffer.from(note.mark, 'base64'));

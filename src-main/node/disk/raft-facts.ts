@@ -1,19 +1,19 @@
-import type { LogIndex, NodeId, PersistRequest, Row, Term } from '../../consensus/replica.ts';
-import type { DurableFacts } from '../host/ports.ts';
-import type { DiskFacts } from './disk-facts.ts';
+import type { LogIndex, NodeId, PersistRequest, StorageRow, Term } from '../../consensus/replica.ts';
+import type { DurableStateSummary } from '../host/ports.ts';
+import type { DiskSummaryTracker } from './disk-facts.ts';
 
 /**
  * Tracks the durable state of a disk: the end of the log (`log`), the term and vote (`meta/0`), and the
  * latest snapshot (`snapshot/0`). An empty log ends at the start recorded in the snapshot row.
  */
-export class RaftDiskFacts implements DiskFacts {
+export class RaftDiskSummaryTracker implements DiskSummaryTracker {
   lastIndex: LogIndex = 0;
   term: Term = 0;
   votedFor: NodeId | null = null;
   /** The index of the latest snapshot, or 0 if there is none. */
   snapshotIndex: LogIndex = 0;
 
-  load(rows: readonly Row[]): void {
+  load(rows: readonly StorageRow[]): void {
     for (const row of rows) this.#put(row);
   }
 
@@ -25,11 +25,11 @@ export class RaftDiskFacts implements DiskFacts {
     for (const row of puts) this.#put(row);
   }
 
-  copy(): DurableFacts {
+  copy(): DurableStateSummary {
     return { lastIndex: this.lastIndex, term: this.term, votedFor: this.votedFor };
   }
 
-  #put({ space, key, value }: Row): void {
+  #put({ space, key, value }: StorageRow): void {
     if (space === 'log') this.lastIndex = Math.max(this.lastIndex, key);
     else if (space === 'meta' && key === 0) this.#readMeta(value as { term?: unknown; votedFor?: unknown });
     else if (space === 'snapshot' && key === 0) this.#readSnapshot(value);
@@ -43,7 +43,7 @@ export class RaftDiskFacts implements DiskFacts {
   #readSnapshot(value: unknown): void {
     const { index } = value as { index?: unknown };
     if (typeof index === 'number') this.snapshotIndex = index;
-    this.lastIndex = Math.max(this.lastIndex, startOfLog(value));
+    this.lastIndex = Math.max(this.lastIndex, getLogStartIndex(value));
   }
 }
 
@@ -51,7 +51,7 @@ export class RaftDiskFacts implements DiskFacts {
  * Returns the index just before the first log entry, according to row `snapshot/0`, or 0 if there is no
  * snapshot.
  */
-export function startOfLog(snapshot: unknown): LogIndex {
+export function getLogStartIndex(snapshot: unknown): LogIndex {
   const { start } = (snapshot ?? {}) as { start?: { index?: unknown } };
   return typeof start?.index === 'number' ? start.index : 0;
 }

@@ -3,7 +3,7 @@
  * because SQLite pages have none. Values are JSON, so any SQLite tool can read a node's log.
  */
 import { crc32 } from 'node:zlib';
-import type { Row } from '../../consensus/replica.ts';
+import type { StorageRow } from '../../consensus/replica.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { DamagedDiskError } from './disk-errors.ts';
 
@@ -15,12 +15,12 @@ export function createTableSql(space: string): string {
 }
 
 /** Returns the SQL query for the key and checksum of the last row in a table. */
-export function lastRowSql(space: string): string {
+export function buildLastRowQuery(space: string): string {
   return `SELECT key, checksum FROM ${space} ORDER BY key DESC LIMIT 1`;
 }
 
 /** Returns a CRC32 of the table name, key and value, which detects both moved and altered rows. */
-export function rowChecksum(space: string, key: number, value: string): number {
+export function computeRowChecksum(space: string, key: number, value: string): number {
   return crc32(`${space}/${key}/${value}`);
 }
 
@@ -29,8 +29,8 @@ export function rowChecksum(space: string, key: number, value: string): number {
  *
  * @throws DamagedDiskError that names the row.
  */
-export function loadRows(database: SqliteDatabase, space: string): Row[] {
-  const rows: Row[] = [];
+export function loadRows(database: SqliteDatabase, space: string): StorageRow[] {
+  const rows: StorageRow[] = [];
   const select = database.prepare(`SELECT key, value, checksum FROM ${space} ORDER BY key`);
   for (const found of select.iterate()) {
     const { key, value, checksum } = found as { key: unknown; value: unknown; checksum: unknown };
@@ -38,7 +38,7 @@ export function loadRows(database: SqliteDatabase, space: string): Row[] {
     if (typeof key !== 'number' || typeof value !== 'string') {
       throw new DamagedDiskError(database.name, place, 'it has the wrong column types');
     }
-    if (rowChecksum(space, key, value) !== checksum) {
+    if (computeRowChecksum(space, key, value) !== checksum) {
       throw new DamagedDiskError(database.name, place, 'its checksum does not match its contents');
     }
     rows.push({ space, key, value: JSON.parse(value) as unknown });
@@ -54,7 +54,7 @@ export function loadRows(database: SqliteDatabase, space: string): Row[] {
 export function assertContiguous(
   database: SqliteDatabase,
   space: string,
-  rows: readonly Row[],
+  rows: readonly StorageRow[],
   first: number,
 ): void {
   for (let at = 0; at < rows.length; at++) {

@@ -32,7 +32,7 @@ export const snapshotHeaderBytes = 40;
 export function writeSnapshotFile(file: string, index: LogIndex, parts: readonly Uint8Array[]): number {
   const bytes = parts.reduce((sum, part) => sum + part.length, 0);
   const checksum = parts.reduce((sum, part) => crc32(part, sum), 0);
-  const unfinished = `${file}${unfinishedSuffix}`;
+  const unfinished = `${file}${UNFINISHED_FILE_SUFFIX}`;
   const fd = openSync(unfinished, 'w', 0o644);
   try {
     writeWhole(fd, encodeHead({ index, bytes, checksum }));
@@ -49,7 +49,7 @@ export function writeSnapshotFile(file: string, index: LogIndex, parts: readonly
 }
 
 /** The suffix of a snapshot file that is still being written. */
-export const unfinishedSuffix = '.unfinished';
+export const UNFINISHED_FILE_SUFFIX = '.unfinished';
 
 /**
  * Reads and verifies the image in a snapshot file. If the file is corrupt, returns what is wrong and where.

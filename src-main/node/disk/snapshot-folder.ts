@@ -5,7 +5,7 @@ import { DamagedDiskError, createWriteError } from './disk-errors.ts';
 import {
   readSnapshotFile,
   readSnapshotSlice,
-  unfinishedSuffix,
+  UNFINISHED_FILE_SUFFIX,
   writeSnapshotFile,
   type FileCorruption,
 } from './snapshot-file.ts';
@@ -43,7 +43,7 @@ export class SnapshotFolder {
       const index = Number(namePattern.exec(file)?.[1] ?? NaN);
       if (Number.isSafeInteger(index)) this.#indexes.push(index);
       // A crash interrupted this write, so the snapshot was never reported as saved.
-      else if (file.endsWith(unfinishedSuffix)) rmSync(join(folder, file), { force: true });
+      else if (file.endsWith(UNFINISHED_FILE_SUFFIX)) rmSync(join(folder, file), { force: true });
     }
     this.#indexes.sort((left, right) => left - right);
   }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { StoreImage } from '../../consensus/kv/image.ts';
+import type { StoreSnapshot } from '../../consensus/kv/image.ts';
 import type { SessionRecord } from '../../consensus/kv/sessions.ts';
 import type { LogIndex } from '../../consensus/replica.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
@@ -8,7 +8,7 @@ import type { Failpoints } from '../host/failpoints.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
 import { DamagedDiskError, createWriteError } from './disk-errors.ts';
-import { rowChecksum } from './rows.ts';
+import { computeRowChecksum } from './rows.ts';
 
 const rebuildRemedy =
   'Delete state.db and the other files whose names start with state.db. The node rebuilds them from its snapshot and log when it starts.';
@@ -70,7 +70,7 @@ export class StateFile {
    *
    * @throws DamagedDiskError that names the corrupt row.
    */
-  load(): StoreImage {
+  load(): StoreSnapshot {
     return this.#trusted(() => {
       const [sound] = this.#database.pragma('quick_check(1)') as { quick_check: string }[];
       if (sound?.quick_check !== 'ok')
@@ -93,7 +93,7 @@ export class StateFile {
   }
 
   /** Replaces the entire contents of the file. */
-  replace({ applied, pairs, sessions }: StoreImage): void {
+  replace({ applied, pairs, sessions }: StoreSnapshot): void {
     this.#inTransaction(() => {
       this.#database.exec('DELETE FROM pair; DELETE FROM session');
       this.#write({ applied, pairs, sessions: withNames(sessions) });
@@ -127,12 +127,12 @@ export class StateFile {
   }
 
   #writeApplied(applied: LogIndex): void {
-    this.#setApplied.run(applied, rowChecksum('applied', applied, ''));
+    this.#setApplied.run(applied, computeRowChecksum('applied', applied, ''));
   }
 
   #storeSession({ client, usedAt, forgotten, numbers, results }: SessionRecord): void {
     const body = JSON.stringify([forgotten, numbers, results]);
-    this.#putSession.run(client, usedAt, body, rowChecksum(client, usedAt, body));
+    this.#putSession.run(client, usedAt, body, computeRowChecksum(client, usedAt, body));
   }
 
   #loadPairs(): [string, string][] {
@@ -152,7 +152,7 @@ export class StateFile {
       .iterate()) {
       const row = found as { client: string; used_at: number; body: string; checksum: number };
       const { client, used_at: usedAt, body, checksum } = row;
-      if (rowChecksum(client, usedAt, body) !== checksum)
+      if (computeRowChecksum(client, usedAt, body) !== checksum)
         this.#refuse(`the session of ${JSON.stringify(client)}`, mismatch);
       const [forgotten, numbers, results] = JSON.parse(body) as [
         SessionRecord['forgotten'],
@@ -170,7 +170,11 @@ export class StateFile {
       checksum: number;
     }[];
     const [row] = rows;
-    if (row === undefined || rows.length !== 1 || rowChecksum('applied', row.position, '') !== row.checksum)
+    if (
+      row === undefined ||
+      rows.length !== 1 ||
+      computeRowChecksum('applied', row.position, '') !== row.checksum
+    )
       return this.#refuse('the applied index', mismatch);
     return row.position;
   }
@@ -209,12 +213,12 @@ function prepareFile(database: SqliteDatabase): void {
   database.exec(`
     BEGIN;
     ${tables.join(';\n')};
-    INSERT INTO applied VALUES (0, ${rowChecksum('applied', 0, '')});
+    INSERT INTO applied VALUES (0, ${computeRowChecksum('applied', 0, '')});
     COMMIT;`);
 }
 
 function pairChecksum(key: string, value: string): number {
-  return rowChecksum(key, value.length, value);
+  return computeRowChecksum(key, value.length, value);
 }
 
 function* withNames(sessions: Iterable<SessionRecord>): Iterable<readonly [string, SessionRecord]> {

@@ -13,12 +13,12 @@ import { closeSync, constants, fdatasyncSync, openSync, readSync, writeSync } fr
 import { endianness } from 'node:os';
 import { crc32 } from 'node:zlib';
 
-export interface SyncedClaim {
+export interface WalSyncPosition {
   readonly salt1: number;
   readonly salt2: number;
   /** The number of write-ahead log frames known to be synced. 0 means that nothing is known. */
   readonly frames: number;
-  /** The digest of the rows as of the last synced frame (see `LastRows`). */
+  /** The digest of the rows as of the last synced frame (see `LastRowDigestTracker`). */
   readonly digest: number;
 }
 
@@ -30,7 +30,7 @@ const indexMaxFrame = 16;
 const indexSalt = 32;
 const nativeLittleEndian = endianness() === 'LE';
 
-export class SyncedMark {
+export class WalSyncMarker {
   readonly #mark: number;
   readonly #walIndexFile: string;
   #walIndex: number | undefined;
@@ -44,7 +44,7 @@ export class SyncedMark {
   }
 
   /** Returns the recorded sync position, or undefined if the marker file is missing, torn or damaged. */
-  read(): SyncedClaim | undefined {
+  read(): WalSyncPosition | undefined {
     const bytes = Buffer.alloc(markBytes);
     if (readSync(this.#mark, bytes, 0, markBytes, 0) !== markBytes) return undefined;
     if (bytes.readUInt32LE(0) !== magic || bytes.readUInt32LE(20) !== crc32(bytes.subarray(0, 20)))

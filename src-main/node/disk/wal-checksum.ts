@@ -8,7 +8,7 @@ export interface WalChecksum {
  * Continues the checksum `seed` over `length` bytes (a multiple of 8) at `offset`, in the WAL's own byte
  * order.
  */
-export function walChecksum(
+export function computeWalChecksum(
   view: DataView,
   offset: number,
   length: number,

@@ -8,7 +8,7 @@
  *
  * Source: the SQLite file format, §4 "The Write-Ahead Log".
  */
-import { walChecksum } from './wal-checksum.ts';
+import { computeWalChecksum } from './wal-checksum.ts';
 import type { WalChecksum } from './wal-checksum.ts';
 
 export const walHeaderBytes = 32;
@@ -24,7 +24,7 @@ export interface WalDamage {
   readonly found: string;
 }
 
-export interface WalScan {
+export interface WalScanResult {
   /** The number of frames up to and including the last commit that SQLite will accept. */
   readonly committedFrames: number;
   readonly salt1: number;
@@ -46,7 +46,7 @@ interface WalLayout {
  * Scans a whole `-wal` file. `pageBytes` is the database's page size, which is needed if the log's own header
  * is corrupt.
  */
-export function scanWal(wal: Uint8Array, pageBytes: number): WalScan {
+export function scanWal(wal: Uint8Array, pageBytes: number): WalScanResult {
   const view = new DataView(wal.buffer, wal.byteOffset, wal.byteLength);
   if (wal.byteLength < walHeaderBytes) {
     return { committedFrames: 0, salt1: 0, salt2: 0, tail: wal.byteLength === 0 ? 'clean' : 'torn' };
@@ -67,7 +67,7 @@ function headerFault(view: DataView, pageBytes: number): string | undefined {
   if (view.getUint32(4) !== formatVersion) return `its format version is ${view.getUint32(4)}`;
   if (view.getUint32(8) !== pageBytes)
     return `its page size is ${view.getUint32(8)}, but the database's is ${pageBytes}`;
-  const sum = walChecksum(view, 0, 24, { s0: 0, s1: 0 }, headerIsLittleEndian(view));
+  const sum = computeWalChecksum(view, 0, 24, { s0: 0, s1: 0 }, headerIsLittleEndian(view));
   return sum.s0 === view.getUint32(24) && sum.s1 === view.getUint32(28)
     ? undefined
     : 'its checksum does not match';
@@ -84,7 +84,7 @@ function layoutOf(view: DataView, pageBytes: number, littleEndian: boolean): Wal
   };
 }
 
-function scanFrames(wal: WalLayout): WalScan {
+function scanFrames(wal: WalLayout): WalScanResult {
   const { view, salt1, salt2 } = wal;
   let sum: WalChecksum = { s0: view.getUint32(24), s1: view.getUint32(28) };
   let committedFrames = 0;
@@ -121,8 +121,8 @@ function scanFrames(wal: WalLayout): WalScan {
  * Scans a log with a corrupt header. A later commit with a valid checksum chain proves that the header was
  * once valid.
  */
-function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScan {
-  const nothing: WalScan = { committedFrames: 0, salt1: 0, salt2: 0, tail: 'torn' };
+function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScanResult {
+  const nothing: WalScanResult = { committedFrames: 0, salt1: 0, salt2: 0, tail: 'torn' };
   for (const littleEndian of [true, false]) {
     const wal = layoutOf(view, pageBytes, littleEndian);
     for (let frame = 1; frame <= wal.frames; frame++) {
@@ -172,8 +172,8 @@ function storedSum(wal: WalLayout, frame: number): WalChecksum {
  */
 function frameSum(wal: WalLayout, frame: number, seed: WalChecksum): WalChecksum {
   const at = frameOffset(wal, frame);
-  const head = walChecksum(wal.view, at, 8, seed, wal.littleEndian);
-  return walChecksum(wal.view, at + walFrameHeaderBytes, wal.pageBytes, head, wal.littleEndian);
+  const head = computeWalChecksum(wal.view, at, 8, seed, wal.littleEndian);
+  return computeWalChecksum(wal.view, at + walFrameHeaderBytes, wal.pageBytes, head, wal.littleEndian);
 }
 
 function sumEquals(a: WalChecksum, b: WalChecksum): boolean {

@@ -1,7 +1,7 @@
 import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
 
 /** Implements the `cpu-stall` fault by periodically blocking the process's only thread in a busy loop. */
-export class CpuStalls {
+export class CpuStallInjector {
   #id: string | undefined;
   #timer: NodeJS.Timeout | undefined;
 

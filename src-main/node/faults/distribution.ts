@@ -1,6 +1,6 @@
-/** Samples durations from a `Distribution`. */
-import type { Distribution } from '../../trace/model/faults/fault.ts';
-import { latencyBetweenRegions } from '../../trace/model/faults/regions.ts';
+/** Samples durations from a `DelayDistribution`. */
+import type { DelayDistribution } from '../../trace/model/faults/fault.ts';
+import { getLatencyBetweenRegions } from '../../trace/model/faults/regions.ts';
 
 const PARETO_TIMES_MAX = 100;
 /** The 95th percentile of the standard normal distribution. */
@@ -10,7 +10,7 @@ const Z_95 = 1.645;
  * Maps a standard normal value `z` to the value at the same percentile of the given distribution. The result
  * is in milliseconds and never negative.
  */
-export function quantileAt(distribution: Distribution, z: number): number {
+export function getQuantileForZScore(distribution: DelayDistribution, z: number): number {
   switch (distribution.kind) {
     case 'fixed':
       return distribution.ms;
@@ -23,7 +23,7 @@ export function quantileAt(distribution: Distribution, z: number): number {
       return Math.min(minMs * PARETO_TIMES_MAX, minMs * normalCdf(-z) ** (-1 / shape));
     }
     case 'wan': {
-      const { minMs, meanMs, maxMs } = latencyBetweenRegions(distribution.from, distribution.to);
+      const { minMs, meanMs, maxMs } = getLatencyBetweenRegions(distribution.from, distribution.to);
       return Math.min(maxMs, minMs - (meanMs - minMs) * Math.log(normalCdf(-z)));
     }
   }
@@ -34,10 +34,10 @@ export function quantileAt(distribution: Distribution, z: number): number {
  * not normal, it returns the standard deviation of a normal distribution with the same 5th to 95th percentile
  * range.
  */
-export function spreadMs(distribution: Distribution): number {
+export function estimateStandardDeviationMs(distribution: DelayDistribution): number {
   if (distribution.kind === 'fixed') return 0;
   if (distribution.kind === 'normal') return distribution.deviationMs;
-  return (quantileAt(distribution, Z_95) - quantileAt(distribution, -Z_95)) / (2 * Z_95);
+  return (getQuantileForZScore(distribution, Z_95) - getQuantileForZScore(distribution, -Z_95)) / (2 * Z_95);
 }
 
 /** The standard normal CDF, accurate to 1.5e-7. Source: Abramowitz and Stegun, 26.2.17. */

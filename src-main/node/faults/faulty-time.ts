@@ -13,7 +13,7 @@ interface Strobe {
  * A node's clock reading under the faults `clock-step`, `clock-drift`, `clock-strobe` and `clock-freeze`.
  * When a fault ends, the clock continues at the normal rate from its current reading.
  */
-export class FaultyTime {
+export class ClockWithFaults {
   readonly #read: () => Milliseconds;
   #rate = 1;
   /** The clock's offset from real time, used while the rate is 1. */

@@ -2,28 +2,28 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import { isMessageFault, type InjectedFault } from '../../trace/model/faults/fault.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
-import type { InboundFilter, Envelope } from '../host/ports.ts';
-import type { ReleaseAction, HeldMessageSelector } from '../node-messages.ts';
+import type { InboundFilter, MessageEnvelope } from '../host/ports.ts';
+import type { HeldMessageAction, HeldMessageSelector } from '../node-messages.ts';
 import type { LinkFilterEnvironment } from './link-filter-environment.ts';
-import { LinkFilter, type ActiveLinkFault, type HeldEnvelope } from './link-filter.ts';
+import { LinkFaultFilter, type ActiveLinkFault, type HeldEnvelope } from './link-filter.ts';
 
 /**
  * Applies network faults to a node's incoming messages, with one filter per inbound link. A message on a link
  * without faults passes immediately.
  */
-export class InboundFilters implements InboundFilter {
+export class InboundFaultFilters implements InboundFilter {
   readonly #to: NodeId;
   readonly #world: LinkFilterEnvironment;
-  readonly #doors = new Map<NodeId, LinkFilter>();
+  readonly #doors = new Map<NodeId, LinkFaultFilter>();
   /** The filters that have active faults or queued messages. Other links bypass their filter. */
-  readonly #active = new Map<NodeId, LinkFilter>();
+  readonly #active = new Map<NodeId, LinkFaultFilter>();
 
   constructor(to: NodeId, world: LinkFilterEnvironment) {
     this.#to = to;
     this.#world = world;
   }
 
-  admit(envelope: Envelope, deliver: (envelope: Envelope) => void): void {
+  admit(envelope: MessageEnvelope, deliver: (envelope: MessageEnvelope) => void): void {
     const { from } = envelope.message;
     const door = this.#active.size === 0 ? undefined : this.#active.get(from);
     if (door === undefined) {
@@ -48,7 +48,7 @@ export class InboundFilters implements InboundFilter {
       }
     }
     for (const from of byFrom.keys())
-      if (!this.#doors.has(from)) this.#doors.set(from, new LinkFilter(from, this.#to, this.#world));
+      if (!this.#doors.has(from)) this.#doors.set(from, new LinkFaultFilter(from, this.#to, this.#world));
     for (const [from, door] of this.#doors) {
       door.set(byFrom.get(from) ?? []);
       if (door.idle) this.#active.delete(from);
@@ -57,7 +57,7 @@ export class InboundFilters implements InboundFilter {
   }
 
   /** Delivers or drops messages that a fault is holding back, and returns their number. */
-  release(which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
+  release(which: HeldMessageSelector, how: HeldMessageAction, cause?: EventId): number {
     let released = 0;
     for (const held of this.#chosen(which))
       for (const door of this.#doors.values()) if (door.release(held, how, cause)) released++;

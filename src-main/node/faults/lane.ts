@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultOf } from '../../trace/model/faults/fault.ts';
 import { SmoothRandomDelay } from './smooth-random-delay.ts';
 
-export interface LinkLane {
+export interface LinkQueue {
   /** The message types that pass through this queue, or undefined for all types. */
   readonly messages: readonly string[] | undefined;
   /** The time at which the most recently queued message leaves this queue. */
@@ -13,7 +13,7 @@ export interface LinkLane {
 }
 
 /** Limits a link's bandwidth in bytes per second. Excess messages queue behind earlier ones. */
-export class RateLane implements LinkLane {
+export class RateLimitQueue implements LinkQueue {
   readonly messages = undefined;
   readonly #nsPerByte: number;
   #lastNs: Nanoseconds = 0;
@@ -32,7 +32,7 @@ export class RateLane implements LinkLane {
   }
 }
 
-export class DelayLane implements LinkLane {
+export class DelayQueue implements LinkQueue {
   readonly messages: readonly string[] | undefined;
   readonly #course: SmoothRandomDelay;
   #lastNs: Nanoseconds = 0;
@@ -56,11 +56,11 @@ export class DelayLane implements LinkLane {
  * Replaces a delay queue after its fault has ended. It adds no delay, but keeps new messages from overtaking
  * those that are still delayed.
  */
-export class DrainingLane implements LinkLane {
+export class DrainingDelayQueue implements LinkQueue {
   readonly messages: readonly string[] | undefined;
   readonly lastNs: Nanoseconds;
 
-  constructor({ messages, lastNs }: LinkLane) {
+  constructor({ messages, lastNs }: LinkQueue) {
     this.messages = messages;
     this.lastNs = lastNs;
   }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, FaultId, MessageId, Nanoseconds } from '../../trace/model/events.ts';
 import type { MessageFault, FaultOf } from '../../trace/model/faults/fault.ts';
-import type { Envelope } from '../host/ports.ts';
-import type { ReleaseAction } from '../node-messages.ts';
+import type { MessageEnvelope } from '../host/ports.ts';
+import type { HeldMessageAction } from '../node-messages.ts';
 import type { LinkFilterEnvironment } from './link-filter-environment.ts';
-import { DelayLane, DrainingLane, RateLane, type LinkLane } from './lane.ts';
+import { DelayQueue, DrainingDelayQueue, RateLimitQueue, type LinkQueue } from './lane.ts';
 
 /** An active link fault and the id under which it is recorded. */
 export interface ActiveLinkFault {
@@ -13,11 +13,11 @@ export interface ActiveLinkFault {
 }
 
 type Acting<T extends MessageFault['type']> = { readonly id: FaultId; readonly fault: FaultOf<T> };
-type Deliver = (envelope: Envelope) => void;
+type Deliver = (envelope: MessageEnvelope) => void;
 
 /** A copy of a message that has arrived and is waiting. */
 interface WaitingMessage {
-  readonly envelope: Envelope;
+  readonly envelope: MessageEnvelope;
   readonly deliver: Deliver;
 }
 
@@ -50,7 +50,7 @@ export interface HeldEnvelope extends WaitingMessage {
  * loopback latency. The message waits in the receiving process, so it can still be delivered after its sender
  * has died.
  */
-export class LinkFilter {
+export class LinkFaultFilter {
   readonly #link: string;
   readonly #world: LinkFilterEnvironment;
   readonly #streams = new Map<string, () => number>();
@@ -62,8 +62,8 @@ export class LinkFilter {
   #reorders: readonly Acting<'reorder'>[] = [];
   #clogs: readonly Acting<'clog'>[] = [];
   #holds: readonly Acting<'hold'>[] = [];
-  readonly #lanes = new Map<FaultId, LinkLane>();
-  #draining: LinkLane[] = [];
+  readonly #lanes = new Map<FaultId, LinkQueue>();
+  #draining: LinkQueue[] = [];
   /** The number of messages, including duplicates, that are currently being delayed. */
   #inFlight = 0;
   /** The messages queued by each rate limit. They are released when the limit ends. */
@@ -108,7 +108,7 @@ export class LinkFilter {
     this.#openLanes();
   }
 
-  admit(envelope: Envelope, deliver: Deliver): void {
+  admit(envelope: MessageEnvelope, deliver: Deliver): void {
     if (this.#dropIfFaulted(envelope)) return;
     for (const { fault } of this.#replays) {
       if (!appliesTo(fault, envelope) || !this.#chance('replay', fault.share)) continue;
@@ -125,7 +125,7 @@ export class LinkFilter {
   /** Releases a held message. Returns false if this filter does not hold it. */
   release(
     held: HeldEnvelope,
-    how: ReleaseAction,
+    how: HeldMessageAction,
     cause: EventId | undefined,
     whyDropped = `dropped manually while held (${held.fault})`,
   ): boolean {
@@ -138,22 +138,22 @@ export class LinkFilter {
     return true;
   }
 
-  #dropIfFaulted(envelope: Envelope): boolean {
+  #dropIfFaulted(envelope: MessageEnvelope): boolean {
     const [partition] = this.#partitions;
     if (partition !== undefined) {
-      this.#drop(envelope, dropReason(partition));
+      this.#drop(envelope, formatDropReason(partition));
       return true;
     }
     for (const loss of this.#losses) {
       if (!appliesTo(loss.fault, envelope) || !this.#chance('loss', loss.fault.share)) continue;
-      this.#drop(envelope, dropReason(loss));
+      this.#drop(envelope, formatDropReason(loss));
       return true;
     }
     return false;
   }
 
   /** Records and queues an extra copy of a message. */
-  #copy(envelope: Envelope, deliver: Deliver, cameNs: Nanoseconds): void {
+  #copy(envelope: MessageEnvelope, deliver: Deliver, cameNs: Nanoseconds): void {
     const { from, type } = envelope.message;
     this.#world.record({ kind: 'arrive', message: messageId(envelope), from, type });
     this.#queue(envelope, deliver, cameNs);
@@ -163,7 +163,7 @@ export class LinkFilter {
    * Queues a copy of a message. `cameNs` is when it was sent, so time already spent in transit counts towards
    * its delay.
    */
-  #queue(envelope: Envelope, deliver: Deliver, cameNs: Nanoseconds): void {
+  #queue(envelope: MessageEnvelope, deliver: Deliver, cameNs: Nanoseconds): void {
     const nowNs = this.#world.nowNs();
     let leavesNs = cameNs;
     let inOrder = false;
@@ -207,10 +207,10 @@ export class LinkFilter {
     this.#pass(slowed.envelope, slowed.deliver);
   }
 
-  #pass(envelope: Envelope, deliver: Deliver): void {
+  #pass(envelope: MessageEnvelope, deliver: Deliver): void {
     const [partition] = this.#partitions;
     if (partition !== undefined) {
-      this.#drop(envelope, dropReason(partition));
+      this.#drop(envelope, formatDropReason(partition));
       return;
     }
     for (const { id, fault } of this.#clogs) {
@@ -228,7 +228,7 @@ export class LinkFilter {
     deliver(envelope);
   }
 
-  #hold(envelope: Envelope, deliver: Deliver, fault: FaultId): void {
+  #hold(envelope: MessageEnvelope, deliver: Deliver, fault: FaultId): void {
     const { from, type, term } = envelope.message;
     const id = messageId(envelope);
     this.#held.push({ id, fault, envelope, deliver, sinceNs: this.#world.nowNs() });
@@ -240,7 +240,7 @@ export class LinkFilter {
     const slowed = this.#slowed.get(id);
     this.#lanes.delete(id);
     this.#slowed.delete(id);
-    if (lane !== undefined && slowed === undefined) this.#draining.push(new DrainingLane(lane));
+    if (lane !== undefined && slowed === undefined) this.#draining.push(new DrainingDelayQueue(lane));
     for (const one of slowed ?? []) this.#leaveLane(one);
     const clogged = this.#clogged.get(id) ?? [];
     this.#clogged.delete(id);
@@ -248,7 +248,7 @@ export class LinkFilter {
     const [partition] = this.#partitions;
     for (const held of this.#held.filter(({ fault }) => fault === id))
       if (partition === undefined) this.release(held, 'deliver', undefined);
-      else this.release(held, 'drop', undefined, dropReason(partition));
+      else this.release(held, 'drop', undefined, formatDropReason(partition));
   }
 
   /**
@@ -260,11 +260,11 @@ export class LinkFilter {
     this.#draining = this.#draining.filter(({ lastNs }) => lastNs > nowNs);
     for (const { id, fault } of this.#of('rate'))
       if (!this.#lanes.has(id)) {
-        this.#lanes.set(id, new RateLane(fault));
+        this.#lanes.set(id, new RateLimitQueue(fault));
         this.#slowed.set(id, []);
       }
     const delays = this.#of('delay').map(({ id, fault }) => {
-      const lane = this.#lanes.get(id) ?? new DelayLane(fault, this.#stream('delay'));
+      const lane = this.#lanes.get(id) ?? new DelayQueue(fault, this.#stream('delay'));
       this.#lanes.delete(id);
       return [id, lane] as const;
     });
@@ -277,7 +277,7 @@ export class LinkFilter {
     return this.#faults.filter((acting): acting is Acting<T> => acting.fault.type === type);
   }
 
-  #drop(envelope: Envelope, reason: string): void {
+  #drop(envelope: MessageEnvelope, reason: string): void {
     const id = messageId(envelope);
     this.#world.record({ kind: 'drop', message: id, reason }, id);
   }
@@ -302,13 +302,13 @@ export class LinkFilter {
 
 function appliesTo(
   { messages }: { readonly messages?: readonly string[] | undefined },
-  { message }: Envelope,
+  { message }: MessageEnvelope,
 ): boolean {
   return messages === undefined || messages.includes(message.type);
 }
 
 /** Returns the reason to record for a message that this fault drops. */
-export function dropReason({
+export function formatDropReason({
   id,
   fault,
 }: {
@@ -318,6 +318,6 @@ export function dropReason({
   return `${fault.type} (${id})`;
 }
 
-function messageId({ incarnation, seq, message }: Envelope): MessageId {
+function messageId({ incarnation, seq, message }: MessageEnvelope): MessageId {
   return `${message.from}/${incarnation}/${seq}`;
 }

@@ -2,17 +2,17 @@
  * The crash points of a Paxos node. A promise takes the place of a vote, and an acceptance takes the place of
  * an append.
  */
-import { proposerOf } from '../../consensus/paxos/ballots.ts';
-import type { Message, Row, Term } from '../../consensus/replica.ts';
+import { getBallotProposer } from '../../consensus/paxos/ballots.ts';
+import type { Message, StorageRow, Term } from '../../consensus/replica.ts';
 import type { CrashPointMatchers, CrashPointContext } from './crash-points.ts';
 import {
-  isCandidacyRow,
-  isEntryRow,
+  isSelfVoteRow,
+  isLogEntryRow,
   isReceivedSnapshotRow,
   isOwnSnapshotRow,
   isVoteRow,
-  matchMessage,
-  matchRows,
+  createMessageMatcher,
+  createRowMatcher,
 } from './crash-point-predicates.ts';
 
 /**
@@ -21,20 +21,20 @@ import {
  */
 export const PAXOS_CRASH_POINTS: CrashPointMatchers = {
   receive: { at: 'deliver' },
-  'vote-before-write': { at: 'write-begin', is: matchRows(isVoteRow) },
-  'vote-in-write': { at: 'write-open', is: matchRows(isVoteRow) },
-  'vote-after-write': { at: 'write-durable', is: matchRows(isVoteRow) },
-  'vote-before-reply': { at: 'send', is: matchMessage(isOfType('Promise')) },
-  'vote-after-reply': { at: 'sent', is: matchMessage(isOfType('Promise')) },
-  'candidacy-before-write': { at: 'write-begin', is: matchRows(isCandidacyRow) },
-  'candidacy-after-write': { at: 'write-durable', is: matchRows(isCandidacyRow) },
-  'append-before-write': { at: 'write-begin', is: matchRows(isEntryRow) },
-  'append-in-write': { at: 'write-open', is: matchRows(isEntryRow) },
-  'append-after-write': { at: 'write-durable', is: matchRows(isEntryRow) },
-  'append-before-reply': { at: 'send', is: matchMessage(isOfType('Accepted')) },
-  'append-after-reply': { at: 'sent', is: matchMessage(isOfType('Accepted')) },
-  'replicate-before-send': { at: 'send', is: matchMessage(isOfType('Accept')) },
-  'replicate-after-send': { at: 'sent', is: matchMessage(isOfType('Accept')) },
+  'vote-before-write': { at: 'write-begin', is: createRowMatcher(isVoteRow) },
+  'vote-in-write': { at: 'write-open', is: createRowMatcher(isVoteRow) },
+  'vote-after-write': { at: 'write-durable', is: createRowMatcher(isVoteRow) },
+  'vote-before-reply': { at: 'send', is: createMessageMatcher(isOfType('Promise')) },
+  'vote-after-reply': { at: 'sent', is: createMessageMatcher(isOfType('Promise')) },
+  'candidacy-before-write': { at: 'write-begin', is: createRowMatcher(isSelfVoteRow) },
+  'candidacy-after-write': { at: 'write-durable', is: createRowMatcher(isSelfVoteRow) },
+  'append-before-write': { at: 'write-begin', is: createRowMatcher(isLogEntryRow) },
+  'append-in-write': { at: 'write-open', is: createRowMatcher(isLogEntryRow) },
+  'append-after-write': { at: 'write-durable', is: createRowMatcher(isLogEntryRow) },
+  'append-before-reply': { at: 'send', is: createMessageMatcher(isOfType('Accepted')) },
+  'append-after-reply': { at: 'sent', is: createMessageMatcher(isOfType('Accepted')) },
+  'replicate-before-send': { at: 'send', is: createMessageMatcher(isOfType('Accept')) },
+  'replicate-after-send': { at: 'sent', is: createMessageMatcher(isOfType('Accept')) },
   'commit-before-apply': { at: 'apply' },
   'apply-in-write': { at: 'store-open' },
   'apply-after-write': { at: 'store-done' },
@@ -42,12 +42,12 @@ export const PAXOS_CRASH_POINTS: CrashPointMatchers = {
   'answer-after-send': { at: 'answered' },
   'snapshot-before-save': { at: 'save' },
   'snapshot-after-save': { at: 'saved' },
-  'compact-before-write': { at: 'write-begin', is: matchRows(isOwnSnapshotRow) },
-  'compact-in-write': { at: 'write-open', is: matchRows(isOwnSnapshotRow) },
-  'compact-after-write': { at: 'write-durable', is: matchRows(isOwnSnapshotRow) },
+  'compact-before-write': { at: 'write-begin', is: createRowMatcher(isOwnSnapshotRow) },
+  'compact-in-write': { at: 'write-open', is: createRowMatcher(isOwnSnapshotRow) },
+  'compact-after-write': { at: 'write-durable', is: createRowMatcher(isOwnSnapshotRow) },
   'install-before-keep': { at: 'keep' },
   'install-after-keep': { at: 'kept' },
-  'install-after-write': { at: 'write-durable', is: matchRows(isReceivedSnapshotRow) },
+  'install-after-write': { at: 'write-durable', is: createRowMatcher(isReceivedSnapshotRow) },
   'restore-before': { at: 'restore' },
   'restore-after': { at: 'restored' },
 };
@@ -58,19 +58,19 @@ export const PAXOS_CRASH_POINTS: CrashPointMatchers = {
  */
 export const BASIC_PAXOS_CRASH_POINTS: CrashPointMatchers = {
   ...PAXOS_CRASH_POINTS,
-  'vote-before-write': { at: 'write-begin', is: matchRows(isPromiseToOther) },
-  'vote-in-write': { at: 'write-open', is: matchRows(isPromiseToOther) },
-  'vote-after-write': { at: 'write-durable', is: matchRows(isPromiseToOther) },
-  'candidacy-before-write': { at: 'write-begin', is: matchRows(isOwnBallot) },
-  'candidacy-after-write': { at: 'write-durable', is: matchRows(isOwnBallot) },
+  'vote-before-write': { at: 'write-begin', is: createRowMatcher(isPromiseToOther) },
+  'vote-in-write': { at: 'write-open', is: createRowMatcher(isPromiseToOther) },
+  'vote-after-write': { at: 'write-durable', is: createRowMatcher(isPromiseToOther) },
+  'candidacy-before-write': { at: 'write-begin', is: createRowMatcher(isOwnBallot) },
+  'candidacy-after-write': { at: 'write-durable', is: createRowMatcher(isOwnBallot) },
 };
 
-function isPromiseToOther(row: Row, context: CrashPointContext): boolean {
+function isPromiseToOther(row: StorageRow, context: CrashPointContext): boolean {
   return row.space === 'promise' && !isOwnBallot(row, context);
 }
 
-function isOwnBallot({ space, value }: Row, { self }: CrashPointContext): boolean {
-  return space === 'promise' && proposerOf((value as { readonly ballot: Term }).ballot) === self;
+function isOwnBallot({ space, value }: StorageRow, { self }: CrashPointContext): boolean {
+  return space === 'promise' && getBallotProposer((value as { readonly ballot: Term }).ballot) === self;
 }
 
 function isOfType(wanted: string): (message: Message) => boolean {

@@ -1,37 +1,37 @@
 /** The crash points of a Raft node, identified by the rows that it writes and the messages that it sends. */
-import type { LogIndex, Message, PersistRequest, Row } from '../../consensus/replica.ts';
+import type { LogIndex, Message, PersistRequest, StorageRow } from '../../consensus/replica.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
 import type { CrashPointMatcher } from './crash-points.ts';
 import {
-  isCandidacyRow,
-  isEntryRow,
+  isSelfVoteRow,
+  isLogEntryRow,
   isReceivedSnapshotRow,
   isSnapshotRow,
   isOwnSnapshotRow,
   isVoteRow,
-  matchMessage,
-  matchPersists,
-  matchRows,
+  createMessageMatcher,
+  createDiskWriteMatcher,
+  createRowMatcher,
 } from './crash-point-predicates.ts';
 
 export const RAFT_CRASH_POINTS: Readonly<Record<FailpointName, CrashPointMatcher>> = {
   receive: { at: 'deliver' },
-  'vote-before-write': { at: 'write-begin', is: matchRows(isVoteRow) },
-  'vote-in-write': { at: 'write-open', is: matchRows(isVoteRow) },
-  'vote-after-write': { at: 'write-durable', is: matchRows(isVoteRow) },
-  'vote-before-reply': { at: 'send', is: matchMessage(isGrant) },
-  'vote-after-reply': { at: 'sent', is: matchMessage(isGrant) },
-  'candidacy-before-write': { at: 'write-begin', is: matchRows(isCandidacyRow) },
-  'candidacy-after-write': { at: 'write-durable', is: matchRows(isCandidacyRow) },
-  'append-before-write': { at: 'write-begin', is: matchRows(isEntryRow) },
-  'append-in-write': { at: 'write-open', is: matchRows(isEntryRow) },
-  'append-after-write': { at: 'write-durable', is: matchRows(isEntryRow) },
-  'append-before-reply': { at: 'send', is: matchMessage(isAcknowledgement) },
-  'append-after-reply': { at: 'sent', is: matchMessage(isAcknowledgement) },
-  'truncate-before-write': { at: 'write-begin', is: matchPersists(truncates) },
-  'truncate-after-write': { at: 'write-durable', is: matchPersists(truncates) },
-  'replicate-before-send': { at: 'send', is: matchMessage(carriesEntries) },
-  'replicate-after-send': { at: 'sent', is: matchMessage(carriesEntries) },
+  'vote-before-write': { at: 'write-begin', is: createRowMatcher(isVoteRow) },
+  'vote-in-write': { at: 'write-open', is: createRowMatcher(isVoteRow) },
+  'vote-after-write': { at: 'write-durable', is: createRowMatcher(isVoteRow) },
+  'vote-before-reply': { at: 'send', is: createMessageMatcher(isGrant) },
+  'vote-after-reply': { at: 'sent', is: createMessageMatcher(isGrant) },
+  'candidacy-before-write': { at: 'write-begin', is: createRowMatcher(isSelfVoteRow) },
+  'candidacy-after-write': { at: 'write-durable', is: createRowMatcher(isSelfVoteRow) },
+  'append-before-write': { at: 'write-begin', is: createRowMatcher(isLogEntryRow) },
+  'append-in-write': { at: 'write-open', is: createRowMatcher(isLogEntryRow) },
+  'append-after-write': { at: 'write-durable', is: createRowMatcher(isLogEntryRow) },
+  'append-before-reply': { at: 'send', is: createMessageMatcher(isAcknowledgement) },
+  'append-after-reply': { at: 'sent', is: createMessageMatcher(isAcknowledgement) },
+  'truncate-before-write': { at: 'write-begin', is: createDiskWriteMatcher(truncates) },
+  'truncate-after-write': { at: 'write-durable', is: createDiskWriteMatcher(truncates) },
+  'replicate-before-send': { at: 'send', is: createMessageMatcher(carriesEntries) },
+  'replicate-after-send': { at: 'sent', is: createMessageMatcher(carriesEntries) },
   'commit-before-apply': { at: 'apply' },
   'apply-in-write': { at: 'store-open' },
   'apply-after-write': { at: 'store-done' },
@@ -39,19 +39,19 @@ export const RAFT_CRASH_POINTS: Readonly<Record<FailpointName, CrashPointMatcher
   'answer-after-send': { at: 'answered' },
   'snapshot-before-save': { at: 'save' },
   'snapshot-after-save': { at: 'saved' },
-  'compact-before-write': { at: 'write-begin', is: matchRows(isOwnSnapshotRow) },
-  'compact-in-write': { at: 'write-open', is: matchRows(isOwnSnapshotRow) },
-  'compact-after-write': { at: 'write-durable', is: matchRows(isOwnSnapshotRow) },
+  'compact-before-write': { at: 'write-begin', is: createRowMatcher(isOwnSnapshotRow) },
+  'compact-in-write': { at: 'write-open', is: createRowMatcher(isOwnSnapshotRow) },
+  'compact-after-write': { at: 'write-durable', is: createRowMatcher(isOwnSnapshotRow) },
   'install-before-keep': { at: 'keep' },
   'install-after-keep': { at: 'kept' },
-  'install-after-write': { at: 'write-durable', is: matchRows(isReceivedSnapshotRow) },
+  'install-after-write': { at: 'write-durable', is: createRowMatcher(isReceivedSnapshotRow) },
   'restore-before': { at: 'restore' },
   'restore-after': { at: 'restored' },
-  'configuration-before-write': { at: 'write-begin', is: matchRows(isConfiguration) },
-  'configuration-after-write': { at: 'write-durable', is: matchRows(isConfiguration) },
+  'configuration-before-write': { at: 'write-begin', is: createRowMatcher(isConfiguration) },
+  'configuration-after-write': { at: 'write-durable', is: createRowMatcher(isConfiguration) },
 };
 
-function isConfiguration({ space, value }: Row): boolean {
+function isConfiguration({ space, value }: StorageRow): boolean {
   return space === 'log' && (value as { readonly kind?: unknown }).kind === 'configuration';
 }
 

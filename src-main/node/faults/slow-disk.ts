@@ -1,7 +1,7 @@
 import type { PersistRequest } from '../../consensus/replica.ts';
 import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
-import type { Disk, DurableFacts } from '../host/ports.ts';
-import { quantileAt, sampleStandardNormal } from './distribution.ts';
+import type { Disk, DurableStateSummary } from '../host/ports.ts';
+import { getQuantileForZScore, sampleStandardNormal } from './distribution.ts';
 
 /**
  * Delays disk writes (the `slow-disk` fault). A write starts only after its delay, so it is lost if the node
@@ -30,11 +30,11 @@ export class SlowDisk implements Disk {
       this.#disk.write(batch, done);
       return;
     }
-    const ms = quantileAt(this.#fault.write, sampleStandardNormal(this.#random));
+    const ms = getQuantileForZScore(this.#fault.write, sampleStandardNormal(this.#random));
     this.#waiting = setTimeout(() => this.#disk.write(batch, done), ms);
   }
 
-  durable(): DurableFacts {
+  durable(): DurableStateSummary {
     return this.#disk.durable();
   }
 

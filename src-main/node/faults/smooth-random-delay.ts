@@ -1,5 +1,5 @@
-import type { Distribution } from '../../trace/model/faults/fault.ts';
-import { quantileAt, spreadMs, sampleStandardNormal } from './distribution.ts';
+import type { DelayDistribution } from '../../trace/model/faults/fault.ts';
+import { getQuantileForZScore, estimateStandardDeviationMs, sampleStandardNormal } from './distribution.ts';
 
 /**
  * The time between random samples of the delay, as a multiple of the distribution's standard deviation. See
@@ -18,27 +18,30 @@ const INTERVAL_IN_SPREADS = 5;
  * would overtake another, and that message waits.
  */
 export class SmoothRandomDelay {
-  readonly #distribution: Distribution;
+  readonly #distribution: DelayDistribution;
   readonly #random: () => number;
   readonly #intervalMs: number;
   #interval = -1;
   #from = 0;
   #to = 0;
 
-  constructor(distribution: Distribution, random: () => number) {
+  constructor(distribution: DelayDistribution, random: () => number) {
     this.#distribution = distribution;
     this.#random = random;
-    this.#intervalMs = INTERVAL_IN_SPREADS * spreadMs(distribution);
+    this.#intervalMs = INTERVAL_IN_SPREADS * estimateStandardDeviationMs(distribution);
   }
 
   /** Returns the delay for a message that arrives at `atMs`. Calls must be in time order. */
   delayMs(atMs: number): number {
-    if (this.#intervalMs === 0) return quantileAt(this.#distribution, 0);
+    if (this.#intervalMs === 0) return getQuantileForZScore(this.#distribution, 0);
     const position = atMs / this.#intervalMs;
     const interval = Math.floor(position);
     if (interval !== this.#interval) this.#enter(interval);
     const angle = (position - interval) * (Math.PI / 2);
-    return quantileAt(this.#distribution, Math.cos(angle) * this.#from + Math.sin(angle) * this.#to);
+    return getQuantileForZScore(
+      this.#distribution,
+      Math.cos(angle) * this.#from + Math.sin(angle) * this.#to,
+    );
   }
 
   #enter(interval: number): void {

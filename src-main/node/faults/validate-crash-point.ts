@@ -1,6 +1,6 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
-import { protocolName } from '../../trace/model/protocols.ts';
+import { getProtocolName } from '../../trace/model/protocols.ts';
 import { listCrashPoints } from './crash-points.ts';
 
 /**
@@ -10,5 +10,5 @@ import { listCrashPoints } from './crash-points.ts';
 export function validateCrashPoint(protocol: ProtocolId, fault: object | undefined): string | undefined {
   const { point } = (fault ?? {}) as { readonly point?: FailpointName | undefined };
   if (point === undefined || listCrashPoints(protocol).includes(point)) return undefined;
-  return `a ${protocolName(protocol)} node never reaches the crash point ${point}`;
+  return `a ${getProtocolName(protocol)} node never reaches the crash point ${point}`;
 }

@@ -23,7 +23,7 @@ interface ActingTransportFault {
  * Applies the faults that affect inbound connections and their bytes: `corrupt`, `reset`, `half-open`,
  * `slice` and `slow-close`.
  */
-export class WireFaults {
+export class ConnectionFaultInjector {
   readonly #to: NodeId;
   readonly #wire: InboundConnections;
   readonly #world: Omit<LinkFilterEnvironment, 'record'>;

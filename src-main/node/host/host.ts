@@ -1,8 +1,8 @@
 import type {
   ChainHash,
-  Effects,
+  ReplicaEffects,
   Entry,
-  Input,
+  ReplicaInput,
   LogIndex,
   StateMachineResponse,
   Milliseconds,
@@ -10,43 +10,43 @@ import type {
   Proposal,
   ReadRequest,
   Replica,
-  Transition,
+  ReplicaTransition,
 } from '../../consensus/replica.ts';
-import { eventId } from '../../trace/model/events.ts';
+import { formatEventId } from '../../trace/model/events.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import { NO_FAILPOINTS } from './failpoints.ts';
 import type { Failpoints } from './failpoints.ts';
-import { executeMachineRequest } from './machine-requests.ts';
+import { executeStateMachineRequest } from './machine-requests.ts';
 import { Outbox } from './outbox.ts';
 import { PASS_THROUGH_FILTER } from './ports.ts';
 import type {
   Clock,
   Disk,
   InboundFilter,
-  Envelope,
+  MessageEnvelope,
   StateMachine,
   Network,
   PackedMessage,
-  Recorder,
-  Request,
+  TraceEventRecorder,
+  IncomingClientRequest,
 } from './ports.ts';
 import { WaitingClients } from './waiting-clients.ts';
 import { WaitingReads } from './waiting-reads.ts';
 import { WriteQueue } from './write-queue.ts';
 import type { WriteBatch } from './write-queue.ts';
 
-export interface HostOptions<P extends PackedMessage> {
+export interface ReplicaRunnerOptions<P extends PackedMessage> {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly disk: Disk;
   readonly network: Network<P>;
-  readonly recorder: Recorder;
+  readonly recorder: TraceEventRecorder;
   readonly machine: StateMachine;
   readonly door?: InboundFilter;
   readonly failpoints?: Failpoints;
 }
 
-type TimerTransition = Extract<Transition, { kind: 'timer' }>;
+type TimerTransition = Extract<ReplicaTransition, { kind: 'timer' }>;
 
 interface OperatorCommand {
   readonly command: OperatorInput;
@@ -62,11 +62,11 @@ interface OperatorCommand {
  * applies committed entries and replies to clients. All output goes through the `Outbox`, which first records
  * it in the trace.
  */
-export class Host<P extends PackedMessage = PackedMessage> {
+export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
   readonly #replica: Replica;
   readonly #clock: Clock;
   readonly #disk: Disk;
-  readonly #recorder: Recorder;
+  readonly #recorder: TraceEventRecorder;
   readonly #machine: StateMachine;
   readonly #door: InboundFilter;
   readonly #failpoints: Failpoints;
@@ -75,8 +75,8 @@ export class Host<P extends PackedMessage = PackedMessage> {
   readonly #reads: WaitingReads<P>;
   readonly #writes = new WriteQueue();
 
-  #arrived: Envelope[] = [];
-  #requests: Request[] = [];
+  #arrived: MessageEnvelope[] = [];
+  #requests: IncomingClientRequest[] = [];
   #operators: OperatorCommand[] = [];
 
   #step = 0;
@@ -85,7 +85,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
   #armedTimer = 'election';
   #armedBy: EventId | undefined;
 
-  constructor(parts: HostOptions<P>) {
+  constructor(parts: ReplicaRunnerOptions<P>) {
     this.#replica = parts.replica;
     this.#clock = parts.clock;
     this.#disk = parts.disk;
@@ -115,13 +115,13 @@ export class Host<P extends PackedMessage = PackedMessage> {
   }
 
   /** Handles a message from a peer. The inbound fault filter decides when it is delivered. */
-  arrive(envelope: Envelope): void {
+  arrive(envelope: MessageEnvelope): void {
     const { from, type } = envelope.message;
     this.#recorder.record({ kind: 'arrive', message: messageId(envelope), from, type }, 0);
     this.#door.admit(envelope, this.#deliver);
   }
 
-  request(request: Request): void {
+  request(request: IncomingClientRequest): void {
     this.#requests.push(request);
     this.#clock.soon();
   }
@@ -144,7 +144,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
     this.#clock.alarm(this.#replica.deadline);
   }
 
-  readonly #deliver = (envelope: Envelope): void => {
+  readonly #deliver = (envelope: MessageEnvelope): void => {
     this.#arrived.push(envelope);
     this.#clock.soon();
   };
@@ -160,7 +160,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
       const step = ++this.#step;
       const head = this.#recorder.record({ kind: 'deliver', message: id, from, type, term }, step, id);
       if (this.#failpoints.armed) this.#failpoints.pass({ at: 'deliver', message });
-      this.#feed({ kind: 'receive', message }, step, eventId(head));
+      this.#feed({ kind: 'receive', message }, step, formatEventId(head));
     }
   }
 
@@ -182,12 +182,12 @@ export class Host<P extends PackedMessage = PackedMessage> {
           : ({ kind: 'request', operation, read } as const);
       const head = this.#recorder.record(payload, step, cause);
       if (read === 'log') {
-        proposed ??= eventId(head);
+        proposed ??= formatEventId(head);
         this.#clients.add(request);
         proposals.push({ id: operation, data });
-      } else if (read === 'stale') this.#reads.answerStale(request, step, eventId(head));
+      } else if (read === 'stale') this.#reads.answerStale(request, step, formatEventId(head));
       else {
-        asked ??= eventId(head);
+        asked ??= formatEventId(head);
         this.#reads.add(request);
         reads.push({ id: operation, mode: read });
       }
@@ -204,7 +204,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
     for (const { command, cause } of operators) {
       const step = ++this.#step;
       const head = this.#recorder.record({ kind: 'operator', command, origin: 'lab' }, step, cause);
-      this.#feed({ kind: 'operator', command }, step, eventId(head));
+      this.#feed({ kind: 'operator', command }, step, formatEventId(head));
     }
   }
 
@@ -220,7 +220,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
       step,
       this.#armedBy,
     );
-    this.#feed({ kind: 'timeout' }, step, eventId(head));
+    this.#feed({ kind: 'timeout' }, step, formatEventId(head));
   }
 
   /**
@@ -244,7 +244,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
   }
 
   #recordBegun({ ids, rows, cause }: WriteBatch): EventId {
-    return eventId(this.#recorder.record({ kind: 'persist-begun', ids, rows }, ++this.#step, cause));
+    return formatEventId(this.#recorder.record({ kind: 'persist-begun', ids, rows }, ++this.#step, cause));
   }
 
   #write(batch: WriteBatch, begun: EventId): void {
@@ -269,7 +269,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
     const { lastIndex, term, votedFor } = this.#disk.durable();
     let step = ++this.#step;
     const completed = { kind: 'persist-completed', ids, tookNs, lastIndex, term, votedFor } as const;
-    const cause = eventId(this.#recorder.record(completed, step, begun, atNs));
+    const cause = formatEventId(this.#recorder.record(completed, step, begun, atNs));
     for (const id of ids) {
       if (id !== ids[0]) step = ++this.#step;
       this.#feed({ kind: 'persisted', id }, step, cause);
@@ -311,7 +311,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
       skipped === undefined
         ? ({ kind: 'apply', from, to, hash } as const)
         : ({ kind: 'apply', from, to, hash, skipped } as const);
-    const applied = eventId(this.#recorder.record(payload, step, cause));
+    const applied = formatEventId(this.#recorder.record(payload, step, cause));
     this.#feed({ kind: 'applied', index: to }, step, applied);
     this.#clients.answerApplied(entries, results, step, applied);
     this.#reads.answerUpTo(to, step, applied);
@@ -322,15 +322,15 @@ export class Host<P extends PackedMessage = PackedMessage> {
     const bytes = this.#machine.restoreSnapshot(index);
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'restored', index });
     const step = ++this.#step;
-    const restored = eventId(this.#recorder.record({ kind: 'restore', index, bytes }, step, cause));
+    const restored = formatEventId(this.#recorder.record({ kind: 'restore', index, bytes }, step, cause));
     this.#feed({ kind: 'machine', answer: { kind: 'snapshot-restored', index } }, step, restored);
     this.#reads.answerUpTo(index, step, restored);
   }
 
   /** Runs one step of the replica, records its transitions and queues its effects. */
-  #feed(input: Input, step: number, cause: EventId | undefined): void {
+  #feed(input: ReplicaInput, step: number, cause: EventId | undefined): void {
     const now = this.#readClock();
-    const effects: Effects = this.#replica.step(input, now);
+    const effects: ReplicaEffects = this.#replica.step(input, now);
     for (const transition of effects.transitions) this.#recordTransition(transition, now, step, cause);
     for (const message of effects.send) this.#outbox.stageMessage(message, step, cause);
     if (effects.persist !== undefined) this.#writes.enqueue(effects.persist, cause);
@@ -348,19 +348,23 @@ export class Host<P extends PackedMessage = PackedMessage> {
    * Executes state machine requests immediately and feeds back their responses. A restore is queued instead,
    * because it changes the state.
    */
-  #executeMachineRequests({ machine }: Effects, cause: EventId | undefined): void {
+  #executeMachineRequests({ machine }: ReplicaEffects, cause: EventId | undefined): void {
     for (const request of machine) {
       if (request.kind === 'restore-snapshot') {
         this.#writes.holdChange({ kind: 'restore', index: request.index, cause });
         continue;
       }
-      const answer: StateMachineResponse = executeMachineRequest(this.#machine, request, this.#failpoints);
+      const answer: StateMachineResponse = executeStateMachineRequest(
+        this.#machine,
+        request,
+        this.#failpoints,
+      );
       this.#feed({ kind: 'machine', answer }, ++this.#step, cause);
     }
   }
 
   #recordTransition(
-    transition: Transition,
+    transition: ReplicaTransition,
     now: Milliseconds,
     step: number,
     cause: EventId | undefined,
@@ -387,7 +391,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
       atNs,
     );
     this.#armedTimer = timer;
-    this.#armedBy = eventId(head);
+    this.#armedBy = formatEventId(head);
   }
 
   get #timer(): string {
@@ -404,6 +408,6 @@ export class Host<P extends PackedMessage = PackedMessage> {
   }
 }
 
-function messageId({ incarnation, seq, message }: Envelope): EventId {
+function messageId({ incarnation, seq, message }: MessageEnvelope): EventId {
   return `${message.from}/${incarnation}/${seq}`;
 }

@@ -6,7 +6,7 @@ import type { StateMachine } from './ports.ts';
  * Executes a replica's request to the state machine. Restores are not handled here, because they are queued
  * with the entries to apply.
  */
-export function executeMachineRequest(
+export function executeStateMachineRequest(
   machine: StateMachine,
   request: Exclude<StateMachineRequest, { kind: 'restore-snapshot' }>,
   failpoints: Failpoints,

@@ -1,13 +1,20 @@
 import type { Message } from '../../consensus/replica.ts';
-import { eventId } from '../../trace/model/events.ts';
+import { formatEventId } from '../../trace/model/events.ts';
 import type { EventId, EventPayload } from '../../trace/model/events.ts';
 import type { Failpoints } from './failpoints.ts';
-import type { ClientReply, ClientLink, Envelope, Network, PackedMessage, Recorder } from './ports.ts';
-import { recordedBody } from './recorded-body.ts';
+import type {
+  ClientReply,
+  ClientLink,
+  MessageEnvelope,
+  Network,
+  PackedMessage,
+  TraceEventRecorder,
+} from './ports.ts';
+import { summarizeMessageBody } from './recorded-body.ts';
 
 interface StagedMessage<P> {
   readonly parcel: P;
-  readonly envelope: Envelope;
+  readonly envelope: MessageEnvelope;
   readonly step: number;
 }
 
@@ -22,13 +29,13 @@ interface StagedAnswer {
  * without being recorded.
  */
 export class Outbox<P extends PackedMessage> {
-  readonly #recorder: Recorder;
+  readonly #recorder: TraceEventRecorder;
   readonly #network: Network<P>;
   readonly #failpoints: Failpoints;
   #messages: StagedMessage<P>[] = [];
   #answers: StagedAnswer[] = [];
 
-  constructor(recorder: Recorder, network: Network<P>, failpoints: Failpoints) {
+  constructor(recorder: TraceEventRecorder, network: Network<P>, failpoints: Failpoints) {
     this.#recorder = recorder;
     this.#network = network;
     this.#failpoints = failpoints;
@@ -37,7 +44,7 @@ export class Outbox<P extends PackedMessage> {
   stageMessage(message: Message, step: number, cause: EventId | undefined): void {
     const { to, type, term } = message;
     const parcel = this.#network.pack(message);
-    const body = recordedBody(message);
+    const body = summarizeMessageBody(message);
     const head = this.#recorder.record(
       { kind: 'send', to, type, term, bytes: parcel.bytes, body },
       step,
@@ -105,8 +112,8 @@ export class Outbox<P extends PackedMessage> {
     if (reason !== undefined) this.#recordDrop(envelope, reason, step);
   }
 
-  #recordDrop({ incarnation, seq, message }: Envelope, reason: string, step: number): void {
-    const id = eventId({ source: message.from, incarnation, seq });
+  #recordDrop({ incarnation, seq, message }: MessageEnvelope, reason: string, step: number): void {
+    const id = formatEventId({ source: message.from, incarnation, seq });
     this.#recorder.record({ kind: 'drop', message: id, reason }, step, id);
   }
 }

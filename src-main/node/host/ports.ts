@@ -15,7 +15,7 @@ import type {
   ReadMode,
   Term,
 } from '../../consensus/replica.ts';
-import type { EventHead, EventId, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
+import type { EventHeader, EventId, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 
 export interface Clock {
   /**
@@ -33,8 +33,8 @@ export interface Clock {
 }
 
 /** Appends events to the trace. `SpoolWriter` implements it. */
-export interface Recorder {
-  record(payload: EventPayload, step: number, cause?: EventId, atNs?: Nanoseconds): EventHead;
+export interface TraceEventRecorder {
+  record(payload: EventPayload, step: number, cause?: EventId, atNs?: Nanoseconds): EventHeader;
   /** Ensures that all events recorded so far survive the death of this process. */
   flush(): void;
   /** Returns the nanoseconds since the start of the run. */
@@ -42,7 +42,7 @@ export interface Recorder {
 }
 
 /** A summary of the durable state, for the trace. */
-export interface DurableFacts {
+export interface DurableStateSummary {
   readonly lastIndex: LogIndex;
   readonly term: Term;
   readonly votedFor: NodeId | null;
@@ -55,7 +55,7 @@ export interface Disk {
    * successful retry would not prove what is durable.
    */
   write(batch: readonly PersistRequest[], done: () => void): void;
-  durable(): DurableFacts;
+  durable(): DurableStateSummary;
 }
 
 /** The result of applying one entry. */
@@ -121,7 +121,7 @@ export interface StateMachine {
  * A message together with the id of its `send` event, which consists of `message.from`, `incarnation` and
  * `seq`.
  */
-export interface Envelope {
+export interface MessageEnvelope {
   readonly incarnation: number;
   readonly seq: number;
   readonly message: Message;
@@ -143,7 +143,7 @@ export interface ClientLink {
  */
 export type ClientReadMode = 'log' | ReadMode | 'stale';
 
-export interface Request {
+export interface IncomingClientRequest {
   readonly operation: OperationId;
   /** The encoded state machine command. */
   readonly data: string;
@@ -181,7 +181,7 @@ export interface Network<P extends PackedMessage = PackedMessage> {
   /** Serializes a message without sending it. */
   pack(message: Message): P;
   /** Queues a serialized message for sending. Returns the reason if it has to be dropped. */
-  send(parcel: P, envelope: Envelope): string | undefined;
+  send(parcel: P, envelope: MessageEnvelope): string | undefined;
   answer(client: ClientLink, answer: ClientReply): void;
   /** Sends everything that is queued, with one write per connection. */
   flush(): void;
@@ -193,7 +193,7 @@ export interface Network<P extends PackedMessage = PackedMessage> {
  */
 export interface InboundFilter {
   /** Calls `deliver` now, later, more than once or never. */
-  admit(envelope: Envelope, deliver: (envelope: Envelope) => void): void;
+  admit(envelope: MessageEnvelope, deliver: (envelope: MessageEnvelope) => void): void;
 }
 
 /** A filter that delivers every message immediately. */

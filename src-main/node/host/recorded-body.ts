@@ -1,22 +1,22 @@
 import type { Entry, LogIndex, Message, Term } from '../../consensus/replica.ts';
-import type { TermRun } from '../../consensus/status.ts';
+import type { SameTermEntryRange } from '../../consensus/status.ts';
 
 /**
  * A summary of log entries for the trace: their indexes and terms, without payloads. The indexes need not be
  * consecutive.
  */
-export interface RecordedEntries {
+export interface LogEntriesSummary {
   readonly count: number;
   readonly first: LogIndex | null;
   readonly last: LogIndex | null;
-  readonly terms: readonly TermRun[];
+  readonly terms: readonly SameTermEntryRange[];
 }
 
 /**
- * Returns a message body as it is stored in the `send` event. Entries are replaced by `RecordedEntries`, and
+ * Returns a message body as it is stored in the `send` event. Entries are replaced by `LogEntriesSummary`, and
  * binary data by its length.
  */
-export function recordedBody(message: Message): object {
+export function summarizeMessageBody(message: Message): object {
   const body = message.body as { readonly [field: string]: unknown };
   const { entries, data } = body;
   if (data instanceof Uint8Array) return { ...body, data: data.length };
@@ -28,7 +28,7 @@ export function recordedBody(message: Message): object {
  * Groups entries into ranges of consecutive indexes with the same term. If the entries carry the ballot in
  * which they were accepted, it must be the same too.
  */
-function recordedEntries(entries: readonly (Entry & { readonly ballot?: Term })[]): RecordedEntries {
+function recordedEntries(entries: readonly (Entry & { readonly ballot?: Term })[]): LogEntriesSummary {
   const terms: { first: LogIndex; last: LogIndex; term: Term; ballot?: Term }[] = [];
   for (const { index, term, ballot } of entries) {
     const run = terms[terms.length - 1];

@@ -1,8 +1,14 @@
-import type { Entry, OperationId, Reply } from '../../consensus/replica.ts';
+import type { Entry, OperationId, ReplicaReply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import { HighChurnMap } from '../high-churn-map.ts';
 import type { Outbox } from './outbox.ts';
-import type { ClientReply, ClientLink, StateMachineResult, PackedMessage, Request } from './ports.ts';
+import type {
+  ClientReply,
+  ClientLink,
+  StateMachineResult,
+  PackedMessage,
+  IncomingClientRequest,
+} from './ports.ts';
 
 /** Tracks the clients whose operations are in progress on this node, and sends their replies. */
 export class WaitingClients<P extends PackedMessage> {
@@ -13,7 +19,7 @@ export class WaitingClients<P extends PackedMessage> {
     this.#outbox = outbox;
   }
 
-  add({ operation, client }: Request): void {
+  add({ operation, client }: IncomingClientRequest): void {
     this.#waiting.set(operation, client);
   }
 
@@ -43,7 +49,7 @@ export class WaitingClients<P extends PackedMessage> {
    * Forwards the replica's reply for a rejected or uncertain operation. Returns false if no client is waiting
    * for that operation here.
    */
-  answerReply(reply: Reply, step: number, cause: EventId | undefined): boolean {
+  answerReply(reply: ReplicaReply, step: number, cause: EventId | undefined): boolean {
     const { id: operation, reason } = reply;
     if (this.#waiting.get(operation) === undefined) return false;
     const nothing = { operation, value: null, index: null, reason, read: 'log' } as const;

@@ -1,10 +1,10 @@
-import type { LogIndex, OperationId, ReadId, Reply } from '../../consensus/replica.ts';
+import type { LogIndex, OperationId, ReadId, ReplicaReply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { Outbox } from './outbox.ts';
-import type { StateMachine, PackedMessage, Request } from './ports.ts';
+import type { StateMachine, PackedMessage, IncomingClientRequest } from './ports.ts';
 
 interface Confirmed {
-  readonly request: Request;
+  readonly request: IncomingClientRequest;
   readonly atIndex: LogIndex;
 }
 
@@ -15,7 +15,7 @@ interface Confirmed {
 export class WaitingReads<P extends PackedMessage> {
   readonly #outbox: Outbox<P>;
   readonly #machine: StateMachine;
-  readonly #asked = new Map<ReadId, Request>();
+  readonly #asked = new Map<ReadId, IncomingClientRequest>();
   #confirmed: Confirmed[] = [];
 
   constructor(outbox: Outbox<P>, machine: StateMachine) {
@@ -23,12 +23,12 @@ export class WaitingReads<P extends PackedMessage> {
     this.#machine = machine;
   }
 
-  add(request: Request): void {
+  add(request: IncomingClientRequest): void {
     this.#asked.set(request.operation, request);
   }
 
   /** Serves a read from the current local state and labels it as stale. */
-  answerStale(request: Request, step: number, cause: EventId): void {
+  answerStale(request: IncomingClientRequest, step: number, cause: EventId): void {
     this.#answer(request, step, cause, `stale read at applied index ${this.#machine.applied}`);
   }
 
@@ -53,7 +53,7 @@ export class WaitingReads<P extends PackedMessage> {
   }
 
   /** Forwards the replica's rejection of a read. */
-  answerReply(reply: Reply, step: number, cause: EventId | undefined): void {
+  answerReply(reply: ReplicaReply, step: number, cause: EventId | undefined): void {
     const { id, reason } = reply;
     const request = this.#asked.get(id);
     if (request === undefined) return;
@@ -71,7 +71,7 @@ export class WaitingReads<P extends PackedMessage> {
   }
 
   #answer(
-    { operation, data, client, read }: Request,
+    { operation, data, client, read }: IncomingClientRequest,
     step: number,
     cause: EventId | undefined,
     label: string | null,

@@ -4,7 +4,7 @@ import type {
   LogIndex,
   Message,
   PersistRequest,
-  PersistId,
+  PersistRequestId,
 } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
@@ -19,7 +19,7 @@ export interface DeferredMessage {
  * A state machine change that waits for all earlier writes, so that the stored state is never ahead of the
  * stored log. It is either committed entries or a snapshot restore.
  */
-export type DeferredChange =
+export type DeferredStateMachineChange =
   | {
       readonly kind: 'apply';
       readonly entries: readonly Entry[];
@@ -31,7 +31,7 @@ export type DeferredChange =
 
 export interface WriteBatch {
   readonly persists: readonly PersistRequest[];
-  readonly ids: readonly PersistId[];
+  readonly ids: readonly PersistRequestId[];
   readonly rows: number;
   /** The trace event that caused the first write in this batch. */
   readonly cause: EventId | undefined;
@@ -41,7 +41,7 @@ export interface WriteBatch {
  * An item that waits for earlier writes to become durable. `barrier` is the id of the last of those writes.
  */
 interface Held<T> {
-  readonly barrier: PersistId;
+  readonly barrier: PersistRequestId;
   readonly what: T;
 }
 
@@ -53,10 +53,10 @@ export class WriteQueue {
   #queued: PersistRequest[] = [];
   #cause: EventId | undefined;
   #writing = false;
-  #lastAsked: PersistId = 0;
-  #lastDurable: PersistId = 0;
+  #lastAsked: PersistRequestId = 0;
+  #lastDurable: PersistRequestId = 0;
   #messages: Held<DeferredMessage>[] = [];
-  #changes: Held<DeferredChange>[] = [];
+  #changes: Held<DeferredStateMachineChange>[] = [];
 
   enqueue(persist: PersistRequest, cause: EventId | undefined): void {
     this.#queued.push(persist);
@@ -68,7 +68,7 @@ export class WriteQueue {
     this.#messages.push({ barrier: this.#lastAsked, what: message });
   }
 
-  holdChange(change: DeferredChange): void {
+  holdChange(change: DeferredStateMachineChange): void {
     this.#changes.push({ barrier: this.#lastAsked, what: change });
   }
 
@@ -89,7 +89,7 @@ export class WriteQueue {
     this.#queued = [];
     this.#cause = undefined;
     this.#writing = true;
-    const ids: PersistId[] = [];
+    const ids: PersistRequestId[] = [];
     let rows = 0;
     for (const { id, puts } of persists) {
       ids.push(id);
@@ -112,7 +112,7 @@ export class WriteQueue {
   }
 
   /** Removes and returns the next state machine change, if its writes are durable. */
-  takeChange(): DeferredChange | undefined {
+  takeChange(): DeferredStateMachineChange | undefined {
     const next = this.#changes[0];
     if (next === undefined || next.barrier > this.#lastDurable) return undefined;
     this.#changes.shift();

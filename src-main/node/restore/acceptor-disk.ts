@@ -4,9 +4,9 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
-import type { TermRun } from '../../consensus/status.ts';
+import type { SameTermEntryRange } from '../../consensus/status.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
-import type { AcceptorFacts, RestoredNode, SlotPromise } from './restore-messages.ts';
+import type { RestoredAcceptorState, RestoredNode, SlotPromise } from './restore-messages.ts';
 
 /**
  * Identifies the value in a slot. `term` is the ballot in which the value was first proposed, which is unique
@@ -40,7 +40,7 @@ type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
  */
 export type SnapshotBallots = Map<string, Term>;
 
-export class AcceptorDisk {
+export class AcceptorDiskReconstructor {
   readonly #ballots: SnapshotBallots;
   #disk: AcceptorDiskContents = { slots: [], start: 0, chosenTo: null, snapshot: null, promises: new Map() };
   /** The contents once all pending writes have completed. */
@@ -84,7 +84,7 @@ export class AcceptorDisk {
     return this.#chosen;
   }
 
-  get facts(): AcceptorFacts {
+  get facts(): RestoredAcceptorState {
     const { chosenTo, snapshot } = this.#disk;
     const facts = { runs: runsOf(this.#disk), chosenTo, snapshotBallot: snapshot?.ballot ?? 0 };
     return this.#promisesBySlot ? { ...facts, promises: promisesOf(this.#disk) } : facts;
@@ -238,7 +238,10 @@ function promisesOf({ promises }: AcceptorDiskContents): SlotPromise[] {
     .sort((left, right) => left.slot - right.slot);
 }
 
-function slotsOf(runs: readonly TermRun[], slots: (SlotValue | undefined)[] = []): (SlotValue | undefined)[] {
+function slotsOf(
+  runs: readonly SameTermEntryRange[],
+  slots: (SlotValue | undefined)[] = [],
+): (SlotValue | undefined)[] {
   for (const { first, last, term, ballot = term } of runs) {
     const held = { term, ballot };
     for (let slot = first; slot <= last; slot++) slots[slot] = held;
@@ -246,7 +249,7 @@ function slotsOf(runs: readonly TermRun[], slots: (SlotValue | undefined)[] = []
   return slots;
 }
 
-function runsOf({ slots, start }: AcceptorDiskContents): TermRun[] {
+function runsOf({ slots, start }: AcceptorDiskContents): SameTermEntryRange[] {
   const runs: { first: LogIndex; last: LogIndex; term: Term; ballot: Term }[] = [];
   for (let slot = start + 1; slot < slots.length; slot++) {
     const held = slots[slot];

@@ -5,7 +5,11 @@ import type { EventKind, Nanoseconds } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { DiskReconstruction } from './reconstructed-node.ts';
-import { BASIC_PAXOS_DISK_KINDS, PAXOS_DISK_KINDS, PaxosDisks } from './paxos-disks.ts';
+import {
+  BASIC_PAXOS_DISK_EVENT_KINDS,
+  PAXOS_DISK_EVENT_KINDS,
+  PaxosDiskReconstruction,
+} from './paxos-disks.ts';
 import { reconstructRaftDisks } from './raft-disks.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
@@ -16,19 +20,20 @@ type ReadDisks = (
   written: ReadonlyMap<NodeId, RestoredNode>,
 ) => DiskReconstruction;
 
-export const DISK_READERS: Readonly<Record<ProtocolId, ReadDisks>> = {
+export const DISK_RECONSTRUCTORS: Readonly<Record<ProtocolId, ReadDisks>> = {
   raft: reconstructRaftDisks,
-  paxos: (trace, atNs, written) => replayEvents(new PaxosDisks(written), PAXOS_DISK_KINDS, trace, atNs),
+  paxos: (trace, atNs, written) =>
+    replayEvents(new PaxosDiskReconstruction(written), PAXOS_DISK_EVENT_KINDS, trace, atNs),
   'basic-paxos': (trace, atNs, written) =>
-    replayEvents(new PaxosDisks(written, true), BASIC_PAXOS_DISK_KINDS, trace, atNs),
+    replayEvents(new PaxosDiskReconstruction(written, true), BASIC_PAXOS_DISK_EVENT_KINDS, trace, atNs),
 };
 
 function replayEvents(
-  disks: PaxosDisks,
+  disks: PaxosDiskReconstruction,
   kinds: ReadonlySet<EventKind>,
   trace: SqliteDatabase,
   atNs: Nanoseconds,
-): PaxosDisks {
+): PaxosDiskReconstruction {
   for (const event of readEventsOfKinds(trace, kinds, 0, atNs + 1)) disks.feed(event);
   return disks;
 }

@@ -18,7 +18,7 @@ type Logs = readonly (readonly HashedEntry[])[];
  *
  * @param committed The cluster's committed entries, which may extend beyond what any node knows.
  */
-export function inheritedEntries(
+export function createInheritedEntryEvents(
   nodes: readonly ReconstructedNode[],
   committed: readonly HashedEntry[],
 ): InheritedEntriesEvent[] {

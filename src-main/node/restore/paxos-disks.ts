@@ -3,26 +3,26 @@
  * content is recorded by the node that first proposed it. Writes that were not yet durable are discarded,
  * because they were never acknowledged.
  */
-import { chainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
-import { proposerOf } from '../../consensus/paxos/ballots.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
+import { getBallotProposer } from '../../consensus/paxos/ballots.ts';
 import { toSlotRanges } from '../../consensus/paxos/messages.ts';
-import type { Configuration, Entry, LogIndex, NodeId, Row, Term } from '../../consensus/replica.ts';
+import type { Configuration, Entry, LogIndex, NodeId, StorageRow, Term } from '../../consensus/replica.ts';
 import { expandEntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { PAXOS_VOCABULARY } from '../../trace/model/protocol-vocabulary.ts';
 import type { NodeState } from '../../trace/model/state.ts';
-import { AcceptorDisk, type SnapshotBallots } from './acceptor-disk.ts';
+import { AcceptorDiskReconstructor, type SnapshotBallots } from './acceptor-disk.ts';
 import {
   requireStorageId,
   createMissingEntryError,
-  RESTORED_STATUSES,
+  NODE_STATUS_AFTER_RESTORE,
   type DiskReconstruction,
   type ReconstructedNode,
 } from './reconstructed-node.ts';
-import { logPositionAt } from './raft-disks.ts';
+import { getLogPosition } from './raft-disks.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
-export const PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const PAXOS_DISK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'inherited',
   'node-started',
   'accept',
@@ -35,18 +35,18 @@ export const PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** The event kinds needed for basic Paxos, including those that record per-slot promises. */
-export const BASIC_PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
-  ...PAXOS_DISK_KINDS,
+export const BASIC_PAXOS_DISK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+  ...PAXOS_DISK_EVENT_KINDS,
   'vote',
   'ballot',
 ]);
 
 /**
- * Reconstructs the disks of all Paxos nodes. Pass it every event whose kind is in `PAXOS_DISK_KINDS` (or
- * `BASIC_PAXOS_DISK_KINDS`), up to the time at which the run is forked.
+ * Reconstructs the disks of all Paxos nodes. Pass it every event whose kind is in `PAXOS_DISK_EVENT_KINDS` (or
+ * `BASIC_PAXOS_DISK_EVENT_KINDS`), up to the time at which the run is forked.
  */
-export class PaxosDisks implements DiskReconstruction {
-  readonly #disks = new Map<NodeId, AcceptorDisk>();
+export class PaxosDiskReconstruction implements DiskReconstruction {
+  readonly #disks = new Map<NodeId, AcceptorDiskReconstructor>();
   readonly #ballots: SnapshotBallots = new Map();
   /** All values proposed for each slot. */
   readonly #values: (readonly Entry[] | undefined)[] = [];
@@ -68,7 +68,7 @@ export class PaxosDisks implements DiskReconstruction {
   constructor(written: ReadonlyMap<NodeId, RestoredNode>, promisesBySlot = false) {
     this.#promisesBySlot = promisesBySlot;
     for (const facts of written.values())
-      this.#disks.set(facts.id, new AcceptorDisk(this.#ballots, promisesBySlot, facts));
+      this.#disks.set(facts.id, new AcceptorDiskReconstructor(this.#ballots, promisesBySlot, facts));
   }
 
   feed(event: TraceEvent): void {
@@ -92,12 +92,12 @@ export class PaxosDisks implements DiskReconstruction {
     const log = this.#logOf(id, disk, applied);
     const facts: RestoredNode = {
       id,
-      status: RESTORED_STATUSES[status],
+      status: NODE_STATUS_AFTER_RESTORE[status],
       role,
       storageId: requireStorageId(node),
       configuration,
       term: disk.promise,
-      votedFor: proposerOf(disk.promise),
+      votedFor: getBallotProposer(disk.promise),
       lastIndex: Math.max(start, slots.length - 1),
       lastHash: log.at(-1)?.hash ?? EMPTY_LOG_HASH,
       compacted: start,
@@ -144,10 +144,10 @@ export class PaxosDisks implements DiskReconstruction {
     for (let slot = first; slot <= last; slot++) this.#chosen[slot] ??= termAt(slot) ?? 0;
   }
 
-  #diskOf(id: NodeId): AcceptorDisk {
+  #diskOf(id: NodeId): AcceptorDiskReconstructor {
     let disk = this.#disks.get(id);
     if (disk === undefined) {
-      disk = new AcceptorDisk(this.#ballots, this.#promisesBySlot);
+      disk = new AcceptorDiskReconstructor(this.#ballots, this.#promisesBySlot);
       this.#disks.set(id, disk);
     }
     return disk;
@@ -160,7 +160,11 @@ export class PaxosDisks implements DiskReconstruction {
     }
   }
 
-  #nodeWith(facts: RestoredNode, disk: AcceptorDisk, log: readonly HashedEntry[]): ReconstructedNode {
+  #nodeWith(
+    facts: RestoredNode,
+    disk: AcceptorDiskReconstructor,
+    log: readonly HashedEntry[],
+  ): ReconstructedNode {
     const { id } = facts;
     const { slots, start } = disk.contents;
     const held: (Entry & { readonly ballot: Term })[] = [];
@@ -177,11 +181,11 @@ export class PaxosDisks implements DiskReconstruction {
   }
 
   /** Returns the node's chosen prefix, verified against the chain hash that it recorded. */
-  #logOf(id: NodeId, disk: AcceptorDisk, applied: LogIndex): readonly HashedEntry[] {
+  #logOf(id: NodeId, disk: AcceptorDiskReconstructor, applied: LogIndex): readonly HashedEntry[] {
     const { chosen, contents } = disk;
     const to = Math.max(chosen.index, applied, contents.chosenTo ?? 0);
     const log = this.#chainOf(id, (slot) => disk.termAt(slot) ?? this.#chosen[slot], to);
-    if (logPositionAt(log, chosen.index).hash !== chosen.hash)
+    if (getLogPosition(log, chosen.index).hash !== chosen.hash)
       throw createMissingEntryError(id, `slot ${chosen.index}`);
     return log;
   }
@@ -197,7 +201,7 @@ export class PaxosDisks implements DiskReconstruction {
       let entry = isShared ? known : undefined;
       if (entry === undefined) {
         const value = this.#valueOf(id, slot, term);
-        entry = { ...value, hash: chainHash(hash, value) };
+        entry = { ...value, hash: extendChainHash(hash, value) };
         if (isShared) this.#chain.push(entry);
       }
       log.push(entry);
@@ -218,8 +222,8 @@ function rowsOf(
   { term, votedFor, compacted, snapshot, configuration, acceptor }: RestoredNode,
   log: readonly HashedEntry[],
   held: readonly (Entry & { readonly ballot: Term })[],
-): Row[] {
-  const rows: Row[] = [];
+): StorageRow[] {
+  const rows: StorageRow[] = [];
   const { chosenTo = null, snapshotBallot: ballot = 0, promises = [] } = acceptor ?? {};
   if (term > 0) rows.push({ space: 'meta', key: 0, value: { term, votedFor } });
   for (const { index, ...value } of held) rows.push({ space: 'log', key: index, value });
@@ -228,10 +232,10 @@ function rowsOf(
   if (chosenTo !== null) rows.push({ space: 'chosen', key: 0, value: chosenTo });
   if (snapshot === null) return rows;
   const value = {
-    ...logPositionAt(log, snapshot),
+    ...getLogPosition(log, snapshot),
     configuration,
     ballot,
-    start: logPositionAt(log, compacted),
+    start: getLogPosition(log, compacted),
   };
   rows.push({ space: 'snapshot', key: 0, value });
   return rows;

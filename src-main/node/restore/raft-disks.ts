@@ -4,15 +4,15 @@
  */
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
-import type { Configuration, LogIndex, Row } from '../../consensus/replica.ts';
-import { logEndingAt, EntryTree, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
+import type { Configuration, LogIndex, StorageRow } from '../../consensus/replica.ts';
+import { collectLogEndingAt, EntryTree, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import {
   requireStorageId,
   createMissingEntryError,
   NotRestorableError,
-  RESTORED_STATUSES,
+  NODE_STATUS_AFTER_RESTORE,
   type DiskReconstruction,
   type ReconstructedNode,
 } from './reconstructed-node.ts';
@@ -26,7 +26,7 @@ export function reconstructRaftDisks(trace: SqliteDatabase): DiskReconstruction 
     describePendingWrites,
     committedTo: ({ index, hash }) => {
       const tip = tree.find(index, hash);
-      return tip === undefined ? [] : logEndingAt(tip);
+      return tip === undefined ? [] : collectLogEndingAt(tip);
     },
   };
 }
@@ -57,7 +57,7 @@ function nodeAtMoment(state: NodeState, configuration: Configuration, tree: Entr
     );
   const facts: RestoredNode = {
     id,
-    status: RESTORED_STATUSES[state.status],
+    status: NODE_STATUS_AFTER_RESTORE[state.status],
     role,
     storageId,
     configuration,
@@ -79,7 +79,7 @@ function nodeAsWritten(facts: RestoredNode, tree: EntryTree): ReconstructedNode 
   const tip = tree.find(lastIndex, lastHash);
   if (tip === undefined && lastIndex > 0)
     throw createMissingEntryError(id, `entry ${lastIndex} of term ${term}`);
-  return nodeWith(facts, tip === undefined ? [] : logEndingAt(tip));
+  return nodeWith(facts, tip === undefined ? [] : collectLogEndingAt(tip));
 }
 
 function nodeWith(facts: RestoredNode, log: readonly HashedEntry[]): ReconstructedNode {
@@ -94,7 +94,7 @@ function logOf(state: NodeState, tree: EntryTree): readonly HashedEntry[] {
   const [tip] = tips;
   if (tip === undefined || tips.length > 1)
     throw createMissingEntryError(id, `entry ${lastIndex} of term ${lastTerm}`);
-  const log = logEndingAt(tip);
+  const log = collectLogEndingAt(tip);
   for (const { first, last, term } of runs)
     for (let index = first; index <= last; index++)
       if (log[index - 1]?.term !== term) throw createMissingEntryError(id, `entry ${index} of term ${term}`);
@@ -102,23 +102,23 @@ function logOf(state: NodeState, tree: EntryTree): readonly HashedEntry[] {
 }
 
 /** Builds the rows for the term and vote, the uncompacted entries and the snapshot metadata. */
-function rowsOf(facts: RestoredNode, log: readonly HashedEntry[]): Row[] {
+function rowsOf(facts: RestoredNode, log: readonly HashedEntry[]): StorageRow[] {
   const { term, votedFor, compacted, snapshot } = facts;
-  const rows: Row[] = [];
+  const rows: StorageRow[] = [];
   if (term > 0) rows.push({ space: 'meta', key: 0, value: { term, votedFor } });
   for (const { index, hash, term: entryTerm, kind, data, id } of log.slice(compacted)) {
     const value = { term: entryTerm, kind, data, ...(id === undefined ? {} : { id }), hash };
     rows.push({ space: 'log', key: index, value });
   }
   if (snapshot === null) return rows;
-  const start = logPositionAt(log, compacted);
-  const mark = { ...logPositionAt(log, snapshot), configuration: configurationAt(facts, log, snapshot) };
+  const start = getLogPosition(log, compacted);
+  const mark = { ...getLogPosition(log, snapshot), configuration: configurationAt(facts, log, snapshot) };
   rows.push({ space: 'snapshot', key: 0, value: { ...mark, start } });
   return rows;
 }
 
 /** Returns a log position in the form that row `snapshot/0` uses. */
-export function logPositionAt(
+export function getLogPosition(
   log: readonly HashedEntry[],
   index: LogIndex,
 ): { index: LogIndex; term: number; hash: number } {

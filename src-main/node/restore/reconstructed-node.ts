@@ -1,5 +1,5 @@
 /** The contents of a node's disk at a point in time, reconstructed from the trace. */
-import type { Configuration, Entry, Row } from '../../consensus/replica.ts';
+import type { Configuration, Entry, StorageRow } from '../../consensus/replica.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { HashedEntry } from '../../trace/entry-tree.ts';
 import type { RestoredNode } from './restore-messages.ts';
@@ -17,7 +17,7 @@ export interface ReconstructedNode {
   /** The values that the node has accepted but that are not in `log`. */
   readonly open: readonly Entry[];
   /** Returns the rows for the node's log store. */
-  rows(): Row[];
+  rows(): StorageRow[];
 }
 
 /** The disks of a run's nodes at a point in time. Each protocol has its own implementation. */
@@ -40,7 +40,7 @@ export interface DiskReconstruction {
   committedTo(committed: { readonly index: number; readonly hash: number }): readonly HashedEntry[];
 }
 
-export const RESTORED_STATUSES: Readonly<Record<NodeState['status'], RestoredNode['status']>> = {
+export const NODE_STATUS_AFTER_RESTORE: Readonly<Record<NodeState['status'], RestoredNode['status']>> = {
   absent: 'down',
   starting: 'running',
   running: 'running',

@@ -11,7 +11,7 @@ import type {
   StorageId,
   Term,
 } from '../../consensus/replica.ts';
-import type { TermRun } from '../../consensus/status.ts';
+import type { SameTermEntryRange } from '../../consensus/status.ts';
 import type { EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import type { WorkloadRequest } from '../../trace/model/workload.ts';
 
@@ -51,12 +51,12 @@ export interface RestoredNode {
   appliedHash: ChainHash;
   commit: LogIndex;
   /** Set only for Paxos, whose logs may have gaps. */
-  acceptor?: AcceptorFacts;
+  acceptor?: RestoredAcceptorState;
 }
 
-export interface AcceptorFacts {
+export interface RestoredAcceptorState {
   /** The stored slots, each with the ballot in which it was accepted. */
-  readonly runs: readonly TermRun[];
+  readonly runs: readonly SameTermEntryRange[];
   /** The value of row `chosen/0`, or null if it does not exist. */
   readonly chosenTo: LogIndex | null;
   /** The highest ballot of any slot covered by the snapshot. */
@@ -71,7 +71,7 @@ export interface SlotPromise {
   readonly ballot: Term;
 }
 
-export interface Restoration {
+export interface RestoredClusterState {
   nodes: RestoredNode[];
   /** The leader with the highest term, if any. */
   leader: NodeId | null;
@@ -90,5 +90,5 @@ export interface Restoration {
 
 export type RestoreResponse =
   | { kind: 'inherited'; entries: InheritedEntriesEvent[] }
-  | { kind: 'restored'; restoration: Restoration }
+  | { kind: 'restored'; restoration: RestoredClusterState }
   | { kind: 'refused'; error: string };

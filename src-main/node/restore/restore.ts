@@ -8,19 +8,24 @@ import type { ClusterState, NodeState } from '../../trace/model/state.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
 import { workloadRequestSchema, type WorkloadRequest } from '../../trace/model/workload.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
-import { stateAt } from '../../trace/reader/queries/state-at.ts';
-import { discardedUntilNs } from '../../trace/reader/discarded-range.ts';
+import { getClusterStateAt } from '../../trace/reader/queries/state-at.ts';
+import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { usedClientSessions, readProtocol } from '../../checks/trace/run-options.ts';
-import { DISK_READERS } from './disks.ts';
-import { inheritedEntries } from './inherited.ts';
+import { DISK_RECONSTRUCTORS } from './disks.ts';
+import { createInheritedEntryEvents } from './inherited.ts';
 import { describeUnrestoredState } from './unrestored-state.ts';
 import { NotRestorableError, type ReconstructedNode } from './reconstructed-node.ts';
-import type { InheritedEntriesEvent, Restoration, RestoredNode, RestoreRequest } from './restore-messages.ts';
+import type {
+  InheritedEntriesEvent,
+  RestoredClusterState,
+  RestoredNode,
+  RestoreRequest,
+} from './restore-messages.ts';
 import { writeDisks } from './write-disks.ts';
 
 export interface RestoreResult {
   readonly inherited: readonly InheritedEntriesEvent[];
-  readonly restoration: Restoration;
+  readonly restoration: RestoredClusterState;
 }
 
 /**
@@ -34,11 +39,11 @@ export function restoreDisksFromTrace({ traceFile, atNs, folder }: RestoreReques
   const trace = new TraceConnection(traceFile, { foreign: true });
   try {
     assertWithinRun(trace, atNs);
-    const state = stateAt(trace, atNs);
+    const state = getClusterStateAt(trace, atNs);
     const written = nodesWritten(trace);
     const members = state.nodes.filter((node) => isParticipant(node, state, written.has(node.id)));
     const protocol = readProtocol(trace.database);
-    const disks = DISK_READERS[protocol](trace.database, atNs, written);
+    const disks = DISK_RECONSTRUCTORS[protocol](trace.database, atNs, written);
     const nodes = members.map((node) => {
       const before = written.get(node.id);
       if (before !== undefined && node.configuration === null)
@@ -54,7 +59,7 @@ export function restoreDisksFromTrace({ traceFile, atNs, folder }: RestoreReques
     writeDisks(nodes, { folder, protocol, sessions: usedClientSessions(trace.database) });
     const leader = leaderOf(state);
     const committed = committedAt(trace, nodes, atNs);
-    const restoration: Restoration = {
+    const restoration: RestoredClusterState = {
       nodes: nodes.map(({ facts }) => facts),
       leader,
       committed,
@@ -66,7 +71,7 @@ export function restoreDisksFromTrace({ traceFile, atNs, folder }: RestoreReques
       ],
     };
     const settled = committed === null ? [] : disks.committedTo(committed);
-    return { inherited: inheritedEntries(nodes, settled), restoration };
+    return { inherited: createInheritedEntryEvents(nodes, settled), restoration };
   } finally {
     trace.close();
   }
@@ -78,7 +83,7 @@ function assertWithinRun(trace: TraceConnection, atNs: Nanoseconds): void {
     throw new NotRestorableError(
       `${formatTimestamp(atNs)} is after the end of the run, which lasts ${formatTimestamp(endNs)}.`,
     );
-  if (discardedUntilNs(trace.database) > 0)
+  if (getDiscardedRangeEndNs(trace.database) > 0)
     throw new NotRestorableError(
       'Only parts of this run were kept, so the earlier log entries are missing. To fork a run, record it with --keep all.',
     );
@@ -177,7 +182,7 @@ function committedAt(
   trace: TraceConnection,
   nodes: readonly ReconstructedNode[],
   atNs: Nanoseconds,
-): Restoration['committed'] {
+): RestoredClusterState['committed'] {
   const reported = trace
     .statement(
       `SELECT CAST(body ->> '$.to' AS INTEGER) AS "index", CAST(body ->> '$.hash' AS INTEGER) AS hash

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
-import { Slicer } from './disturbance.ts';
+import { ThrottledByteReader } from './disturbance.ts';
 import type { ConnectionFaultEffects } from './disturbance.ts';
-import { FrameReader, encodeFrame, handshakePayloadBytesMax, payloadBytesMax } from './frame.ts';
+import { FrameReader, encodeFrame, MAX_HANDSHAKE_PAYLOAD_BYTES, MAX_PAYLOAD_BYTES } from './frame.ts';
 import type { HandshakeStep, RemoteIdentity } from './handshake.ts';
 
 /** How long the other end may take to authenticate. */
@@ -32,13 +32,13 @@ export class Connection {
   #staged: Buffer[] = [];
   #stagedBytes = 0;
   #disturbance: ConnectionFaultEffects | undefined;
-  #slicer: Slicer | undefined;
+  #slicer: ThrottledByteReader | undefined;
   #closing: NodeJS.Timeout | undefined;
 
   constructor(socket: Socket, events: ConnectionEvents) {
     this.#socket = socket;
     this.#events = events;
-    this.#reader = new FrameReader(handshakePayloadBytesMax, (payload) => this.#take(payload));
+    this.#reader = new FrameReader(MAX_HANDSHAKE_PAYLOAD_BYTES, (payload) => this.#take(payload));
     this.#handshakeTimer = setTimeout(() => this.close('the handshake timed out'), handshakeMsMax);
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
@@ -108,7 +108,7 @@ export class Connection {
     this.#slicer =
       disturbance?.slices === undefined
         ? undefined
-        : new Slicer(
+        : new ThrottledByteReader(
             disturbance.slices,
             (bytes) => this.#read(bytes),
             (held) => this.#hold(held),
@@ -175,7 +175,7 @@ export class Connection {
   #become(other: RemoteIdentity): void {
     this.#open = true;
     clearTimeout(this.#handshakeTimer);
-    this.#reader.payloadLimit = payloadBytesMax;
+    this.#reader.payloadLimit = MAX_PAYLOAD_BYTES;
     this.#events.opened(other);
   }
 

@@ -8,13 +8,13 @@ export interface ConnectionFaultEffects {
   readonly damage?: (payload: Buffer) => boolean;
   /** If true, nothing more is read, and the other end is not notified. */
   readonly deaf?: boolean;
-  readonly slices?: SliceSettings;
+  readonly slices?: ThrottledReadSettings;
   /** The delay before a close by the other end is noticed. */
   readonly slowCloseMs?: number;
 }
 
 /** Settings for reading a few bytes at a time, with pauses in between. */
-export interface SliceSettings {
+export interface ThrottledReadSettings {
   readonly bytes: number;
   readonly gapNs: Nanoseconds;
   readonly nowNs: () => Nanoseconds;
@@ -22,15 +22,15 @@ export interface SliceSettings {
 }
 
 /** Delivers incoming data in small slices. The socket is paused while data is waiting. */
-export class Slicer {
-  readonly #slices: SliceSettings;
+export class ThrottledByteReader {
+  readonly #slices: ThrottledReadSettings;
   readonly #read: (bytes: Buffer) => void;
   readonly #hold: (held: boolean) => void;
   #waiting: Buffer | undefined;
   #nextNs: Nanoseconds = 0;
   #over = false;
 
-  constructor(slices: SliceSettings, read: (bytes: Buffer) => void, hold: (held: boolean) => void) {
+  constructor(slices: ThrottledReadSettings, read: (bytes: Buffer) => void, hold: (held: boolean) => void) {
     this.#slices = slices;
     this.#read = read;
     this.#hold = hold;

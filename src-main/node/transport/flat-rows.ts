@@ -9,7 +9,7 @@ export type FlatRows = readonly [text: string, numbers: readonly number[]];
 /** Represents null. No length or number is negative. */
 const NONE = -1;
 
-export class FlatWriter {
+export class FlatRowWriter {
   #text = '';
   readonly #numbers: number[] = [];
 
@@ -35,7 +35,7 @@ export class FlatWriter {
  * Reads fields in the order in which they were written. Check `wasValid` at the end to see whether the input
  * was valid.
  */
-export class FlatReader {
+export class FlatRowReader {
   readonly #text: string;
   readonly #numbers: readonly unknown[];
   #textAt = 0;

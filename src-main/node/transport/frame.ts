@@ -6,12 +6,12 @@ import { crc32 } from 'node:zlib';
 
 export const frameHeaderBytes = 8;
 /** The maximum payload size on an authenticated connection. */
-export const payloadBytesMax = 8 * 1024 * 1024;
+export const MAX_PAYLOAD_BYTES = 8 * 1024 * 1024;
 /** The maximum payload size during the handshake. */
-export const handshakePayloadBytesMax = 4096;
+export const MAX_HANDSHAKE_PAYLOAD_BYTES = 4096;
 
 /** Fills in the header of a frame whose payload starts at byte 8 of `frame`. */
-export function sealFrame(frame: Buffer): Buffer {
+export function writeFrameHeader(frame: Buffer): Buffer {
   const payload = frame.subarray(frameHeaderBytes);
   frame.writeUInt32LE(payload.length, 0);
   frame.writeUInt32LE(crc32(payload), 4);
@@ -21,7 +21,7 @@ export function sealFrame(frame: Buffer): Buffer {
 export function encodeFrame(payload: Uint8Array): Buffer {
   const frame = Buffer.allocUnsafe(frameHeaderBytes + payload.length);
   frame.set(payload, frameHeaderBytes);
-  return sealFrame(frame);
+  return writeFrameHeader(frame);
 }
 
 /** Splits a byte stream into frame payloads. It stops reading after the first error. */

@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { Connection } from './connection.ts';
-import { payloadBytesMax } from './frame.ts';
+import { MAX_PAYLOAD_BYTES } from './frame.ts';
 import { ConnectorHandshake } from './handshake.ts';
 import type { EndpointRole, LocalIdentity } from './handshake.ts';
 
@@ -9,7 +9,7 @@ import type { EndpointRole, LocalIdentity } from './handshake.ts';
 const retryMsMin = 10;
 const retryMsMax = 80;
 /** The maximum number of bytes queued for a node that is not reading. */
-const queuedBytesMax = payloadBytesMax;
+const queuedBytesMax = MAX_PAYLOAD_BYTES;
 
 export interface OutgoingLinkEvents {
   up(): void;
@@ -63,7 +63,8 @@ export class OutgoingLink {
   refusal(bytes: number): string | undefined {
     const connection = this.#connection;
     if (connection === undefined || !connection.open) return `no connection to ${this.to}`;
-    if (bytes > payloadBytesMax) return `a message of ${bytes} bytes exceeds the limit of ${payloadBytesMax}`;
+    if (bytes > MAX_PAYLOAD_BYTES)
+      return `a message of ${bytes} bytes exceeds the limit of ${MAX_PAYLOAD_BYTES}`;
     const queued = connection.queuedBytes;
     return queued > 0 && queued + bytes > queuedBytesMax
       ? `the send queue to ${this.to} is full (${queued} bytes)`

@@ -1,5 +1,12 @@
 import type { Message, NodeId } from '../../consensus/replica.ts';
-import type { ClientReply, ClientLink, Envelope, Network, Recorder, Request } from '../host/ports.ts';
+import type {
+  ClientReply,
+  ClientLink,
+  MessageEnvelope,
+  Network,
+  TraceEventRecorder,
+  IncomingClientRequest,
+} from '../host/ports.ts';
 import type { InboundConnections } from '../faults/wire-faults.ts';
 import type { PeerAddress } from '../node-messages.ts';
 import type { ConnectionFaultEffects } from './disturbance.ts';
@@ -23,12 +30,12 @@ export interface TcpNetworkOptions {
   readonly members: readonly PeerAddress[];
   /** The names under which clients may connect. */
   readonly clients: readonly string[];
-  readonly recorder: Recorder;
+  readonly recorder: TraceEventRecorder;
 }
 
 export interface InboundHandler {
-  arrive(envelope: Envelope): void;
-  request(request: Request): void;
+  arrive(envelope: MessageEnvelope): void;
+  request(request: IncomingClientRequest): void;
 }
 
 /** A client's connection and the replies that wait for the next flush. */
@@ -69,7 +76,7 @@ class ClientConnection implements ClientLink {
  */
 export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections {
   readonly #self: LocalIdentity;
-  readonly #recorder: Recorder;
+  readonly #recorder: TraceEventRecorder;
   readonly #links = new Map<NodeId, OutgoingLink>();
   readonly #listener: Listener;
   readonly #inbound = new Map<NodeId, AcceptedConnection>();
@@ -136,7 +143,7 @@ export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections
     return packMessage(message);
   }
 
-  send(parcel: TcpPackedMessage, envelope: Envelope): string | undefined {
+  send(parcel: TcpPackedMessage, envelope: MessageEnvelope): string | undefined {
     const { to } = envelope.message;
     const link = this.#links.get(to);
     if (link === undefined) return `unknown node ${to}`;

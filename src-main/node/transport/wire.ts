@@ -10,13 +10,13 @@ import type { Entry, Message, NodeId, Term } from '../../consensus/replica.ts';
 import type {
   ClientReply,
   ClientLink,
-  Envelope,
+  MessageEnvelope,
   PackedMessage,
   ClientReadMode,
-  Request,
+  IncomingClientRequest,
 } from '../host/ports.ts';
-import { FlatReader, FlatWriter, type FlatRows } from './flat-rows.ts';
-import { frameHeaderBytes, sealFrame } from './frame.ts';
+import { FlatRowReader, FlatRowWriter, type FlatRows } from './flat-rows.ts';
+import { frameHeaderBytes, writeFrameHeader } from './frame.ts';
 
 /** A frame that holds a serialized message. Its message id is filled in later, just before it is sent. */
 export interface TcpPackedMessage extends PackedMessage {
@@ -24,7 +24,7 @@ export interface TcpPackedMessage extends PackedMessage {
 }
 
 /** A request on the wire. The receiving node adds the connection that it arrived on. */
-export type WireRequest = Omit<Request, 'client' | 'cause'> & {
+export type WireRequest = Omit<IncomingClientRequest, 'client' | 'cause'> & {
   readonly invokeIncarnation: number;
   readonly invokeSeq: number;
 };
@@ -50,7 +50,7 @@ export function packMessage({ type, term, body }: Message): TcpPackedMessage {
 }
 
 function flatEntries(entries: readonly WireEntry[]): FlatRows {
-  const writer = new FlatWriter();
+  const writer = new FlatRowWriter();
   for (const { index, term, kind, data, id, ballot } of entries) {
     writer.number(index);
     writer.number(term);
@@ -67,7 +67,7 @@ function flatEntries(entries: readonly WireEntry[]): FlatRows {
  * consistent.
  */
 function readEntries(rows: unknown): WireEntry[] | undefined {
-  const reader = new FlatReader(rows);
+  const reader = new FlatRowReader(rows);
   const entries: WireEntry[] = [];
   while (reader.hasMore) {
     const index = reader.number();
@@ -86,12 +86,12 @@ function readEntries(rows: unknown): WireEntry[] | undefined {
 /** Writes the id into a serialized message and returns the complete frame. */
 export function finalizeMessageFrame(
   { frame }: TcpPackedMessage,
-  { incarnation, seq, sentNs }: Envelope,
+  { incarnation, seq, sentNs }: MessageEnvelope,
 ): Buffer {
   frame.writeUInt32LE(incarnation, frameHeaderBytes);
   frame.writeDoubleLE(seq, frameHeaderBytes + 4);
   frame.writeDoubleLE(sentNs, frameHeaderBytes + 12);
-  return sealFrame(frame);
+  return writeFrameHeader(frame);
 }
 
 /**
@@ -103,7 +103,7 @@ export function readMessage(
   from: NodeId,
   incarnation: number,
   to: NodeId,
-): Envelope | string {
+): MessageEnvelope | string {
   if (payload.length <= idBytes) return 'a message without a body';
   if (payload.readUInt32LE(0) !== incarnation)
     return `a message from incarnation ${payload.readUInt32LE(0)} instead of ${incarnation}`;
@@ -154,7 +154,7 @@ export function splitIntoFrames<T>(items: readonly T[], length: (item: T) => num
 }
 
 export function encodeRequestsFrame(requests: readonly WireRequest[]): Buffer {
-  const writer = new FlatWriter();
+  const writer = new FlatRowWriter();
   for (const { operation, data, read, invokeIncarnation, invokeSeq } of requests) {
     writer.text(operation);
     writer.text(data);
@@ -166,9 +166,13 @@ export function encodeRequestsFrame(requests: readonly WireRequest[]): Buffer {
 }
 
 /** Decodes a batch of requests. Returns an error message if the payload is malformed. */
-export function readRequests(payload: Buffer, from: string, client: ClientLink): Request[] | string {
-  const reader = new FlatReader(unpack(payload));
-  const requests: Request[] = [];
+export function readRequests(
+  payload: Buffer,
+  from: string,
+  client: ClientLink,
+): IncomingClientRequest[] | string {
+  const reader = new FlatRowReader(unpack(payload));
+  const requests: IncomingClientRequest[] = [];
   while (reader.hasMore) {
     const operation = reader.text();
     const data = reader.text();
@@ -185,7 +189,7 @@ export function readRequests(payload: Buffer, from: string, client: ClientLink):
 }
 
 export function encodeRepliesFrame(answers: readonly ClientReply[]): Buffer {
-  const writer = new FlatWriter();
+  const writer = new FlatRowWriter();
   for (const { operation, outcome, value, index, leader, reason, read } of answers) {
     writer.text(operation);
     writer.number(outcomes.indexOf(outcome));
@@ -200,7 +204,7 @@ export function encodeRepliesFrame(answers: readonly ClientReply[]): Buffer {
 
 /** Decodes a batch of replies. Returns an error message if the payload is malformed. */
 export function readReplies(payload: Buffer): ClientReply[] | string {
-  const reader = new FlatReader(unpack(payload));
+  const reader = new FlatRowReader(unpack(payload));
   const answers: ClientReply[] = [];
   while (reader.hasMore) {
     const operation = reader.text();
@@ -216,8 +220,8 @@ export function readReplies(payload: Buffer): ClientReply[] | string {
   return reader.wasValid ? answers : 'a malformed list of replies';
 }
 
-function frameOfRows({ rows }: FlatWriter): Buffer {
-  return sealFrame(packr.pack(rows, RESERVE_START_SPACE | frameHeaderBytes));
+function frameOfRows({ rows }: FlatRowWriter): Buffer {
+  return writeFrameHeader(packr.pack(rows, RESERVE_START_SPACE | frameHeaderBytes));
 }
 
 /** Decodes msgpack, or returns undefined if the bytes are invalid. */

@@ -1,7 +1,7 @@
 /** Converts the actions of a schedule into a scenario, for a fork that has to continue on real processes. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { resolveFaultTargets } from '../../simulation/engine/resolve-fault-targets.ts';
-import { FORK_TAIL_NS } from '../../simulation/fork/fork-schedule.ts';
+import { FORK_EXTRA_RUN_TIME_NS } from '../../simulation/fork/fork-schedule.ts';
 import type { ScheduleAction, NodeRef } from '../../simulation/schedule/schedule.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { ForkRejectedError, type PreparedFork } from '../fork.ts';
@@ -15,7 +15,7 @@ import { parseScenario, type Scenario } from '../scenario.ts';
  * @param forNs The minimum duration of the fork.
  * @throws ForkRejectedError if an action is only available in the simulation.
  */
-export function actionsToScenario(
+export function convertActionsToScenario(
   actions: readonly ScheduleAction[],
   { header, fork }: Pick<PreparedFork, 'header' | 'fork'>,
   forNs: Nanoseconds = 0,
@@ -34,7 +34,7 @@ export function actionsToScenario(
     ...stepOf(action, resolve),
     refused: 'allowed',
   }));
-  const endNs = Math.max(forNs, (sorted.at(-1)?.atNs ?? startNs) - startNs + FORK_TAIL_NS);
+  const endNs = Math.max(forNs, (sorted.at(-1)?.atNs ?? startNs) - startNs + FORK_EXTRA_RUN_TIME_NS);
   const scenario = {
     format: 'quorum-lab/scenario',
     version: 1,

@@ -5,7 +5,7 @@
 import type { SimulationForkResult, SimulationForkRequest } from '../../simulation/fork/fork-request.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ScenarioResult } from '../evaluate-scenario.ts';
-import type { VirtualFork } from '../virtual-run.ts';
+import type { SimulatedForkCommand } from '../virtual-run.ts';
 import type { SimulateRequest } from './simulate-from-start.ts';
 
 /**
@@ -16,7 +16,7 @@ export interface ForkScenarioRequest {
   kind: 'fork-scenario';
   /** The trace of the run to fork. */
   traceFile: string;
-  fork: VirtualFork;
+  fork: SimulatedForkCommand;
   /** The duration limit of the original run. */
   forMs?: number;
   header: RunHeader;
@@ -26,16 +26,16 @@ export interface ForkScenarioRequest {
   file: string;
 }
 
-export interface ForkedScenario {
+export interface ForkScenarioResult {
   /** The number of events before the fork, which are identical in both traces. */
   sameEvents: number;
   result: ScenarioResult;
 }
 
 /** A request to the fork process, which handles exactly one. */
-export type ForkerRequest = SimulationForkRequest | ForkScenarioRequest | SimulateRequest;
-export type ForkerReply =
+export type ForkWorkerRequest = SimulationForkRequest | ForkScenarioRequest | SimulateRequest;
+export type ForkWorkerReply =
   | { kind: 'forked'; result: SimulationForkResult }
-  | { kind: 'scenario-forked'; result: ForkedScenario }
+  | { kind: 'scenario-forked'; result: ForkScenarioResult }
   | { kind: 'simulated'; result: ScenarioResult | null }
   | { kind: 'refused'; error: string; isMismatch: boolean };

@@ -9,35 +9,37 @@ import { assertSamePrefix, ReplayMismatchError } from '../../simulation/fork/sam
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { optionsSchema } from '../options-schema.ts';
-import { evaluateSimulatedRun, recordSimulated } from '../run-simulated.ts';
+import { evaluateSimulatedRun, recordSimulatedScenario } from '../run-simulated.ts';
 import { readStoredScenario } from '../scenario.ts';
-import { EndedBeforeForkError, type VirtualFork } from '../virtual-run.ts';
-import { withBug } from '../with-bug.ts';
-import type { ForkedScenario, ForkScenarioRequest } from './fork-messages.ts';
+import { EndedBeforeForkError, type SimulatedForkCommand } from '../virtual-run.ts';
+import { replacePlantedBug } from '../with-bug.ts';
+import type { ForkScenarioResult, ForkScenarioRequest } from './fork-messages.ts';
 
 /** Replays and forks the scenario. Rejects with a user-facing message if that is not possible. */
-export async function forkScenario(request: ForkScenarioRequest): Promise<ForkedScenario> {
+export async function forkScenario(request: ForkScenarioRequest): Promise<ForkScenarioResult> {
   const { traceFile, fork, forMs, header, file } = request;
   const { atNs } = fork.from;
   const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
   const bug = PLANTED_BUGS.find((known) => known === planted);
   const plan = {
-    scenario: withBug(readStoredScenario(traceFile, header.scenario ?? ''), bug ?? 'none'),
+    scenario: replacePlantedBug(readStoredScenario(traceFile, header.scenario ?? ''), bug ?? 'none'),
     options: getProtocol(header.protocol).options.resolve(recorded),
     ...{ header, folder: path.dirname(file), traceFile: file },
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),
   };
   const earlier = forksBefore(traceFile, atNs);
-  const run = await recordSimulated({ ...plan, forks: [...earlier, fork] }).catch(async (error: unknown) => {
-    if (error instanceof EndedBeforeForkError) {
-      // Either the recorded run also ended before the fork, or the replay diverged. Record the replay to find
-      // out which.
-      await recordSimulated({ ...plan, forks: earlier }).catch(asMismatch);
-      assertSamePrefix(traceFile, file, atNs);
-    }
-    throw error;
-  });
+  const run = await recordSimulatedScenario({ ...plan, forks: [...earlier, fork] }).catch(
+    async (error: unknown) => {
+      if (error instanceof EndedBeforeForkError) {
+        // Either the recorded run also ended before the fork, or the replay diverged. Record the replay to find
+        // out which.
+        await recordSimulatedScenario({ ...plan, forks: earlier }).catch(asMismatch);
+        assertSamePrefix(traceFile, file, atNs);
+      }
+      throw error;
+    },
+  );
   const sameEvents = assertSamePrefix(traceFile, file, atNs);
   return { sameEvents, result: await evaluateSimulatedRun(run) };
 }
@@ -61,7 +63,7 @@ const forkForm = z.strictObject({
 });
 
 /** Returns the earlier forks recorded in the trace up to `atNs`. Throws if one cannot be parsed. */
-function forksBefore(traceFile: string, atNs: Nanoseconds): VirtualFork[] {
+function forksBefore(traceFile: string, atNs: Nanoseconds): SimulatedForkCommand[] {
   const trace = new TraceConnection(traceFile, { anyVersion: true });
   try {
     const commands = trace
@@ -81,8 +83,8 @@ function forksBefore(traceFile: string, atNs: Nanoseconds): VirtualFork[] {
  * Validates a recorded fork but returns the original object. The replay must record identical text, and the
  * schema would reorder the fields.
  */
-function asRecorded(text: string): VirtualFork {
-  const fork = JSON.parse(text) as VirtualFork;
+function asRecorded(text: string): SimulatedForkCommand {
+  const fork = JSON.parse(text) as SimulatedForkCommand;
   forkForm.parse(fork);
   return fork;
 }

@@ -2,11 +2,11 @@
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { forkTrace } from '../../simulation/fork/fork-trace.ts';
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
-import type { ForkerReply, ForkerRequest } from './fork-messages.ts';
+import type { ForkWorkerReply, ForkWorkerRequest } from './fork-messages.ts';
 import { forkScenario } from './fork-scenario.ts';
 import { simulateFromStart } from './simulate-from-start.ts';
 
-handleSingleRequest<ForkerRequest, ForkerReply>(
+handleSingleRequest<ForkWorkerRequest, ForkWorkerReply>(
   async (request) => {
     if (request.kind === 'simulate') return { kind: 'simulated', result: await simulateFromStart(request) };
     return request.kind === 'fork'

@@ -6,9 +6,9 @@ import type { Schedule } from '../../simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ScenarioResult } from '../evaluate-scenario.ts';
-import { runSimulated } from '../run-simulated.ts';
+import { runSimulatedScenario } from '../run-simulated.ts';
 import { readStoredScenario } from '../scenario.ts';
-import { withBug } from '../with-bug.ts';
+import { replacePlantedBug } from '../with-bug.ts';
 
 /** A request to run the schedule or, if there is none, the scenario in the header. */
 export interface SimulateRequest {
@@ -34,8 +34,8 @@ export async function simulateFromStart(request: SimulateRequest): Promise<Scena
   }
   const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
   const bug = PLANTED_BUGS.find((known) => known === planted);
-  return runSimulated({
-    scenario: withBug(readStoredScenario(header.title, header.scenario ?? ''), bug ?? 'none'),
+  return runSimulatedScenario({
+    scenario: replacePlantedBug(readStoredScenario(header.title, header.scenario ?? ''), bug ?? 'none'),
     options: getProtocol(header.protocol).options.resolve(recorded),
     ...{ header, folder, traceFile: file },
     ...(bug === undefined ? {} : { bug }),

@@ -1,14 +1,14 @@
 /** Schemas for durations, fractions and distributions in scenario files. */
 import { z } from 'zod';
-import type { Distribution } from '../../trace/model/faults/fault.ts';
+import type { DelayDistribution } from '../../trace/model/faults/fault.ts';
 import { REGIONS } from '../../trace/model/faults/regions.ts';
 import { parseDuration } from '../duration.ts';
-import { durationSchema, negativeDurationError } from './durations.ts';
+import { durationSchema, getNegativeDurationError } from './durations.ts';
 
-export const regionSchema = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
+export const networkRegionSchema = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
 
 /** A duration that may be negative. Parses to milliseconds. */
-export const signedDuration = z
+export const signedDurationSchema = z
   .string('expected a duration such as 250ms or -2s')
   .transform((text, context) => {
     const sign = text.startsWith('-') ? -1 : 1;
@@ -27,12 +27,12 @@ export const positiveDurationSchema = durationSchema.refine((ms) => ms > 0, {
   abort: true,
 });
 
-export const fractionInput = z.union([z.string(), z.number()], {
+export const fractionInputSchema = z.union([z.string(), z.number()], {
   error: 'expected a fraction such as 10% or 0.1',
 });
 
 /** A fraction greater than 0 and at most 1, written as `10%` or `0.1`. */
-export const fractionSchema = fractionInput.transform((value, context) => {
+export const fractionSchema = fractionInputSchema.transform((value, context) => {
   const percent = typeof value === 'string' ? /^(\d+(?:\.\d+)?)\s*%$/.exec(value.trim())?.[1] : undefined;
   const share =
     typeof value === 'number' ? value : percent === undefined ? Number.NaN : Number(percent) / 100;
@@ -60,17 +60,17 @@ const forms = z.union(
           .max(100),
       }),
     }),
-    z.strictObject({ wan: z.strictObject({ from: regionSchema, to: regionSchema }) }),
+    z.strictObject({ wan: z.strictObject({ from: networkRegionSchema, to: networkRegionSchema }) }),
   ],
   {
     error: ({ input }) =>
-      negativeDurationError(input) ??
+      getNegativeDurationError(input) ??
       'expected a duration such as 20ms, or one of { uniform: { min, max } }, { normal: { mean, deviation } }, { pareto: { min, shape } }, { wan: { from, to } }',
   },
 );
 
 /** A distribution of durations, such as `20ms` or `{ normal: { mean: 20ms, deviation: 5ms } }`. */
-export const distributionSchema = forms.transform((form, context): Distribution => {
+export const distributionSchema = forms.transform((form, context): DelayDistribution => {
   if (typeof form === 'number') return { kind: 'fixed', ms: form };
   if ('uniform' in form) {
     const { min: minMs, max: maxMs } = form.uniform;
@@ -94,7 +94,7 @@ export const distributionSchema = forms.transform((form, context): Distribution 
 export const durationRangeSchema = z
   .union([durationSchema, z.strictObject({ min: durationSchema, max: durationSchema })], {
     error: ({ input }) =>
-      negativeDurationError(input) ??
+      getNegativeDurationError(input) ??
       'expected a duration such as 1s or a range such as { min: 500ms, max: 2s }',
   })
   .transform((form, context) => {
@@ -103,7 +103,7 @@ export const durationRangeSchema = z
       context.addIssue({ code: 'custom', path: ['min'], message: 'min must not be greater than max' });
     return range;
   });
-export type RangeMs = z.infer<typeof durationRangeSchema>;
+export type DurationRangeMs = z.infer<typeof durationRangeSchema>;
 
 /**
  * A random delay between `min` and `max`. The `heartbeats` unit uses the heartbeat interval in effect when
@@ -115,14 +115,14 @@ export interface StepDelay {
   readonly unit: 'ms' | 'heartbeats';
 }
 
-export const stepDelayInput = z.union([z.string(), z.number()], {
+export const stepDelayInputSchema = z.union([z.string(), z.number()], {
   error: 'expected a duration such as 2s, or a range such as 1s to 2s or 2 to 3 heartbeats',
 });
 const HEARTBEATS = /^(\d+(?:\.\d+)?)(?:\s+to\s+(\d+(?:\.\d+)?))?\s+heartbeats?$/;
 const BETWEEN = /^(.+?)\s+to\s+(.+)$/;
 
 /** A step's delay: `2s`, `1s to 2s` or `2 to 3 heartbeats`. */
-export const stepDelaySchema = stepDelayInput.transform((given, context): StepDelay => {
+export const stepDelaySchema = stepDelayInputSchema.transform((given, context): StepDelay => {
   const text = String(given).trim();
   const [, least, most = least] = HEARTBEATS.exec(text) ?? [];
   if (least !== undefined) return ordered(Number(least), Number(most), 'heartbeats', context);

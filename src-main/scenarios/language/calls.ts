@@ -1,6 +1,6 @@
 /** Schemas for client calls in steps, including the expected reply. */
 import { z } from 'zod';
-import { singleTargetSchema } from './names.ts';
+import { singleNodeTargetSchema } from './names.ts';
 
 const key = z
   .union([z.string().min(1).max(200), z.number(), z.boolean()], { error: 'the key must be a string' })
@@ -17,7 +17,7 @@ const outcome = z.enum(['ok', 'fail', 'unknown'], 'the outcome must be ok, fail 
 
 const how = {
   /** The node to contact first. The client follows redirects to other nodes. */
-  node: singleTargetSchema.optional(),
+  node: singleNodeTargetSchema.optional(),
   /** If true, only `node` is contacted, and a rejected call is not retried elsewhere. */
   only: z.boolean('expected true or false').optional(),
   outcome,
@@ -29,10 +29,12 @@ const isNamed = ({ node, only }: { node?: unknown; only?: boolean | undefined })
   only !== true || node !== undefined;
 const UNNAMED = { path: ['only'], error: '"only" requires a node; add one, such as node: n2' };
 
-export const putSchema = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
-export const deleteSchema = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
-export const casSchema = z.strictObject({ key, from: value, to: value, ...how }).refine(isNamed, UNNAMED);
-export const getSchema = z
+export const putStepSchema = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
+export const deleteStepSchema = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
+export const compareAndSetStepSchema = z
+  .strictObject({ key, from: value, to: value, ...how })
+  .refine(isNamed, UNNAMED);
+export const readStepSchema = z
   .strictObject({
     key,
     /** The read mode. Defaults to the cluster's option. `stale` returns whatever the contacted node has. */
@@ -49,9 +51,14 @@ export const getSchema = z
   })
   .refine(isNamed, UNNAMED);
 
-export const CALL_SCHEMAS = { put: putSchema, get: getSchema, cas: casSchema, delete: deleteSchema } as const;
-export type CallField = keyof typeof CALL_SCHEMAS;
-export type CallSpec<F extends CallField> = z.infer<(typeof CALL_SCHEMAS)[F]>;
+export const CLIENT_CALL_SCHEMAS = {
+  put: putStepSchema,
+  get: readStepSchema,
+  cas: compareAndSetStepSchema,
+  delete: deleteStepSchema,
+} as const;
+export type ClientCallName = keyof typeof CLIENT_CALL_SCHEMAS;
+export type ClientCallSpec<F extends ClientCallName> = z.infer<(typeof CLIENT_CALL_SCHEMAS)[F]>;
 
 const TEXTS: readonly unknown[] = ['key', 'value', 'from', 'to'];
 
@@ -60,6 +67,6 @@ const TEXTS: readonly unknown[] = ['key', 'value', 'from', 'to'];
  *
  * @param path The field's path in the scenario, or a suffix of it.
  */
-export function isCallStringField(path: readonly unknown[]): boolean {
-  return TEXTS.includes(path.at(-1)) && Object.hasOwn(CALL_SCHEMAS, String(path.at(-2)));
+export function isClientKeyOrValueField(path: readonly unknown[]): boolean {
+  return TEXTS.includes(path.at(-1)) && Object.hasOwn(CLIENT_CALL_SCHEMAS, String(path.at(-2)));
 }

@@ -205,7 +205,7 @@ const EVENT_CONDITION_KINDS: ReadonlySet<Condition['kind']> = new Set([
 ]);
 
 /** One example of each kind of condition, for the manual. */
-export const CONDITIONS = PHRASE_RULES.map(([, example, , says = '']) => {
+export const CONDITION_DOCS = PHRASE_RULES.map(([, example, , says = '']) => {
   const condition = parseCondition(example);
   return { example, says, happens: condition !== undefined && EVENT_CONDITION_KINDS.has(condition.kind) };
 });
@@ -233,9 +233,9 @@ export function parseCondition(sentence: string): Condition | undefined {
 /** A parsed condition together with its source phrase. */
 export type ParsedCondition = Condition & { readonly sentence: string };
 
-export const conditionInput = z.string(`expected a condition such as "n2 is leader"`);
+export const conditionInputSchema = z.string(`expected a condition such as "n2 is leader"`);
 
-export const conditionSchema = conditionInput.transform((sentence, context): ParsedCondition => {
+export const conditionSchema = conditionInputSchema.transform((sentence, context): ParsedCondition => {
   const condition = parseCondition(sentence);
   if (condition !== undefined) return { ...condition, sentence: sentence.trim() };
   context.addIssue({
@@ -246,14 +246,14 @@ export const conditionSchema = conditionInput.transform((sentence, context): Par
 });
 
 /** Returns the names of the faults whose end the condition waits for. */
-export function faultsInCondition(condition: Condition): readonly string[] {
-  if (condition.kind === 'either') return condition.of.flatMap(faultsInCondition);
+export function listFaultsInCondition(condition: Condition): readonly string[] {
+  if (condition.kind === 'either') return condition.of.flatMap(listFaultsInCondition);
   return condition.kind === 'over' ? [condition.fault] : [];
 }
 
 /** Returns the nodes that the condition refers to. */
-export function targetsInCondition(condition: Condition): readonly NodeTarget[] {
-  if (condition.kind === 'either') return condition.of.flatMap(targetsInCondition);
+export function listNodesInCondition(condition: Condition): readonly NodeTarget[] {
+  if (condition.kind === 'either') return condition.of.flatMap(listNodesInCondition);
   const named = [
     'node' in condition ? condition.node : undefined,
     'where' in condition ? condition.where : undefined,

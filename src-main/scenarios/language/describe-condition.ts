@@ -16,14 +16,14 @@ export function describeCondition(condition: ParsedCondition, lookup?: AliasLook
 }
 
 /** Returns the words that follow "waiting": `for round 8`, `until n2 is the leader`. */
-export function describeWait(condition: ParsedCondition, lookup?: AliasLookup): string {
+export function describeAwaitedCondition(condition: ParsedCondition, lookup?: AliasLookup): string {
   return condition.kind === 'term' && condition.where === undefined
     ? `for ${describeTerm(condition.term, usesPaxosTerms(condition))}`
     : `until ${describeCondition(condition, lookup)}`;
 }
 
 /** Describes a node reference: `n2`, `the leader`, `a follower`. */
-export function describeTarget(target: string, lookup?: AliasLookup): string {
+export function describeNodeTarget(target: string, lookup?: AliasLookup): string {
   if (target === 'leader') return 'the leader';
   if (target === 'follower') return 'a follower';
   if (target === 'everybody' || target === 'everywhere') return 'every running node';
@@ -48,7 +48,7 @@ function describeTerm(term: number, isPaxos: boolean): string {
 
 function toClause(condition: Condition, isPaxos: boolean, lookup: AliasLookup | undefined): string {
   const node = (target?: string): string =>
-    target === undefined ? 'a node' : describeTarget(target, lookup);
+    target === undefined ? 'a node' : describeNodeTarget(target, lookup);
   const entry = isPaxos ? 'slot' : 'entry';
   const committed = isPaxos ? 'chosen' : 'committed';
   switch (condition.kind) {

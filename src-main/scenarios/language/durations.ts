@@ -3,13 +3,13 @@ import { z } from 'zod';
 import { DURATION_MS_MAX, parseDuration } from '../duration.ts';
 
 /** The raw input. Numbers are accepted here only so that the error can say that the unit is missing. */
-export const durationInput = z.union([z.string(), z.number()], {
+export const durationInputSchema = z.union([z.string(), z.number()], {
   error: 'expected a duration such as 250ms or 2s',
 });
 export const DURATION_PATTERN = String.raw`^\d+(\.\d+)?\s*(us|ms|s|min|m|h)$`;
 
 /** Returns an error message if the value is a negative duration, and undefined otherwise. */
-export function negativeDurationError(value: unknown): string | undefined {
+export function getNegativeDurationError(value: unknown): string | undefined {
   const isNegative = typeof value === 'string' && parseDuration(value.trim().replace(/^-/, '')) !== undefined;
   return isNegative && value.trim().startsWith('-')
     ? `"${value}" is negative; a duration must be zero or more`
@@ -17,14 +17,14 @@ export function negativeDurationError(value: unknown): string | undefined {
 }
 
 /** A duration in a file. Parses to milliseconds. */
-export const durationSchema = durationInput.transform((value, context) => {
+export const durationSchema = durationInputSchema.transform((value, context) => {
   const ms = typeof value === 'string' ? parseDuration(value) : undefined;
   if (ms !== undefined && ms <= DURATION_MS_MAX) return ms;
   context.addIssue({
     code: 'custom',
     message:
       ms === undefined
-        ? (negativeDurationError(value) ??
+        ? (getNegativeDurationError(value) ??
           `"${value}" is not a valid duration; include a unit, as in 250ms or 2s`)
         : `"${value}" exceeds the limit of ${DURATION_MS_MAX / 3_600_000}h`,
   });

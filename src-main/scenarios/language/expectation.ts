@@ -1,15 +1,15 @@
 /** The schema for expectations, which apply either at a step or to the whole run. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-errors.ts';
-import { LINEARIZABILITY, RULE_IDS } from '../../checks/model/rule-book.ts';
+import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { LINEARIZABILITY_CHECK_ID, RULE_IDS } from '../../checks/model/rule-book.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
 import { durationSchema } from './durations.ts';
-import { sizeSchema } from '../size.ts';
+import { byteSizeSchema } from '../size.ts';
 import { conditionSchema } from './condition.ts';
-import { faultNameSchema, nodeName, singleTargetSchema } from './names.ts';
+import { faultNameSchema, nodeNameSchema, singleNodeTargetSchema } from './names.ts';
 
-const names = z.array(nodeName).max(9, 'at most 9 nodes');
-const count = z.int(errorWithLimits('a number')).min(0, 'must not be negative').max(1_000_000_000);
+const names = z.array(nodeNameSchema).max(9, 'at most 9 nodes');
+const count = z.int(createRangeErrorOptions('a number')).min(0, 'must not be negative').max(1_000_000_000);
 const during = faultNameSchema;
 const only = (literal: true) => z.literal(literal, 'the only valid value is true');
 
@@ -55,7 +55,7 @@ const bounds = z
   });
 export type CountBounds = z.infer<typeof bounds>;
 
-const FINDINGS = [...RULE_IDS, LINEARIZABILITY] as const;
+const FINDINGS = [...RULE_IDS, LINEARIZABILITY_CHECK_ID] as const;
 const ruleId = z.enum(FINDINGS, `the rule must be one of ${FINDINGS.join(', ')}`);
 
 const shape = {
@@ -64,7 +64,9 @@ const shape = {
     .literal(0, 'the only valid value is 0: no acknowledged write may be lost')
     .optional(),
   /** The node that is expected to be the leader, or `any`. */
-  leader: z.union([z.literal('any'), nodeName], { error: 'expected any or a node such as n2' }).optional(),
+  leader: z
+    .union([z.literal('any'), nodeNameSchema], { error: 'expected any or a node such as n2' })
+    .optional(),
   /** The expected members of the last committed configuration. */
   configuration: configuration.optional(),
   /** At the end of the run, every member has a snapshot and has compacted its log. */
@@ -76,7 +78,7 @@ const shape = {
     .union(
       [
         durationSchema,
-        z.strictObject({ for: durationSchema, among: z.array(singleTargetSchema).min(1).max(9) }),
+        z.strictObject({ for: durationSchema, among: z.array(singleNodeTargetSchema).min(1).max(9) }),
       ],
       {
         error: 'expected a duration such as 2s, or a mapping such as { for: 2s, among: [n1, n2] }',
@@ -94,8 +96,8 @@ const shape = {
   /** The terms of a node's log entries, starting with the first entry that has not been compacted. */
   log: z
     .strictObject({
-      node: singleTargetSchema,
-      terms: z.array(z.int(errorWithLimits('a term')).min(0)).max(200),
+      node: singleNodeTargetSchema,
+      terms: z.array(z.int(createRangeErrorOptions('a term')).min(0)).max(200),
     })
     .optional(),
   /** At least one of these rules is violated. Violations of the other listed rules are allowed. */
@@ -116,12 +118,12 @@ const shape = {
   ballotsOutbid: bounds.optional(),
   gaps: z.literal(0, 'the only valid value is 0').optional(),
   /** No process of the run ever used this much memory. */
-  memoryUnder: sizeSchema.optional(),
+  memoryUnder: byteSizeSchema.optional(),
   /** The node is down, and its last error message contains the text given in the `saying` field. */
-  nodeDown: z.strictObject({ node: singleTargetSchema, saying: z.string().min(1).optional() }).optional(),
+  nodeDown: z.strictObject({ node: singleNodeTargetSchema, saying: z.string().min(1).optional() }).optional(),
   that: conditionSchema.optional(),
 };
-export const EXPECTATIONS = Object.keys(shape) as readonly (keyof typeof shape)[];
+export const EXPECTATION_NAMES = Object.keys(shape) as readonly (keyof typeof shape)[];
 
 export const expectationSchema = z
   .strictObject({
@@ -135,7 +137,7 @@ export const expectationSchema = z
   .refine(
     ({ under: _, ...fields }) => Object.values(fields).filter((value) => value !== undefined).length === 1,
     {
-      error: `an expectation must have exactly one of ${EXPECTATIONS.join(', ')}`,
+      error: `an expectation must have exactly one of ${EXPECTATION_NAMES.join(', ')}`,
     },
   );
 export type Expectation = z.infer<typeof expectationSchema>;

@@ -4,7 +4,7 @@
  * scenarios generated from interactive runs.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { FAILPOINT_NAMES } from '../../trace/model/faults/failpoint-names.ts';
 import type { Fault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
@@ -13,13 +13,13 @@ import type { Region } from '../../trace/model/faults/regions.ts';
 import { durationSchema } from './durations.ts';
 import {
   distributionSchema,
-  regionSchema,
+  networkRegionSchema,
   fractionSchema,
-  signedDuration,
+  signedDurationSchema,
   positiveDurationSchema,
 } from './amounts.ts';
 import { linkSelectorSchema, type LinkSelector } from './links.ts';
-import { faultTarget, nodeName, singleTargetSchema, type NodeTarget } from './names.ts';
+import { faultTargetSchema, nodeNameSchema, singleNodeTargetSchema, type NodeTarget } from './names.ts';
 
 type WithoutLinks<F> = F extends LinkFault ? Omit<F, 'links'> : never;
 type WithoutNode<F> = F extends NodeFault ? Omit<F, 'node'> : never;
@@ -66,7 +66,7 @@ function onNode(node: NodeTarget, fault: NodeFaultParameters): UnresolvedFault {
 }
 
 /** A member of a partition group. `rest` means all nodes that are in no other group. */
-const grouped = z.union([z.literal('rest'), faultTarget], {
+const grouped = z.union([z.literal('rest'), faultTargetSchema], {
   error: 'a group may contain leader, follower, followers, random, rest or nodes such as n2',
 });
 const groups = z
@@ -78,11 +78,11 @@ const partitionForm = z
   .union(
     [
       z.strictObject({ groups }),
-      z.strictObject({ isolate: faultTarget }),
+      z.strictObject({ isolate: faultTargetSchema }),
       z.strictObject({ halves: z.literal('random') }),
       z.strictObject({ ring: z.literal('majority') }),
-      z.strictObject({ oneWay: z.strictObject({ from: faultTarget, to: faultTarget }) }),
-      z.strictObject({ bridge: singleTargetSchema }),
+      z.strictObject({ oneWay: z.strictObject({ from: faultTargetSchema, to: faultTargetSchema }) }),
+      z.strictObject({ bridge: singleNodeTargetSchema }),
       z.strictObject({ links: linkSelectorSchema }),
     ],
     {
@@ -97,7 +97,11 @@ const delayForm = z
     [
       z.strictObject({ ...some, by: distributionSchema }),
       z.strictObject({
-        wan: z.record(nodeName, regionSchema, 'expected a region for each node, such as { n1: virginia }'),
+        wan: z.record(
+          nodeNameSchema,
+          networkRegionSchema,
+          'expected a region for each node, such as { n1: virginia }',
+        ),
       }),
     ],
     {
@@ -115,9 +119,9 @@ const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optio
 const killSchema = z
   .union(
     [
-      faultTarget,
+      faultTargetSchema,
       z.strictObject({
-        node: faultTarget,
+        node: faultTargetSchema,
         at: z.enum(FAILPOINT_NAMES, `the crash point must be one of ${FAILPOINT_NAMES.join(', ')}`),
         ...nth,
       }),
@@ -137,11 +141,11 @@ const killSchema = z
 function plain(
   type: 'stop' | 'pause' | 'slow-apply' | 'clock-freeze' | 'lying-disk' | 'stale-disk' | 'wiped-disk',
 ) {
-  return faultTarget.transform((node): UnresolvedFault => onNode(node, { type }));
+  return faultTargetSchema.transform((node): UnresolvedFault => onNode(node, { type }));
 }
 
 const failingSync = z
-  .union([faultTarget, z.strictObject({ node: faultTarget, ...nth })])
+  .union([faultTargetSchema, z.strictObject({ node: faultTargetSchema, ...nth })])
   .transform((form): UnresolvedFault => {
     const { node, nth: times } = typeof form === 'string' ? { node: form, nth: undefined } : form;
     return onNode(node, { type: 'failing-sync', ...(times === undefined ? {} : { nth: times }) });
@@ -149,8 +153,8 @@ const failingSync = z
 
 const powerLoss = z
   .union([
-    faultTarget,
-    z.strictObject({ node: faultTarget, kept: z.number().min(0).max(1).optional(), ...nth }),
+    faultTargetSchema,
+    z.strictObject({ node: faultTargetSchema, kept: z.number().min(0).max(1).optional(), ...nth }),
   ])
   .transform((form): UnresolvedFault => {
     if (typeof form === 'string') return onNode(form, { type: 'power-loss' });
@@ -164,9 +168,9 @@ const powerLoss = z
 
 const bitRot = z
   .union([
-    faultTarget,
+    faultTargetSchema,
     z.strictObject({
-      node: faultTarget,
+      node: faultTargetSchema,
       file: z
         .enum(['log', 'wal', 'state', 'snapshot'], 'the file must be log, wal, state or snapshot')
         .optional(),
@@ -204,7 +208,7 @@ export const FAULT_SCHEMAS = {
     .strictObject({
       ...on,
       bytesPerSecond: z
-        .int(errorWithLimits('bytes per second'))
+        .int(createRangeErrorOptions('bytes per second'))
         .min(100, 'must be at least 100 bytes per second')
         .max(1e9),
     })
@@ -247,7 +251,7 @@ export const FAULT_SCHEMAS = {
   stop: plain('stop'),
   pause: plain('pause'),
   cpuStall: z
-    .strictObject({ node: faultTarget, busy: positiveDurationSchema, every: positiveDurationSchema })
+    .strictObject({ node: faultTargetSchema, busy: positiveDurationSchema, every: positiveDurationSchema })
     .refine(({ busy, every }) => busy < every, {
       path: ['busy'],
       error: '"busy" must be shorter than "every"',
@@ -256,27 +260,30 @@ export const FAULT_SCHEMAS = {
     .transform(({ node, busy, every }) => onNode(node, { type: 'cpu-stall', busyMs: busy, everyMs: every })),
   slowApply: plain('slow-apply'),
   clockStep: z
-    .strictObject({ node: faultTarget, by: signedDuration })
+    .strictObject({ node: faultTargetSchema, by: signedDurationSchema })
     .transform(({ node, by }) => onNode(node, { type: 'clock-step', byMs: by })),
   clockDrift: z
     .strictObject({
-      node: faultTarget,
+      node: faultTargetSchema,
       rate: z
-        .number(errorWithLimits('a multiple of real time'))
+        .number(createRangeErrorOptions('a multiple of real time'))
         .gt(0, 'the rate must be greater than 0; use clockFreeze to stop a clock')
         .max(100),
     })
     .transform(({ node, rate }) => onNode(node, { type: 'clock-drift', rate })),
   clockStrobe: z
-    .strictObject({ node: faultTarget, by: positiveDurationSchema, every: positiveDurationSchema })
+    .strictObject({ node: faultTargetSchema, by: positiveDurationSchema, every: positiveDurationSchema })
     .transform(({ node, by, every }) => onNode(node, { type: 'clock-strobe', byMs: by, everyMs: every })),
   clockFreeze: plain('clock-freeze'),
   slowDisk: z
-    .strictObject({ node: faultTarget, write: distributionSchema })
+    .strictObject({ node: faultTargetSchema, write: distributionSchema })
     .transform(({ node, write }) => onNode(node, { type: 'slow-disk', write })),
   failingSync,
   fullDisk: z
-    .union([faultTarget, z.strictObject({ node: faultTarget, bytesLeft: z.int().min(0).max(1e9) })])
+    .union([
+      faultTargetSchema,
+      z.strictObject({ node: faultTargetSchema, bytesLeft: z.int().min(0).max(1e9) }),
+    ])
     .transform((form) =>
       typeof form === 'string'
         ? onNode(form, { type: 'full-disk', bytesLeft: 0 })
@@ -290,11 +297,11 @@ export const FAULT_SCHEMAS = {
   fault: faultSchema.transform((fault): UnresolvedFault => ({ kind: 'whole', fault })),
 } as const satisfies Record<string, z.ZodType<UnresolvedFault>>;
 
-export type FaultField = keyof typeof FAULT_SCHEMAS;
-export const FAULT_FIELDS = Object.keys(FAULT_SCHEMAS) as readonly FaultField[];
+export type FaultFieldName = keyof typeof FAULT_SCHEMAS;
+export const FAULT_FIELDS = Object.keys(FAULT_SCHEMAS) as readonly FaultFieldName[];
 
 /** Returns the nodes that a fault refers to, so that their existence can be validated. */
-export function targetsInFault(draft: UnresolvedFault): readonly NodeTarget[] {
+export function listNodesInFault(draft: UnresolvedFault): readonly NodeTarget[] {
   const ofLinks = (choices: readonly LinkSelector[]): NodeTarget[] =>
     choices.flatMap(({ from, to }) => [from, to].filter((end) => end !== undefined));
   switch (draft.kind) {

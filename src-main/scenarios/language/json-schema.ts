@@ -1,19 +1,19 @@
 /** Generates the JSON Schema for scenarios, which editors use for completion and validation. */
 import { z } from 'zod';
-import { DURATION_PATTERN, durationInput } from './durations.ts';
-import { profileNames } from '../profile.ts';
+import { DURATION_PATTERN, durationInputSchema } from './durations.ts';
+import { listProfileNames } from '../profile.ts';
 import { scenarioSchema } from '../scenario.ts';
-import { SIZE_PATTERN, sizeInput } from '../size.ts';
-import { stepDelayInput, fractionInput } from './amounts.ts';
-import { CONDITION_EXAMPLES, conditionInput } from './condition.ts';
-import { linkSelectorInput } from './links.ts';
+import { SIZE_PATTERN, sizeInputSchema } from '../size.ts';
+import { stepDelayInputSchema, fractionInputSchema } from './amounts.ts';
+import { CONDITION_EXAMPLES, conditionInputSchema } from './condition.ts';
+import { linkSelectorInputSchema } from './links.ts';
 
 /** Patterns and examples for string formats that cannot be derived from the zod types. */
 const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
-  [durationInput, { type: 'string', pattern: DURATION_PATTERN, examples: ['250ms', '2s'] }],
-  [sizeInput, { type: 'string', pattern: SIZE_PATTERN, examples: ['750 MB', '2 GB'] }],
+  [durationInputSchema, { type: 'string', pattern: DURATION_PATTERN, examples: ['250ms', '2s'] }],
+  [sizeInputSchema, { type: 'string', pattern: SIZE_PATTERN, examples: ['750 MB', '2 GB'] }],
   [
-    stepDelayInput,
+    stepDelayInputSchema,
     {
       type: 'string',
       description: 'How long to wait: a duration, a range to pick from at random, or a number of heartbeats.',
@@ -21,15 +21,18 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
     },
   ],
   [
-    fractionInput,
+    fractionInputSchema,
     {
       anyOf: [{ type: 'string', pattern: String.raw`^\d+(\.\d+)?\s*%$` }, { type: 'number' }],
       examples: ['10%', 0.1],
     },
   ],
-  [conditionInput, { type: 'string', description: 'A condition phrase.', examples: CONDITION_EXAMPLES }],
   [
-    linkSelectorInput,
+    conditionInputSchema,
+    { type: 'string', description: 'A condition phrase.', examples: CONDITION_EXAMPLES },
+  ],
+  [
+    linkSelectorInputSchema,
     {
       type: 'string',
       description: 'Directed links between nodes.',
@@ -50,7 +53,7 @@ export function toJsonSchema(schema: z.ZodType): object {
         delete jsonSchema.anyOf;
         Object.assign(jsonSchema, details);
       }
-      if (path.at(-1) === 'profile') jsonSchema['enum'] = profileNames();
+      if (path.at(-1) === 'profile') jsonSchema['enum'] = listProfileNames();
     },
   });
 }
@@ -59,7 +62,7 @@ export function toJsonSchema(schema: z.ZodType): object {
  * Returns the JSON Schema for scenario files. Rules that span fields, such as which nodes exist at a step,
  * are checked only by the parser.
  */
-export function scenarioJsonSchema(): object {
+export function buildScenarioJsonSchema(): object {
   return {
     ...toJsonSchema(scenarioSchema),
     title: 'Quorum Lab scenario',

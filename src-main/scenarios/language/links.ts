@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import type { NodeId } from '../../consensus/replica.ts';
-import { allLinks, linksBetween } from '../../trace/model/faults/links.ts';
+import { listAllLinks, listLinksBetween } from '../../trace/model/faults/links.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import type { NodeTarget } from './names.ts';
 
@@ -30,12 +30,18 @@ const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkSelector][] = 
 
 const EXPECTED_LINKS = 'expected links such as all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
 
-export const linkSelectorInput = z.string(EXPECTED_LINKS);
+export const linkSelectorInputSchema = z.string(EXPECTED_LINKS);
 
 export const linkSelectorSchema = z
-  .union([linkSelectorInput, z.array(linkSelectorInput).min(1, 'at least one link is required').max(72)], {
-    error: EXPECTED_LINKS,
-  })
+  .union(
+    [
+      linkSelectorInputSchema,
+      z.array(linkSelectorInputSchema).min(1, 'at least one link is required').max(72),
+    ],
+    {
+      error: EXPECTED_LINKS,
+    },
+  )
   .transform((given, context): LinkSelector[] =>
     [given].flat().flatMap((text, at) => {
       const choice = readLinks(text);
@@ -68,11 +74,11 @@ export function resolveLinks(
 ): LinkName[] {
   const found = new Set<LinkName>();
   for (const { from, to, both } of choices) {
-    if (from === undefined && to === undefined) for (const link of allLinks(nodes)) found.add(link);
+    if (from === undefined && to === undefined) for (const link of listAllLinks(nodes)) found.add(link);
     const senders = from === undefined ? nodes : resolve(from);
     const receivers = to === undefined ? nodes : resolve(to);
-    for (const link of linksBetween(senders, receivers)) found.add(link);
-    if (both) for (const link of linksBetween(receivers, senders)) found.add(link);
+    for (const link of listLinksBetween(senders, receivers)) found.add(link);
+    if (both) for (const link of listLinksBetween(receivers, senders)) found.add(link);
   }
   return [...found];
 }

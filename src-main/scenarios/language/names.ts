@@ -5,7 +5,7 @@
 import { z } from 'zod';
 
 const NODE_NAMES = 'expected a node name from n1 to n9';
-export const nodeName = z.string(NODE_NAMES).regex(/^n[1-9]$/, { error: NODE_NAMES, abort: true });
+export const nodeNameSchema = z.string(NODE_NAMES).regex(/^n[1-9]$/, { error: NODE_NAMES, abort: true });
 
 /** A node alias. The step `let: { $old: leader }` binds it to the node that is the leader at that time. */
 export const nodeAliasSchema = z
@@ -19,20 +19,23 @@ const oneNode = z.string().regex(NODES, { error: NODE_NAMES, abort: true });
  * The target of `resume` or `restart`. `leader`, `follower`, `killed` and `paused` are resolved when the step
  * runs.
  */
-export const processTarget = z.union([z.enum(['leader', 'follower', 'killed', 'paused']), oneNode], {
+export const processTargetSchema = z.union([z.enum(['leader', 'follower', 'killed', 'paused']), oneNode], {
   error: 'the target must be leader, follower, killed, paused or a node such as n2',
 });
 
 /** The target of a fault. `random` picks any running node. */
-export const faultTarget = z.union([z.enum(['leader', 'follower', 'followers', 'random', 'all']), oneNode], {
-  error: 'the target must be leader, follower, followers, random, all or a node such as n2',
-});
+export const faultTargetSchema = z.union(
+  [z.enum(['leader', 'follower', 'followers', 'random', 'all']), oneNode],
+  {
+    error: 'the target must be leader, follower, followers, random, all or a node such as n2',
+  },
+);
 
-export const singleTargetSchema = z.union([z.enum(['leader', 'follower', 'random']), oneNode], {
+export const singleNodeTargetSchema = z.union([z.enum(['leader', 'follower', 'random']), oneNode], {
   error: 'the target must be leader, follower or a node such as n2',
 });
 
-export const multiTargetSchema = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
+export const multiNodeTargetSchema = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
   error: 'the target must be leader, follower, all or a node such as n2',
 });
 
@@ -51,7 +54,7 @@ export function isIdOrAlias(target: NodeTarget): boolean {
 }
 
 /** Accepts a list, or a single item as shorthand for a list of one. */
-export function oneOrMore<T extends z.ZodType>(item: T) {
+export function createOneOrManySchema<T extends z.ZodType>(item: T) {
   return z
     .union([
       item,

@@ -3,7 +3,7 @@
  * it leaves the cluster in.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
 import { durationSchema } from './durations.ts';
 import { durationRangeSchema } from './amounts.ts';
 
@@ -11,7 +11,7 @@ import { durationRangeSchema } from './amounts.ts';
  * The actions that a nemesis can take and their default weights. The protocol is supposed to tolerate all of
  * them.
  */
-export const NEMESIS_WEIGHTS = {
+export const DEFAULT_NEMESIS_WEIGHTS = {
   kill: 3,
   'kill-at-point': 3,
   'kill-leader': 2,
@@ -49,28 +49,31 @@ export const NEMESIS_WEIGHTS = {
   campaign: 1,
   membership: 2,
 } as const;
-export type NemesisKind = keyof typeof NEMESIS_WEIGHTS;
-export const NEMESIS_KINDS = Object.keys(NEMESIS_WEIGHTS) as readonly NemesisKind[];
+export type NemesisActionKind = keyof typeof DEFAULT_NEMESIS_WEIGHTS;
+export const NEMESIS_ACTION_KINDS = Object.keys(DEFAULT_NEMESIS_WEIGHTS) as readonly NemesisActionKind[];
 
 const weight = z
-  .number(errorWithLimits('a numeric weight'))
+  .number(createRangeErrorOptions('a numeric weight'))
   .min(0, 'a weight must not be negative')
   .max(1_000)
   .optional();
 const weights = z.strictObject(
-  Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, weight])) as Record<NemesisKind, typeof weight>,
+  Object.fromEntries(NEMESIS_ACTION_KINDS.map((kind) => [kind, weight])) as Record<
+    NemesisActionKind,
+    typeof weight
+  >,
 );
 
 export const nemesisSchema = z
   .strictObject({
     for: durationSchema,
     /** Defaults to the run's seed. */
-    seed: z.int(errorWithLimits('an integer seed')).min(0).max(0xffffffff).optional(),
+    seed: z.int(createRangeErrorOptions('an integer seed')).min(0).max(0xffffffff).optional(),
     /** The interval between the starts of two faults. */
     every: durationRangeSchema.default({ min: 300, max: 1_500 }),
     lasting: durationRangeSchema.default({ min: 300, max: 2_500 }),
     /** The maximum number of faults that are active at once. */
-    atOnce: z.int(errorWithLimits('a number of faults')).min(1).max(20).default(4),
+    atOnce: z.int(createRangeErrorOptions('a number of faults')).min(1).max(20).default(4),
     /** If set, only the listed kinds are used. */
     weights: weights.optional(),
     /**

@@ -1,5 +1,5 @@
 /** Reference text for the fields of a step. A field that is missing here causes a compile error. */
-import type { FaultField } from './faults.ts';
+import type { FaultFieldName } from './faults.ts';
 import type { ScenarioStep } from './step.ts';
 
 export interface FieldDoc {
@@ -11,7 +11,7 @@ export interface FieldDoc {
 /** Fields that modify a step's single action. */
 type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition' | 'awaited' | 'refused';
 
-export const QUALIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
+export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   at: {
     examples: ['at: 3s'],
     says: 'starts the step this long after the beginning of the scenario or, inside a `repeat` or `parallel` block, after the beginning of the block',
@@ -52,7 +52,7 @@ const CALL =
  * field.
  */
 export const STEP_DOCS: Readonly<
-  Record<Exclude<keyof ScenarioStep, FaultField | Qualifier>, FieldDoc | null>
+  Record<Exclude<keyof ScenarioStep, FaultFieldName | Qualifier>, FieldDoc | null>
 > = {
   heal: {
     examples: ['heal: all', 'heal: cut'],
@@ -155,7 +155,7 @@ export const STEP_DOCS: Readonly<
 };
 
 /** An example step for each fault. The manual's page on faults explains what they do. */
-export const FAULT_EXAMPLES: Readonly<Record<FaultField, readonly string[]>> = {
+export const FAULT_EXAMPLES: Readonly<Record<FaultFieldName, readonly string[]>> = {
   partition: [
     'partition: { groups: [[n1, n2], [rest]] }',
     'partition: { isolate: leader }',

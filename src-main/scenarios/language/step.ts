@@ -1,31 +1,31 @@
 /** The schema for a scenario step: its timing, its action and its duration. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { workloadRequestSchema } from '../../trace/model/workload.ts';
 import { durationSchema } from './durations.ts';
 import { optionsSchema } from '../options-schema.ts';
 import { durationRangeSchema, stepDelaySchema } from './amounts.ts';
-import { CALL_SCHEMAS, type CallField } from './calls.ts';
+import { CLIENT_CALL_SCHEMAS, type ClientCallName } from './calls.ts';
 import { conditionSchema } from './condition.ts';
 import { expectationSchema } from './expectation.ts';
 import { FAULT_FIELDS, FAULT_SCHEMAS } from './faults.ts';
 import {
   nodeAliasSchema,
-  faultTarget,
+  faultTargetSchema,
   faultNameSchema,
   transferTargetSchema,
-  multiTargetSchema,
-  nodeName,
-  oneOrMore,
-  singleTargetSchema,
-  processTarget,
+  multiNodeTargetSchema,
+  nodeNameSchema,
+  createOneOrManySchema,
+  singleNodeTargetSchema,
+  processTargetSchema,
 } from './names.ts';
 import { nemesisSchema } from './nemesis.ts';
 
 const newNodeSchema = z.strictObject(
   {
-    node: nodeName,
+    node: nodeNameSchema,
     as: z.enum(['learner', 'voter'], 'a node must join as learner or voter').default('learner'),
   },
   {
@@ -37,27 +37,29 @@ const newNodeSchema = z.strictObject(
 const waitRecord = z
   .strictObject({
     /** Waits for any leader, or for this node to become the leader. */
-    leader: z.union([z.literal('any'), nodeName], { error: 'expected any or a node such as n2' }).optional(),
+    leader: z
+      .union([z.literal('any'), nodeNameSchema], { error: 'expected any or a node such as n2' })
+      .optional(),
     /** Waits until this many operations have been acknowledged since the step started. */
-    operations: z.int(errorWithLimits('a number of operations')).min(1).max(100_000_000).optional(),
-    caughtUp: multiTargetSchema.optional(),
-    compacted: multiTargetSchema.optional(),
+    operations: z.int(createRangeErrorOptions('a number of operations')).min(1).max(100_000_000).optional(),
+    caughtUp: multiNodeTargetSchema.optional(),
+    compacted: multiNodeTargetSchema.optional(),
   })
   .refine((fields) => countDefined(fields) === 1, {
     error: 'a step must wait for exactly one of leader, operations, caughtUp, compacted',
   });
-export type WaitFor = z.infer<typeof waitRecord>;
+export type WaitStepSpec = z.infer<typeof waitRecord>;
 
 const releaseForm = z
   .strictObject({
     /** The destination node of the held messages. */
-    on: singleTargetSchema,
-    from: singleTargetSchema.optional(),
+    on: singleNodeTargetSchema,
+    from: singleNodeTargetSchema.optional(),
     messages: z.array(z.enum(MESSAGE_TYPES)).min(1).optional(),
     /** How many messages to release, oldest first. Defaults to all. */
-    count: z.int(errorWithLimits('a number of messages')).min(1).max(200).optional(),
+    count: z.int(createRangeErrorOptions('a number of messages')).min(1).max(200).optional(),
     /** How many of the oldest messages to keep holding. */
-    skip: z.int(errorWithLimits('a number of messages')).min(0).max(200).optional(),
+    skip: z.int(createRangeErrorOptions('a number of messages')).min(0).max(200).optional(),
     /** Releases the newest messages instead, so that they overtake the others. */
     newest: z.literal(true, 'the only valid value is true').optional(),
     how: z.enum(['deliver', 'drop', 'twice'], 'expected deliver, drop or twice').default('deliver'),
@@ -70,11 +72,11 @@ const releaseForm = z
     path: ['skip'],
     error: '"newest" and "skip" cannot be combined',
   });
-export type ReleaseSpec = z.infer<typeof releaseForm>;
+export type ReleaseMessagesSpec = z.infer<typeof releaseForm>;
 
 const stableForm = z.strictObject({
   /** The healthy nodes, which must be a connected majority of the voters. */
-  healthy: z.array(singleTargetSchema).min(1).max(9),
+  healthy: z.array(singleNodeTargetSchema).min(1).max(9),
   commitWithin: durationSchema,
   /** No new leader may be elected for this long after the commit. If absent, elections are allowed. */
   noLeaderChange: durationSchema.optional(),
@@ -90,8 +92,8 @@ const nameOfExercise = z
 
 const actions = {
   ...optional(FAULT_SCHEMAS),
-  resume: processTarget.optional(),
-  restart: processTarget.optional(),
+  resume: processTargetSchema.optional(),
+  restart: processTargetSchema.optional(),
   /** The names of the faults to heal, or `all`. */
   heal: z
     .union([z.literal('all'), faultNameSchema, z.array(faultNameSchema).min(1).max(50)], {
@@ -105,24 +107,24 @@ const actions = {
    */
   stepping: z.enum(['on', 'off'], 'expected on or off').optional(),
   /** Delivers this many held messages, starting with the oldest in the cluster. */
-  step: z.int(errorWithLimits('a number of messages')).min(1).max(1_000).optional(),
-  copyDisk: faultTarget.optional(),
+  step: z.int(createRangeErrorOptions('a number of messages')).min(1).max(1_000).optional(),
+  copyDisk: faultTargetSchema.optional(),
   workload: workloadRequestSchema.optional(),
   /** Changes these options on every node. Omitted options keep their values. */
   options: optionsSchema.optional(),
-  ...optional(CALL_SCHEMAS),
-  add: oneOrMore(newNodeSchema).optional(),
-  promote: oneOrMore(nodeName).optional(),
-  demote: oneOrMore(singleTargetSchema).optional(),
-  remove: oneOrMore(singleTargetSchema).optional(),
+  ...optional(CLIENT_CALL_SCHEMAS),
+  add: createOneOrManySchema(newNodeSchema).optional(),
+  promote: createOneOrManySchema(nodeNameSchema).optional(),
+  demote: createOneOrManySchema(singleNodeTargetSchema).optional(),
+  remove: createOneOrManySchema(singleNodeTargetSchema).optional(),
   leave: z.literal('joint').optional(),
-  replace: nodeName.optional(),
+  replace: nodeNameSchema.optional(),
   transfer: transferTargetSchema.optional(),
-  snapshot: multiTargetSchema.optional(),
-  campaign: singleTargetSchema.optional(),
-  forgetLeader: singleTargetSchema.optional(),
+  snapshot: multiNodeTargetSchema.optional(),
+  campaign: singleNodeTargetSchema.optional(),
+  forgetLeader: singleNodeTargetSchema.optional(),
   let: z
-    .record(nodeAliasSchema, singleTargetSchema, 'expected node aliases such as { $old: leader }')
+    .record(nodeAliasSchema, singleNodeTargetSchema, 'expected node aliases such as { $old: leader }')
     .optional(),
   wait: z.union([conditionSchema, waitRecord]).optional(),
   nemesis: nemesisSchema.optional(),
@@ -157,7 +159,7 @@ const actions = {
   end: z.literal('run').optional(),
 };
 
-export const stepTiming = {
+export const stepTimingFields = {
   /** The start time, relative to the start of the steps or of the enclosing block. */
   at: durationSchema.optional(),
   /** The delay after the previous step has finished. */
@@ -186,7 +188,7 @@ const modifiers = {
   refused: z.union([z.enum(['expected', 'allowed']), z.string().min(1)]).optional(),
 };
 
-const plainStep = z.strictObject({ ...stepTiming, ...modifiers, ...actions });
+const plainStep = z.strictObject({ ...stepTimingFields, ...modifiers, ...actions });
 type PlainStep = z.infer<typeof plainStep>;
 
 export interface RepeatBlock {
@@ -210,7 +212,7 @@ const block: z.ZodType<ScenarioStep[]> = z.lazy(() =>
 const blocks = {
   repeat: z
     .strictObject({
-      times: z.int(errorWithLimits('a number of times')).min(1).max(10_000).optional(),
+      times: z.int(createRangeErrorOptions('a number of times')).min(1).max(10_000).optional(),
       for: durationSchema.optional(),
       /** The interval between the starts of two rounds. A round that takes longer delays the next one. */
       every: durationRangeSchema.optional(),
@@ -236,7 +238,7 @@ const blocks = {
   parallel: z.array(block).min(1).max(9).optional(),
 };
 
-const QUALIFIERS = [...Object.keys(stepTiming), ...Object.keys(modifiers)];
+const QUALIFIERS = [...Object.keys(stepTimingFields), ...Object.keys(modifiers)];
 const ACTIONS = [
   'kill',
   'pause',
@@ -251,7 +253,7 @@ const ACTIONS = [
   'copyDisk',
   'workload',
   'options',
-  ...Object.keys(CALL_SCHEMAS),
+  ...Object.keys(CLIENT_CALL_SCHEMAS),
   'a membership change (add, promote, demote, remove)',
   'leave',
   'replace',
@@ -272,7 +274,7 @@ const ACTIONS = [
   'answer',
   'end',
 ];
-const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CALL_SCHEMAS)];
+const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CLIENT_CALL_SCHEMAS)];
 
 export const stepSchema: z.ZodType<ScenarioStep> = z
   .strictObject({ ...plainStep.shape, ...blocks })
@@ -312,8 +314,8 @@ export function getStepFault(step: Partial<PlainStep>) {
   return undefined;
 }
 
-export function getCallField(step: ScenarioStep): CallField | undefined {
-  return (Object.keys(CALL_SCHEMAS) as CallField[]).find((field) => step[field] !== undefined);
+export function getClientCallName(step: ScenarioStep): ClientCallName | undefined {
+  return (Object.keys(CLIENT_CALL_SCHEMAS) as ClientCallName[]).find((field) => step[field] !== undefined);
 }
 
 function doesOneThing(step: object): boolean {
@@ -341,7 +343,7 @@ function optional<S extends Record<string, z.ZodType>>(forms: S): { [K in keyof 
 }
 
 /** True if the steps have no final `end` step, so the cluster keeps running afterwards. */
-export function isOpenEnded(steps: readonly ScenarioStep[]): boolean {
+export function leavesClusterRunning(steps: readonly ScenarioStep[]): boolean {
   return steps.at(-1)?.end === undefined;
 }
 

@@ -6,12 +6,12 @@ import { getProtocol, type ProtocolId } from '../../consensus/protocols.ts';
 import type { OperatorInput } from '../../consensus/replica.ts';
 import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
 import { explainPauseUnsupported } from '../../runtime/platform.ts';
-import { isLeaderlessProtocol, protocolName, PROTOCOL_INFO } from '../../trace/model/protocols.ts';
+import { isLeaderlessProtocol, getProtocolName, PROTOCOL_INFO } from '../../trace/model/protocols.ts';
 import type { ParsedCondition, Condition } from './condition.ts';
-import { nodesNamedIn } from './validate-steps.ts';
+import { listNodeReferencesInStep } from './validate-steps.ts';
 import { appliesToProtocol, type Expectation } from './expectation.ts';
-import { targetsInFault } from './faults.ts';
-import type { NemesisKind } from './nemesis.ts';
+import { listNodesInFault } from './faults.ts';
+import type { NemesisActionKind } from './nemesis.ts';
 import { getStepFault, type ScenarioStep } from './step.ts';
 
 export interface UnsupportedFeature {
@@ -31,7 +31,7 @@ const COMMAND_BY_FIELD = {
   campaign: 'campaign',
   forgetLeader: 'forget-leader',
 } as const satisfies Partial<Record<keyof ScenarioStep, OperatorInput['kind']>>;
-const COMMAND_BY_NEMESIS_KIND: Readonly<Partial<Record<NemesisKind, OperatorInput['kind']>>> = {
+const COMMAND_BY_NEMESIS_KIND: Readonly<Partial<Record<NemesisActionKind, OperatorInput['kind']>>> = {
   transfer: 'transfer-leadership',
   campaign: 'campaign',
   membership: 'change-membership',
@@ -42,7 +42,10 @@ const COMMAND_BY_NEMESIS_KIND: Readonly<Partial<Record<NemesisKind, OperatorInpu
 const STAYS_LEARNER = ' A node whose disk was replaced has lost its promises and can never vote again.';
 
 /** Returns the reason why the protocol does not support this nemesis action, or undefined if it does. */
-export function unsupportedNemesisReason(protocol: ProtocolId, kind: NemesisKind): string | undefined {
+export function explainUnsupportedNemesisAction(
+  protocol: ProtocolId,
+  kind: NemesisActionKind,
+): string | undefined {
   const asked = COMMAND_BY_NEMESIS_KIND[kind];
   return asked === undefined ? undefined : getProtocol(protocol).refuses?.[asked];
 }
@@ -51,7 +54,7 @@ export function unsupportedNemesisReason(protocol: ProtocolId, kind: NemesisKind
  * Returns the first step or expectation that the protocol does not support. Steps whose `refused` field
  * anticipates a rejection are skipped.
  */
-export function findUnsupportedByProtocol(
+export function findStepUnsupportedByProtocol(
   protocol: ProtocolId,
   { steps, expect }: { readonly steps: readonly ScenarioStep[]; readonly expect: readonly Expectation[] },
 ): UnsupportedFeature | undefined {
@@ -63,7 +66,7 @@ export function findUnsupportedByProtocol(
  * such limits. A nemesis (random fault injector) with default weights is accepted even where pausing is
  * unsupported: if it picks a pause, the rejection is recorded and it picks another fault.
  */
-export function findUnsupportedByPlatform(
+export function findStepUnsupportedByPlatform(
   steps: readonly ScenarioStep[],
   platform: NodeJS.Platform,
 ): UnsupportedFeature | undefined {
@@ -77,7 +80,7 @@ export function findUnsupportedByPlatform(
       const { type } = found.draft.fault;
       if (type === 'pause') return { path: [found.field], message: noPause };
       if (type === 'stop' || type === 'kill')
-        for (const node of targetsInFault(found.draft)) takenDown.add(node);
+        for (const node of listNodesInFault(found.draft)) takenDown.add(node);
     }
     if ((step.nemesis?.weights?.pause ?? 0) > 0)
       return { path: ['nemesis', 'weights', 'pause'], message: noPause };
@@ -114,7 +117,7 @@ function flawOfSteps(
 
 function flawOfStep(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeature | undefined {
   const { refuses, options } = getProtocol(protocol);
-  const name = protocolName(protocol);
+  const name = getProtocolName(protocol);
   const flaw = (field: string, why: string): UnsupportedFeature => ({
     path: [field],
     message: `${name} does not support the step "${field}": ${why}.${field === 'promote' ? STAYS_LEARNER : ''} Use Raft, or remove the step`,
@@ -126,8 +129,8 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeatur
     const why = step[field] === undefined ? undefined : refuses?.[kind];
     if (why !== undefined) return flaw(field, why);
   }
-  for (const [kind, weight] of Object.entries(step.nemesis?.weights ?? {}) as [NemesisKind, number][]) {
-    const why = weight > 0 ? unsupportedNemesisReason(protocol, kind) : undefined;
+  for (const [kind, weight] of Object.entries(step.nemesis?.weights ?? {}) as [NemesisActionKind, number][]) {
+    const why = weight > 0 ? explainUnsupportedNemesisAction(protocol, kind) : undefined;
     if (why !== undefined)
       return {
         path: ['nemesis', 'weights', kind],
@@ -156,9 +159,10 @@ const LEADER_EXPECTATIONS = [
 
 function flawOfLeader(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeature | undefined {
   if (!isLeaderlessProtocol(protocol)) return undefined;
-  const [field, word] = nodesNamedIn(step).find(([, name]) => LEADER_TARGETS.includes(name)) ?? [];
+  const [field, word] =
+    listNodeReferencesInStep(step).find(([, name]) => LEADER_TARGETS.includes(name)) ?? [];
   if (field === undefined) return undefined;
-  const message = `${protocolName(protocol)} has no leader, so "${word}" is not a valid target; name a node, such as n1`;
+  const message = `${getProtocolName(protocol)} has no leader, so "${word}" is not a valid target; name a node, such as n1`;
   return { path: [field], message };
 }
 
@@ -170,11 +174,11 @@ function flawOfExpectations(
     if (!appliesToProtocol(expectation, protocol)) continue;
     const ofLeaders = LEADER_EXPECTATIONS.find((field) => expectation[field] !== undefined);
     if (ofLeaders !== undefined && isLeaderlessProtocol(protocol))
-      return { path: ['expect', at, ofLeaders], message: `${protocolName(protocol)} has no leader` };
+      return { path: ['expect', at, ofLeaders], message: `${getProtocolName(protocol)} has no leader` };
     if (expectation.ballotsOutbid !== undefined && !isLeaderlessProtocol(protocol))
       return {
         path: ['expect', at, 'ballotsOutbid'],
-        message: `in ${protocolName(protocol)} only the leader proposes, so proposers do not compete for a slot`,
+        message: `in ${getProtocolName(protocol)} only the leader proposes, so proposers do not compete for a slot`,
       };
     const flaw = flawOfCondition(protocol, ['expect', at, 'that'], expectation.that);
     if (flaw !== undefined) return flaw;
@@ -189,7 +193,7 @@ function flawOfCondition(
 ): UnsupportedFeature | undefined {
   if (condition === undefined || !('sentence' in condition) || !isImpossible(protocol, condition))
     return undefined;
-  return { path, message: `"${condition.sentence}" can never be true with ${protocolName(protocol)}` };
+  return { path, message: `"${condition.sentence}" can never be true with ${getProtocolName(protocol)}` };
 }
 
 /** True if the condition can never hold under this protocol. */
@@ -236,5 +240,5 @@ function flawOfMessages(
 ): UnsupportedFeature | undefined {
   const foreign = types.find((type) => !Object.hasOwn(PROTOCOL_INFO[protocol].messages, type));
   if (foreign === undefined) return undefined;
-  return { path: [field], message: `${protocolName(protocol)} has no ${foreign} messages` };
+  return { path: [field], message: `${getProtocolName(protocol)} has no ${foreign} messages` };
 }

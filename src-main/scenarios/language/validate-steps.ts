@@ -5,17 +5,17 @@ import { isVoter } from '../../consensus/members.ts';
 import {
   changeConfiguration,
   isChangeRejected,
-  leaveJoint,
+  leaveJointConfiguration,
   createVoterConfiguration,
   type ConfigurationChangeResult,
 } from '../../consensus/configuration.ts';
 import type { Configuration, MembershipChange, NodeId } from '../../consensus/replica.ts';
-import { faultsInCondition, targetsInCondition } from './condition.ts';
+import { listFaultsInCondition, listNodesInCondition } from './condition.ts';
 import { isWholeRunExpectation, type Expectation } from './expectation.ts';
-import { targetsInFault } from './faults.ts';
+import { listNodesInFault } from './faults.ts';
 import { isIdOrAlias, type NodeTarget } from './names.ts';
 import {
-  getCallField,
+  getClientCallName,
   MEMBERSHIP_FIELDS,
   changesMembership,
   getStepFault,
@@ -144,13 +144,13 @@ class StepValidator {
 
   #flawOfNames(step: ScenarioStep): Flaw | undefined {
     const { add = [], heal } = step;
-    for (const [field, name] of nodesNamedIn(step)) {
+    for (const [field, name] of listNodeReferencesInStep(step)) {
       const message = this.#unknown(name);
       if (message !== undefined && step.refused === undefined) return { field, message };
     }
     const faults: Named[] = (typeof heal === 'string' ? [heal] : (heal ?? [])).map((name) => ['heal', name]);
     if (step.when !== undefined)
-      faults.push(...faultsInCondition(step.when).map((name): Named => ['when', name]));
+      faults.push(...listFaultsInCondition(step.when).map((name): Named => ['when', name]));
     for (const [field, name] of faults) {
       const message = this.#unknownFault(name);
       if (message !== undefined && step.refused === undefined) return { field, message };
@@ -178,7 +178,7 @@ class StepValidator {
     const { that } = expectation;
     const message =
       that &&
-      targetsInCondition(that)
+      listNodesInCondition(that)
         .map((name) => this.#unknown(name))
         .find(Boolean);
     return message === undefined ? undefined : { field: 'that', message };
@@ -243,7 +243,7 @@ class StepValidator {
       this.#depart(remove, transition);
       return undefined;
     }
-    if (leave !== undefined) return this.#settle(leaveJoint(before), 'leave');
+    if (leave !== undefined) return this.#settle(leaveJointConfiguration(before), 'leave');
     if (replace !== undefined) {
       const gone = changeConfiguration(before, [{ kind: 'remove', node: replace }], 'auto');
       if (isChangeRejected(gone)) return { field: 'replace', message: gone.refusal };
@@ -260,7 +260,7 @@ class StepValidator {
   #settle(changed: ConfigurationChangeResult, field: string): Flaw | undefined {
     if (isChangeRejected(changed)) return { field, message: changed.refusal };
     const { configuration } = changed;
-    const left = configuration.autoLeave ? leaveJoint(configuration) : changed;
+    const left = configuration.autoLeave ? leaveJointConfiguration(configuration) : changed;
     this.#configuration = isChangeRejected(left) ? configuration : left.configuration;
     return undefined;
   }
@@ -283,12 +283,12 @@ class StepValidator {
 type Named = readonly [field: string, name: NodeTarget | undefined];
 
 /** Returns every node reference in a step, with the field it appears in. */
-export function nodesNamedIn(step: ScenarioStep): readonly Named[] {
+export function listNodeReferencesInStep(step: ScenarioStep): readonly Named[] {
   const { wait, when, promote = [], demote = [], remove = [], stable } = step;
   return [
     ...NAMING.map((field): Named => [field, step[field]]),
     ...waitedFor(wait).map((name): Named => ['wait', name]),
-    ...(when === undefined ? [] : targetsInCondition(when)).map((name): Named => ['when', name]),
+    ...(when === undefined ? [] : listNodesInCondition(when)).map((name): Named => ['when', name]),
     ...promote.map((name): Named => ['promote', name]),
     ...demote.map((name): Named => ['demote', name]),
     ...remove.map((name): Named => ['remove', name]),
@@ -299,14 +299,14 @@ export function nodesNamedIn(step: ScenarioStep): readonly Named[] {
 
 function waitedFor(wait: ScenarioStep['wait']): readonly (NodeTarget | undefined)[] {
   if (wait === undefined) return [];
-  if ('kind' in wait) return targetsInCondition(wait);
+  if ('kind' in wait) return listNodesInCondition(wait);
   return [wait.caughtUp, wait.compacted, wait.leader];
 }
 
 function namedByAction(step: ScenarioStep): readonly Named[] {
   const fault = getStepFault(step);
-  if (fault !== undefined) return targetsInFault(fault.draft).map((name) => [fault.field, name]);
-  const call = getCallField(step);
+  if (fault !== undefined) return listNodesInFault(fault.draft).map((name) => [fault.field, name]);
+  const call = getClientCallName(step);
   if (call !== undefined) return [[call, step[call]?.node]];
   return [
     ['release', step.release?.on],

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClientCall } from '../../node/node-messages.ts';
 import type { Command, CommandResult } from '../../trace/model/commands.ts';
-import type { CallField, CallSpec } from '../language/calls.ts';
+import type { ClientCallName, ClientCallSpec } from '../language/calls.ts';
 import type { ScenarioStep } from '../language/step.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import type { TargetResolver } from './target-resolver.ts';
@@ -24,7 +24,7 @@ export class ClientCallRunner {
     this.#met = met;
   }
 
-  async call(field: CallField, step: ScenarioStep): Promise<void> {
+  async call(field: ClientCallName, step: ScenarioStep): Promise<void> {
     const form = step[field];
     if (form === undefined) return;
     const call = { ...callOf(field, step), ...(form.only === true ? { only: true } : {}) };
@@ -54,12 +54,12 @@ export class ClientCallRunner {
   }
 
   #check(
-    field: CallField,
+    field: ClientCallName,
     step: ScenarioStep,
     { outcome, value, error, node }: Answered,
     written: string | null | undefined,
   ): void {
-    const form: Partial<CallSpec<'get'>> = { ...step[field] };
+    const form: Partial<ClientCallSpec<'get'>> = { ...step[field] };
     const actual = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
     const what = `${field} ${form.key}${step.as === undefined ? '' : ` (${step.as})`}`;
     if (form.outcome !== undefined)
@@ -89,7 +89,7 @@ function shown(value: string | null): string {
   return value === null ? 'nothing' : `"${value.length > 40 ? `${value.slice(0, 39)}…` : value}"`;
 }
 
-function callOf(field: CallField, step: ScenarioStep): ClientCall {
+function callOf(field: ClientCallName, step: ScenarioStep): ClientCall {
   const { put, get, cas } = step;
   if (field === 'put' && put) return { call: 'put', key: put.key, value: put.value };
   if (field === 'cas' && cas) return { call: 'cas', key: cas.key, expected: cas.from, value: cas.to };

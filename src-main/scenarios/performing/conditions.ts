@@ -13,8 +13,8 @@ import {
   type ClusterObserver,
   type ObservedSnapshot,
 } from '../../control/live-state.ts';
-import type { FaultNames } from './fault-names.ts';
-import { EventFoldCache } from './event-fold-cache.ts';
+import type { FaultNameRegistry } from './fault-names.ts';
+import { EventReductionCache } from './event-fold-cache.ts';
 
 /**
  * The starting position for conditions that wait for something to happen. Only later events and
@@ -26,7 +26,7 @@ export interface ConditionBaseline {
   readonly acknowledged: number;
 }
 
-export function currentBaseline(live: ClusterObserver): ConditionBaseline {
+export function getCurrentBaseline(live: ClusterObserver): ConditionBaseline {
   return { position: live.position, acknowledged: live.latest?.state.operations.acknowledged ?? 0 };
 }
 
@@ -35,7 +35,7 @@ export function currentBaseline(live: ClusterObserver): ConditionBaseline {
  * if that is known. Cluster snapshots arrive with a delay, so the count that was read when the wait started
  * may be too low.
  */
-export function baselineAtWait(
+export function alignBaselineWithWaitEvent(
   since: ConditionBaseline,
   wait: EventId,
   { waits = [], state }: ObservedSnapshot,
@@ -66,12 +66,16 @@ interface Candidacies {
 export class ConditionEvaluator {
   readonly #live: ConditionSource;
   readonly #cast: Pick<TargetResolver, 'now'>;
-  readonly #names: Pick<FaultNames, 'areOver'>;
-  readonly #happenings: EventFoldCache;
+  readonly #names: Pick<FaultNameRegistry, 'areOver'>;
+  readonly #happenings: EventReductionCache;
 
-  constructor(live: ConditionSource, cast: Pick<TargetResolver, 'now'>, names: Pick<FaultNames, 'areOver'>) {
+  constructor(
+    live: ConditionSource,
+    cast: Pick<TargetResolver, 'now'>,
+    names: Pick<FaultNameRegistry, 'areOver'>,
+  ) {
     this.#live = live;
-    this.#happenings = new EventFoldCache(live);
+    this.#happenings = new EventReductionCache(live);
     this.#cast = cast;
     this.#names = names;
   }

@@ -6,7 +6,7 @@ import type { NodeState } from '../../trace/model/state.ts';
  * majority has to be active, because in a forked run some nodes may start out down, paused, or as learners
  * with an empty disk.
  */
-export function canAllPropose(nodes: readonly NodeState[]): boolean {
+export function canAllNodesPropose(nodes: readonly NodeState[]): boolean {
   const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');
   return (
     present.length > nodes.length / 2 &&
@@ -15,7 +15,7 @@ export function canAllPropose(nodes: readonly NodeState[]): boolean {
 }
 
 /** True if every node that should be running at the start is up and connected. */
-export function areAllConnected(nodes: readonly NodeState[]): boolean {
+export function areAllNodesConnected(nodes: readonly NodeState[]): boolean {
   return nodes.every((node) => startsInactive(node) || isConnected(node, nodes));
 }
 

@@ -13,7 +13,7 @@ interface Folded {
   readonly value: unknown;
 }
 
-export class EventFoldCache {
+export class EventReductionCache {
   readonly #recording: Pick<ClusterObserver, 'position' | 'eventsSince'>;
   readonly #folded = new WeakMap<object, Folded>();
 

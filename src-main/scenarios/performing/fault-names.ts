@@ -3,7 +3,7 @@ import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
-export class FaultNames {
+export class FaultNameRegistry {
   readonly #cluster: ControllableCluster;
   /** For each name, the ids of the faults that most recently received it. */
   readonly #ids = new Map<string, readonly FaultId[]>();

@@ -4,18 +4,18 @@ import type { Command } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
 import {
-  bridgePartitionLinks,
-  linksBetweenGroups,
-  majorityRingPartitionLinks,
-  linkName,
-  linksBetween,
+  listLinksCutByBridgePartition,
+  listLinksBetweenGroups,
+  listLinksCutByMajorityRing,
+  formatLinkName,
+  listLinksBetween,
 } from '../../trace/model/faults/links.ts';
 import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { UnresolvedFault, PartitionShape } from '../language/faults.ts';
 import { resolveLinks } from '../language/links.ts';
-import type { ReleaseSpec } from '../language/step.ts';
+import type { ReleaseMessagesSpec } from '../language/step.ts';
 import type { TargetResolver } from './target-resolver.ts';
-import type { FaultNames } from './fault-names.ts';
+import type { FaultNameRegistry } from './fault-names.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ExecuteCommand } from '../../control/command-executor.ts';
@@ -24,7 +24,7 @@ export class FaultStepRunner {
   readonly #cluster: ControllableCluster;
   readonly #live: ClusterObserver;
   readonly #cast: TargetResolver;
-  readonly #names: FaultNames;
+  readonly #names: FaultNameRegistry;
   readonly #random: () => number;
   readonly #ask: ExecuteCommand;
 
@@ -32,7 +32,7 @@ export class FaultStepRunner {
     cluster: ControllableCluster,
     live: ClusterObserver,
     cast: TargetResolver,
-    names: FaultNames,
+    names: FaultNameRegistry,
     random: () => number,
     ask: ExecuteCommand,
   ) {
@@ -67,7 +67,7 @@ export class FaultStepRunner {
    * Delivers, drops or duplicates held messages. Throws {@link RejectedError} if too few matching messages are
    * held.
    */
-  async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseSpec): Promise<void> {
+  async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseMessagesSpec): Promise<void> {
     const node = await this.#cast.one(on);
     const sender = from === undefined ? undefined : await this.#cast.one(from);
     if (sender === undefined && messages === undefined && count === undefined && skip === 0) {
@@ -146,7 +146,7 @@ export class FaultStepRunner {
       for (const [at, group] of shape.groups.entries()) if (group.includes('rest')) groups[at]?.push(...rest);
       return [
         `groups ${groups.map((group) => group.join(' ')).join(' | ')}`,
-        linksBetweenGroups(groups, nodes),
+        listLinksBetweenGroups(groups, nodes),
       ];
     }
     if ('isolate' in shape) {
@@ -154,23 +154,23 @@ export class FaultStepRunner {
       const rest = nodes.filter((node) => !alone.includes(node));
       return [
         `${alone.join(' ')} isolated`,
-        linksBetweenGroups([...alone.map((node) => [node]), rest], nodes),
+        listLinksBetweenGroups([...alone.map((node) => [node]), rest], nodes),
       ];
     }
     if ('halves' in shape) {
-      const drawn = shuffled(nodes, this.#random);
+      const drawn = toShuffled(nodes, this.#random);
       const some = drawn.slice(0, Math.floor(nodes.length / 2));
-      return ['halves', linksBetweenGroups([some, nodes.filter((node) => !some.includes(node))], nodes)];
+      return ['halves', listLinksBetweenGroups([some, nodes.filter((node) => !some.includes(node))], nodes)];
     }
-    if ('ring' in shape) return ['majority ring', majorityRingPartitionLinks(nodes)];
+    if ('ring' in shape) return ['majority ring', listLinksCutByMajorityRing(nodes)];
     if ('oneWay' in shape) {
       const from = await this.#cast.resolve(shape.oneWay.from);
       const to = await this.#cast.resolve(shape.oneWay.to);
-      return ['one way', linksBetween(from, to)];
+      return ['one way', listLinksBetween(from, to)];
     }
     if ('bridge' in shape) {
       const bridge = await this.#cast.one(shape.bridge);
-      return [`bridge ${bridge}`, bridgePartitionLinks(bridge, nodes)];
+      return [`bridge ${bridge}`, listLinksCutByBridgePartition(bridge, nodes)];
     }
     await this.#settle(shape.links.flatMap(({ from, to }) => [from, to]));
     return ['links', resolveLinks(shape.links, nodes, (target) => this.#cast.now(target))];
@@ -187,11 +187,11 @@ export class FaultStepRunner {
         if (from === to || fromRegion === toRegion) continue;
         const key = `${fromRegion} ${toRegion}`;
         const known = links.get(key);
-        if (known !== undefined) known.links.push(linkName(from, to));
+        if (known !== undefined) known.links.push(formatLinkName(from, to));
         else
           links.set(key, {
             type: 'delay',
-            links: [linkName(from, to)],
+            links: [formatLinkName(from, to)],
             delay: { kind: 'wan', from: fromRegion, to: toRegion },
           } as Fault & { type: 'delay' });
       }
@@ -220,7 +220,7 @@ function commandOf(fault: Fault, forMs: number | undefined): Command {
 }
 
 /** Returns a copy of the items in random order. */
-export function shuffled<T>(items: readonly T[], random: () => number): T[] {
+export function toShuffled<T>(items: readonly T[], random: () => number): T[] {
   const drawn = [...items];
   for (let at = drawn.length - 1; at > 0; at--) {
     const other = Math.floor(random() * (at + 1));

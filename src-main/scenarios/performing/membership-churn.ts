@@ -2,16 +2,16 @@
  * Changes the membership while faults are active. Only one change runs at a time, and each ends with the
  * original number of voters.
  */
-import { isJoint } from '../../consensus/members.ts';
+import { isJointConfiguration } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { RequestedMembershipChange } from '../../trace/model/commands.ts';
-import { committedConfiguration } from '../../control/committed-configuration.ts';
+import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
 import type { ExecuteCommand } from '../../control/command-executor.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 /** How long a membership change may take after all faults have been healed. */
-export const MEMBERSHIP_SETTLE_MS_MAX = 30_000;
+export const MEMBERSHIP_CHANGE_TIMEOUT_MS = 30_000;
 
 const NAMES: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
 
@@ -34,8 +34,9 @@ export class MembershipChurn {
 
   /** The voters that can be demoted or replaced right now. Empty while a membership change is in progress. */
   get exchangeable(): readonly NodeId[] {
-    const configuration = committedConfiguration(this.#live.latest);
-    if (this.#inProgress !== undefined || configuration === undefined || isJoint(configuration)) return [];
+    const configuration = findCommittedConfiguration(this.#live.latest);
+    if (this.#inProgress !== undefined || configuration === undefined || isJointConfiguration(configuration))
+      return [];
     return configuration.voters.length < 3 ? [] : configuration.voters;
   }
 

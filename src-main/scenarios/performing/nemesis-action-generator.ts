@@ -7,20 +7,20 @@ import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
-import type { Distribution, Fault } from '../../trace/model/faults/fault.ts';
+import type { DelayDistribution, Fault } from '../../trace/model/faults/fault.ts';
 import {
-  allLinks,
-  bridgePartitionLinks,
-  linksBetweenGroups,
-  majorityRingPartitionLinks,
-  linksBetween,
+  listAllLinks,
+  listLinksCutByBridgePartition,
+  listLinksBetweenGroups,
+  listLinksCutByMajorityRing,
+  listLinksBetween,
 } from '../../trace/model/faults/links.ts';
-import { NEMESIS_WEIGHTS, type NemesisKind, type NemesisPlan } from '../language/nemesis.ts';
-import { unsupportedNemesisReason } from '../language/unsupported-features.ts';
-import { shuffled } from './fault-step-runner.ts';
+import { DEFAULT_NEMESIS_WEIGHTS, type NemesisActionKind, type NemesisPlan } from '../language/nemesis.ts';
+import { explainUnsupportedNemesisAction } from '../language/unsupported-features.ts';
+import { toShuffled } from './fault-step-runner.ts';
 
 /** The cluster state that the choice of an action depends on. */
-export interface NemesisView {
+export interface NemesisClusterState {
   readonly nodes: readonly NodeId[];
   readonly leader: NodeId | undefined;
   /** Nodes that can be taken down while a majority keeps running. */
@@ -43,17 +43,17 @@ export type NemesisAction =
 
 export class NemesisActionGenerator {
   readonly #random: () => number;
-  readonly #weights: readonly (readonly [NemesisKind, number])[];
+  readonly #weights: readonly (readonly [NemesisActionKind, number])[];
   readonly #sum: number;
   readonly #points: readonly FailpointName[];
 
   constructor(random: () => number, weights: NemesisPlan['weights'], protocol: ProtocolId) {
     this.#random = random;
     this.#points = listCrashPoints(protocol);
-    const given = weights === undefined ? NEMESIS_WEIGHTS : weights;
-    this.#weights = (Object.entries(given) as [NemesisKind, number | undefined][]).flatMap(
+    const given = weights === undefined ? DEFAULT_NEMESIS_WEIGHTS : weights;
+    this.#weights = (Object.entries(given) as [NemesisActionKind, number | undefined][]).flatMap(
       ([kind, weight = 0]) =>
-        weight === 0 || unsupportedNemesisReason(protocol, kind) !== undefined
+        weight === 0 || explainUnsupportedNemesisAction(protocol, kind) !== undefined
           ? []
           : [[kind, weight] as const],
     );
@@ -69,14 +69,14 @@ export class NemesisActionGenerator {
   }
 
   sample<T>(items: readonly T[], count: number): T[] {
-    return shuffled(items, this.#random).slice(0, count);
+    return toShuffled(items, this.#random).slice(0, count);
   }
 
   chance(share: number): boolean {
     return this.#random() < share;
   }
 
-  kind(): NemesisKind {
+  kind(): NemesisActionKind {
     let left = this.#random() * this.#sum;
     for (const [kind, weight] of this.#weights) {
       left -= weight;
@@ -86,7 +86,7 @@ export class NemesisActionGenerator {
   }
 
   /** Generates an action of this kind, or returns undefined if none is currently possible. */
-  draw(kind: NemesisKind, view: NemesisView): NemesisAction | undefined {
+  draw(kind: NemesisActionKind, view: NemesisClusterState): NemesisAction | undefined {
     const fault = this.#onNode(kind, view) ?? this.#onLinks(kind, view);
     if (fault !== undefined) return { kind: 'fault', fault };
     if (kind === 'membership') return this.#exchange(view);
@@ -97,14 +97,14 @@ export class NemesisActionGenerator {
     return node === undefined ? undefined : { kind, node };
   }
 
-  #exchange({ exchangeable, free }: NemesisView): NemesisAction | undefined {
+  #exchange({ exchangeable, free }: NemesisClusterState): NemesisAction | undefined {
     const node = this.pick(exchangeable);
     if (node === undefined) return undefined;
     const successor = this.chance(0.5) ? this.pick(free) : undefined;
     return { kind: 'membership', node, ...(successor === undefined ? {} : { successor }) };
   }
 
-  #lostDisk({ exchangeable, expendable }: NemesisView): NemesisAction | undefined {
+  #lostDisk({ exchangeable, expendable }: NemesisClusterState): NemesisAction | undefined {
     const node = this.pick(exchangeable.filter((id) => expendable.includes(id)));
     if (node === undefined) return undefined;
     const fault: Fault = this.chance(0.5)
@@ -117,7 +117,7 @@ export class NemesisActionGenerator {
    * Generates a clock fault. Leases rely on bounded clock drift, so with lease reads only drift within that
    * bound is allowed.
    */
-  #onClock(kind: NemesisKind, { nodes, expendable, options }: NemesisView): Fault | undefined {
+  #onClock(kind: NemesisActionKind, { nodes, expendable, options }: NemesisClusterState): Fault | undefined {
     const node = this.pick(nodes);
     if (node === undefined) return undefined;
     if (kind === 'clock-drift') {
@@ -147,7 +147,7 @@ export class NemesisActionGenerator {
     }
   }
 
-  #onNode(kind: NemesisKind, view: NemesisView): Fault | undefined {
+  #onNode(kind: NemesisActionKind, view: NemesisClusterState): Fault | undefined {
     if (kind.startsWith('clock-')) return this.#onClock(kind, view);
     const { nodes, leader, expendable } = view;
     const node = this.pick(expendable);
@@ -198,10 +198,10 @@ export class NemesisActionGenerator {
     }
   }
 
-  #onLinks(kind: NemesisKind, { nodes, leader }: NemesisView): Fault | undefined {
+  #onLinks(kind: NemesisActionKind, { nodes, leader }: NemesisClusterState): Fault | undefined {
     if (nodes.length < 2) return undefined;
     const some = (): string[] => {
-      const links = allLinks(nodes);
+      const links = listAllLinks(nodes);
       return this.sample(links, this.between({ min: 1, max: links.length }));
     };
     const share = (): number => Math.round((0.02 + 0.28 * this.#random()) * 1_000) / 1_000;
@@ -213,17 +213,17 @@ export class NemesisActionGenerator {
         if (leader === undefined) return undefined;
         return {
           type: 'partition',
-          links: linksBetweenGroups([[leader]], [leader, ...nodes.filter((id) => id !== leader)]),
+          links: listLinksBetweenGroups([[leader]], [leader, ...nodes.filter((id) => id !== leader)]),
           shape: `${leader} isolated`,
         };
       case 'one-way': {
         const some = this.sample(nodes, ms(1, nodes.length - 1));
         const others = nodes.filter((id) => !some.includes(id));
-        return { type: 'partition', links: linksBetween(some, others), shape: 'one way' };
+        return { type: 'partition', links: listLinksBetween(some, others), shape: 'one way' };
       }
       case 'bridge': {
         const drawn = this.sample(nodes, nodes.length);
-        const links = bridgePartitionLinks(drawn[0] ?? '', drawn);
+        const links = listLinksCutByBridgePartition(drawn[0] ?? '', drawn);
         return links.length === 0
           ? undefined
           : { type: 'partition', links, shape: `bridge ${drawn[0] ?? ''}` };
@@ -259,13 +259,13 @@ export class NemesisActionGenerator {
   #partition(nodes: readonly NodeId[]): Fault {
     const drawn = this.sample(nodes, nodes.length);
     if (nodes.length > 3 && this.chance(0.2))
-      return { type: 'partition', links: majorityRingPartitionLinks(drawn), shape: 'majority ring' };
+      return { type: 'partition', links: listLinksCutByMajorityRing(drawn), shape: 'majority ring' };
     const size = this.between({ min: 1, max: nodes.length - 1 });
     const groups = [drawn.slice(0, size), drawn.slice(size)];
-    return { type: 'partition', links: linksBetweenGroups(groups, nodes), shape: 'halves' };
+    return { type: 'partition', links: listLinksBetweenGroups(groups, nodes), shape: 'halves' };
   }
 
-  #shortTime(): Distribution {
+  #shortTime(): DelayDistribution {
     const mean = this.between({ min: 2, max: 40 });
     if (this.chance(0.3)) return { kind: 'pareto', minMs: mean / 2, shape: 2 };
     return { kind: 'normal', meanMs: mean, deviationMs: mean / 3 };

@@ -2,20 +2,24 @@
  * Runs the nemesis, a Jepsen-style random fault injector: a period of overlapping faults, followed by a
  * stable phase in which liveness can be checked.
  */
-import { isQuorum, votersOf } from '../../consensus/members.ts';
+import { isQuorum, listVoters } from '../../consensus/members.ts';
 import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import { faultsOnNode } from '../../trace/model/faults/active-faults.ts';
+import { listFaultsOnNode } from '../../trace/model/faults/active-faults.ts';
 import { findFaultConflict, isAlreadyBlocked } from '../../trace/model/faults/conflicts.ts';
 import { takesNodeDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
-import { linksBetween } from '../../trace/model/faults/links.ts';
+import { listLinksBetween } from '../../trace/model/faults/links.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
-import { committedConfiguration } from '../../control/committed-configuration.ts';
+import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
-import { NemesisActionGenerator, type NemesisAction, type NemesisView } from './nemesis-action-generator.ts';
-import { MembershipChurn, MEMBERSHIP_SETTLE_MS_MAX } from './membership-churn.ts';
+import {
+  NemesisActionGenerator,
+  type NemesisAction,
+  type NemesisClusterState,
+} from './nemesis-action-generator.ts';
+import { MembershipChurn, MEMBERSHIP_CHANGE_TIMEOUT_MS } from './membership-churn.ts';
 import type { ExecuteCommand } from '../../control/command-executor.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
@@ -118,7 +122,7 @@ export class Nemesis {
       if (drawn === undefined || !this.#canBegin(drawn)) continue;
       const lastsMs = generator.between(plan.lasting);
       try {
-        const timeout = { msMax: plan.for + MEMBERSHIP_SETTLE_MS_MAX };
+        const timeout = { msMax: plan.for + MEMBERSHIP_CHANGE_TIMEOUT_MS };
         if (drawn.kind === 'membership') {
           this.#exchange.begin(drawn.node, drawn.successor, timeout);
           return undefined;
@@ -172,7 +176,8 @@ export class Nemesis {
     if (drawn.kind === 'membership') return true;
     // Do not destroy the disk of a node that has another active fault. Healing that fault would restart the
     // node, which is impossible without its disk.
-    if (drawn.kind === 'lost-disk' && faultsOnNode(this.#cluster.faults, drawn.node).length > 0) return false;
+    if (drawn.kind === 'lost-disk' && listFaultsOnNode(this.#cluster.faults, drawn.node).length > 0)
+      return false;
     if (drawn.kind !== 'fault') return this.#isUp(drawn.node);
     const { fault } = drawn;
     const { faults } = this.#cluster;
@@ -197,13 +202,13 @@ export class Nemesis {
    * Returns the cluster state from which the next action is chosen. A node is listed as `expendable` only if
    * a quorum keeps running without it.
    */
-  #view(active: readonly InjectedFault[]): NemesisView {
+  #view(active: readonly InjectedFault[]): NemesisClusterState {
     const nodes = this.#cluster.nodes.map(({ id }) => id);
     const out = new Set([
       ...nodes.filter((id) => !this.#isUp(id)),
       ...active.flatMap(({ fault }) => (isLinkFault(fault) || !takesOut(fault) ? [] : [fault.node])),
     ]);
-    const configuration = committedConfiguration(this.#live.latest);
+    const configuration = findCommittedConfiguration(this.#live.latest);
     const expendable = nodes.filter(
       (id) =>
         !out.has(id) &&
@@ -228,8 +233,8 @@ export class Nemesis {
     generator: NemesisActionGenerator,
     rest: 'random' | 'crash' | 'cut' | 'bridge',
   ): Promise<void> {
-    const configuration = committedConfiguration(this.#live.latest);
-    const voters = configuration === undefined ? [] : votersOf(configuration);
+    const configuration = findCommittedConfiguration(this.#live.latest);
+    const voters = configuration === undefined ? [] : listVoters(configuration);
     const healthy = new Set(voters);
     for (const id of generator.sample(voters, voters.length)) {
       healthy.delete(id);
@@ -254,7 +259,11 @@ export class Nemesis {
       .map((node) => node.id)
       .filter((peer) => peer !== id && !reached.includes(peer));
     const shape = reached.length === 0 ? `${id} isolated` : `${id} reaches ${reached.join(' ')}`;
-    return { type: 'partition', links: [...linksBetween([id], peers), ...linksBetween(peers, [id])], shape };
+    return {
+      type: 'partition',
+      links: [...listLinksBetween([id], peers), ...listLinksBetween(peers, [id])],
+      shape,
+    };
   }
 }
 

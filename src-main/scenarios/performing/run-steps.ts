@@ -7,23 +7,27 @@ import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import type { StepDelay } from '../language/amounts.ts';
 import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
 import {
-  isOpenEnded,
-  getCallField,
+  leavesClusterRunning,
+  getClientCallName,
   hasScriptedAttempt,
   type RepeatBlock,
   type ScenarioStep,
 } from '../language/step.ts';
-import { currentBaseline, type ConditionBaseline } from './conditions.ts';
-import { areAllConnected, canAllPropose } from './connected.ts';
+import { getCurrentBaseline, type ConditionBaseline } from './conditions.ts';
+import { areAllNodesConnected, canAllNodesPropose } from './connected.ts';
 import { describeStep } from './describe-step.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
-import { SoakRounds } from './soak.ts';
+import { SoakTestPlanner } from './soak.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
-import { randomStreamFor, REPLACED_BY_FORK, type StepRunConfig } from './step-run-config.ts';
-import { StepExecutor, STEP_MS_MAX } from './step-executor.ts';
-import { listUnevaluated } from './unevaluated-expectations.ts';
+import {
+  getScenarioRandomStream,
+  ABORT_REASON_REPLACED_BY_FORK,
+  type StepRunConfig,
+} from './step-run-config.ts';
+import { StepExecutor, DEFAULT_STEP_TIMEOUT_MS } from './step-executor.ts';
+import { listUnevaluatedExpectations } from './unevaluated-expectations.ts';
 
 /** Thrown when a scenario cannot continue. The message names the step and the reason. */
 export class ScenarioFailedError extends Error {}
@@ -83,7 +87,7 @@ class StepSequencer {
     this.#play = play;
     this.#cluster = cluster;
     this.#live = live;
-    this.#random = randomStreamFor(play, 'scenario', 0);
+    this.#random = getScenarioRandomStream(play, 'scenario', 0);
     this.#actor = new StepExecutor(play, cluster, live, this.#random, (met) => this.#take(met));
   }
 
@@ -103,14 +107,16 @@ class StepSequencer {
       if (!(error instanceof ScenarioFailedError)) throw error;
       failure = error.message;
     }
-    const isLeft = failure === null && isOpenEnded(scenario.steps);
+    const isLeft = failure === null && leavesClusterRunning(scenario.steps);
     // Record an `end` event, so that the shutdown that follows is excluded from all metrics.
-    if (!isLeft && this.#play.signal?.reason !== REPLACED_BY_FORK) this.#record({ kind: 'end' });
+    if (!isLeft && this.#play.signal?.reason !== ABORT_REASON_REPLACED_BY_FORK) this.#record({ kind: 'end' });
     const overMs = this.#recordedMs;
     // Evaluate the final expectations even if a step failed, since their results still give useful
     // information about the cluster.
     if (!this.#isOver) await this.#expectAtEnd();
-    const left = this.#isOver ? listUnevaluated(scenario, this.#evaluated, this.#cluster.protocol) : [];
+    const left = this.#isOver
+      ? listUnevaluatedExpectations(scenario, this.#evaluated, this.#cluster.protocol)
+      : [];
     const interrupted = this.#isOver && (!this.#hasEnded || left.length > 0);
     return { failure, interrupted, met: [...this.#met, ...left], overMs, faults: this.#actor.faults };
   }
@@ -120,8 +126,8 @@ class StepSequencer {
     const ready = await this.#live.until(
       (seen) =>
         awaitLeader
-          ? (findLeader(seen) ?? (canAllPropose(seen.state.nodes) || undefined))
-          : areAllConnected(seen.state.nodes) || undefined,
+          ? (findLeader(seen) ?? (canAllNodesPropose(seen.state.nodes) || undefined))
+          : areAllNodesConnected(seen.state.nodes) || undefined,
       FIRST_LEADER_MS_MAX,
       this.#play.signal,
     );
@@ -134,7 +140,7 @@ class StepSequencer {
   /** Runs a list of steps and returns true if the run should end. */
   async #steps(steps: readonly ScenarioStep[], within: string): Promise<boolean> {
     const begunMs = this.#nowMs;
-    let since = currentBaseline(this.#live);
+    let since = getCurrentBaseline(this.#live);
     for (const [at, step] of steps.entries()) {
       const place = `${within}${at + 1}`;
       try {
@@ -147,7 +153,7 @@ class StepSequencer {
         // Normally a step's conditions count only events from now on. A step that only observes, or that
         // starts a client call without waiting, also counts events since the previous action, which may still
         // be taking effect.
-        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = currentBaseline(this.#live);
+        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = getCurrentBaseline(this.#live);
         if (await this.#step(step, place, since)) return true;
       } catch (error) {
         if (this.#isOver) return true;
@@ -166,7 +172,7 @@ class StepSequencer {
     const { signal } = this.#play;
     if (step.at !== undefined) await pause(this.#live.clock, begunMs + step.at - this.#nowMs, signal);
     if (step.when !== undefined)
-      await this.#actor.waitForCondition(step.when, since, step.within ?? STEP_MS_MAX);
+      await this.#actor.waitForCondition(step.when, since, step.within ?? DEFAULT_STEP_TIMEOUT_MS);
     if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
   }
 
@@ -258,7 +264,7 @@ class StepSequencer {
 
   async #soak(steps: readonly ScenarioStep[], place: string): Promise<boolean> {
     const { forMs } = this.#play;
-    const rounds = new SoakRounds(steps, forMs === undefined ? undefined : this.#begunMs + forMs);
+    const rounds = new SoakTestPlanner(steps, forMs === undefined ? undefined : this.#begunMs + forMs);
     for (let round = 1; ; round++) {
       const next = rounds.next(this.#nowMs);
       if (next === undefined) return false;
@@ -298,6 +304,6 @@ function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {
 
 /** True if the step makes a client call with no `when` condition and does not wait for the reply. */
 function isUnawaitedCall(step: ScenarioStep): boolean {
-  const call = getCallField(step);
+  const call = getClientCallName(step);
   return call !== undefined && step[call]?.awaited === false && step.when === undefined;
 }

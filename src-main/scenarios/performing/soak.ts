@@ -4,7 +4,7 @@ import type { ScenarioStep } from '../language/step.ts';
 /** The minimum duration of a round's faults. Shorter rounds are not useful. */
 const FAULTS_MS_MIN = 5_000;
 
-export class SoakRounds {
+export class SoakTestPlanner {
   readonly #steps: readonly ScenarioStep[];
   readonly #endsMs: number;
   /** The duration of the previous round, excluding its faults. */
@@ -46,7 +46,7 @@ export class SoakRounds {
 }
 
 /** True if the steps contain a soak block, which repeats until the run's duration has elapsed. */
-export function isSoak(steps: readonly ScenarioStep[]): boolean {
+export function isSoakTest(steps: readonly ScenarioStep[]): boolean {
   return steps.some(({ repeat }) => repeat?.soak === true);
 }
 

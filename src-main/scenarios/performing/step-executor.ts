@@ -2,31 +2,36 @@
 import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import { randomStream } from '../../node/random.ts';
-import { deriveStreamSeed } from '../../node/stream-seed.ts';
+import { createSeededRandom } from '../../node/random.ts';
+import { deriveProcessSeed } from '../../node/stream-seed.ts';
 import type { Command, RecordedCommand, RequestedMembershipChange } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { ParsedCondition } from '../language/condition.ts';
-import { describeCondition, describeWait } from '../language/describe-condition.ts';
+import { describeCondition, describeAwaitedCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
 import {
-  getCallField,
+  getClientCallName,
   changesMembership,
   getStepFault,
   type ScenarioStep,
-  type WaitFor,
+  type WaitStepSpec,
 } from '../language/step.ts';
 import { toOptionChanges } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
 import { CommandTimeoutError } from '../../control/command-deadline.ts';
 import { ClientCallRunner } from './client-call-runner.ts';
 import { TargetResolver } from './target-resolver.ts';
-import { ConditionEvaluator, currentBaseline, baselineAtWait, type ConditionBaseline } from './conditions.ts';
+import {
+  ConditionEvaluator,
+  getCurrentBaseline,
+  alignBaselineWithWaitEvent,
+  type ConditionBaseline,
+} from './conditions.ts';
 import { StepExpectationChecker } from './step-expectation-checker.ts';
 import { FaultStepRunner } from './fault-step-runner.ts';
-import { FaultNames } from './fault-names.ts';
+import { FaultNameRegistry } from './fault-names.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import { Nemesis } from './nemesis.ts';
@@ -37,11 +42,11 @@ import {
   type UnrecordedParameters,
 } from '../../control/command-executor.ts';
 import { runStablePhase } from './stable-phase.ts';
-import { randomStreamFor, type StepRunConfig } from './step-run-config.ts';
+import { getScenarioRandomStream, type StepRunConfig } from './step-run-config.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 /** The default timeout of a step. */
-export const STEP_MS_MAX = 60_000;
+export const DEFAULT_STEP_TIMEOUT_MS = 60_000;
 
 /** Step fields that send one command to each target node, paired with the command's kind. */
 const ON_ONE_NODE = [
@@ -61,7 +66,7 @@ export class StepExecutor {
   readonly #performer: CommandExecutor;
   readonly #operator: ClusterOperator;
   readonly #targets: TargetResolver;
-  readonly #names: FaultNames;
+  readonly #names: FaultNameRegistry;
   readonly #faults: FaultStepRunner;
   readonly #caller: ClientCallRunner;
   readonly #expectNow: StepExpectationChecker;
@@ -84,7 +89,7 @@ export class StepExecutor {
     this.#performer = new CommandExecutor(cluster, live);
     this.#operator = new ClusterOperator(cluster, live);
     this.#targets = new TargetResolver(cluster, live, this.#operator, random, signal);
-    this.#names = new FaultNames(cluster);
+    this.#names = new FaultNameRegistry(cluster);
     this.#faults = new FaultStepRunner(cluster, live, this.#targets, this.#names, random, this.#ask);
     this.#caller = new ClientCallRunner(this.#targets, this.#ask, met);
     this.conditions = new ConditionEvaluator(live, this.#targets, this.#names);
@@ -115,7 +120,7 @@ export class StepExecutor {
     { position }: ConditionBaseline,
     msMax: number,
   ): Promise<void> {
-    const since = { ...currentBaseline(this.#live), position };
+    const since = { ...getCurrentBaseline(this.#live), position };
     const { signal } = this.#play;
     const { nowNs } = this.#cluster;
     const lookup = (alias: string): NodeId | undefined => this.#targets.now(alias)[0];
@@ -123,7 +128,8 @@ export class StepExecutor {
     const wait = this.#cluster.recordOperator({ kind: 'wait', until }, 'scenario');
     const come = await this.#live.until(
       (seen) =>
-        seen.atNs >= nowNs && this.conditions.holds(condition, baselineAtWait(since, wait, seen), seen)
+        seen.atNs >= nowNs &&
+        this.conditions.holds(condition, alignBaselineWithWaitEvent(since, wait, seen), seen)
           ? true
           : undefined,
       msMax,
@@ -131,7 +137,7 @@ export class StepExecutor {
     );
     if (come === undefined && signal?.aborted !== true)
       throw new CommandTimeoutError(
-        `Timed out after ${msMax / 1000} s waiting ${describeWait(condition, lookup)}.`,
+        `Timed out after ${msMax / 1000} s waiting ${describeAwaitedCondition(condition, lookup)}.`,
       );
   }
 
@@ -139,19 +145,19 @@ export class StepExecutor {
   async act(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
     const fault = getStepFault(step);
     if (fault !== undefined) return this.#faults.begin(fault.draft, step.for, step.as);
-    const call = getCallField(step);
+    const call = getClientCallName(step);
     if (call !== undefined) return this.#caller.call(call, step);
     if (step.heal !== undefined)
       return this.#faults.heal(typeof step.heal === 'string' ? [step.heal] : step.heal);
     if (step.release !== undefined) return this.#faults.release(step.release);
     if (step.stepping !== undefined) return this.#faults.setStepping(step.stepping === 'on');
     if (step.step !== undefined)
-      return this.#faults.step(step.step, step.within ?? STEP_MS_MAX, this.#play.signal);
+      return this.#faults.step(step.step, step.within ?? DEFAULT_STEP_TIMEOUT_MS, this.#play.signal);
     if (step.nemesis !== undefined) return this.#nemesis(step.nemesis);
     if (step.stable !== undefined)
       return runStablePhase(step.stable, this.#cluster, this.#live, this.#targets, this.#play.signal);
     if (step.wait !== undefined) {
-      const msMax = step.within ?? STEP_MS_MAX;
+      const msMax = step.within ?? DEFAULT_STEP_TIMEOUT_MS;
       if ('kind' in step.wait) return this.waitForCondition(step.wait, since, msMax);
       const { operations: atLeast } = step.wait;
       if (atLeast === undefined) return this.#waitFor(step.wait, msMax);
@@ -210,8 +216,8 @@ export class StepExecutor {
     const number = ++this.#nemeses;
     const random =
       plan.seed === undefined
-        ? randomStreamFor(this.#play, 'nemesis', number)
-        : randomStream(deriveStreamSeed(plan.seed, 'nemesis', number));
+        ? getScenarioRandomStream(this.#play, 'nemesis', number)
+        : createSeededRandom(deriveProcessSeed(plan.seed, 'nemesis', number));
     const nemesis = new Nemesis(this.#cluster, this.#live, this.options, this.#ask, signal);
     await nemesis.perform(plan, random);
   }
@@ -241,7 +247,7 @@ export class StepExecutor {
     await this.#do({ kind: 'transfer', node: to }, step);
   }
 
-  async #waitFor({ leader, caughtUp, compacted }: WaitFor, msMax: number): Promise<void> {
+  async #waitFor({ leader, caughtUp, compacted }: WaitStepSpec, msMax: number): Promise<void> {
     if (caughtUp !== undefined) {
       const order = { cause: '', msMax, ...this.#ending };
       for (const node of await this.#targets.resolve(caughtUp)) await this.#operator.caughtUp(node, order);
@@ -277,6 +283,6 @@ export class StepExecutor {
     await this.#ask(command, unrecorded, step.within);
   }
 
-  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = STEP_MS_MAX) =>
+  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = DEFAULT_STEP_TIMEOUT_MS) =>
     this.#performer.execute(command, { origin: 'scenario', unrecorded, msMax, ...this.#ending });
 }

@@ -5,12 +5,16 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import { formatMilliseconds } from '../../trace/model/time-format.ts';
-import { parseWriteExpectation, IN_FLIGHT_MS, type WriteExpectation } from '../expected-writes.ts';
+import {
+  parseWriteExpectation,
+  IN_FLIGHT_GRACE_PERIOD_MS,
+  type WriteExpectation,
+} from '../expected-writes.ts';
 import { describeCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { TargetResolver } from './target-resolver.ts';
-import { committedConfiguration } from '../../control/committed-configuration.ts';
-import { currentBaseline, type ConditionEvaluator } from './conditions.ts';
+import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
+import { getCurrentBaseline, type ConditionEvaluator } from './conditions.ts';
 import { findLeader, type ClusterObserver, type ObservedSnapshot } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
@@ -66,7 +70,7 @@ export class StepExpectationChecker {
     if (configuration !== undefined)
       return this.#configuration(configuration, withinMs ?? DEFAULT_TIMEOUT_MS);
     if (that !== undefined) {
-      const since = currentBaseline(this.#live);
+      const since = getCurrentBaseline(this.#live);
       const met = await this.#becomesTrue(
         (seen) => this.#conditions.holds(that, since, seen),
         withinMs ?? DEFAULT_TIMEOUT_MS,
@@ -136,7 +140,7 @@ export class StepExpectationChecker {
   }
 
   #members(nodes: readonly NodeState[]): readonly NodeState[] {
-    const known = committedConfiguration(this.#live.latest);
+    const known = findCommittedConfiguration(this.#live.latest);
     return nodes.filter(
       ({ id, status }) => status === 'running' && (known === undefined || isMember(known, id)),
     );
@@ -161,7 +165,7 @@ export class StepExpectationChecker {
   async #commitWithin(withinMs: number): Promise<ExpectationResult> {
     const text = `a commit within ${withinMs} ms`;
     const begunNs = this.#cluster.nowNs;
-    const fromNs = begunNs + IN_FLIGHT_MS * 1e6;
+    const fromNs = begunNs + IN_FLIGHT_GRACE_PERIOD_MS * 1e6;
     const endNs = begunNs + withinMs * 1e6;
     let before: { readonly acknowledged: number; readonly commit: number } | undefined;
     const seen = await this.#findWithin(withinMs, text, ({ atNs, state }) => {
@@ -179,7 +183,7 @@ export class StepExpectationChecker {
 
   async #noLeaderChange(forMs: number): Promise<ExpectationResult> {
     const text = `no leader change for ${forMs} ms`;
-    const { position } = currentBaseline(this.#live);
+    const { position } = getCurrentBaseline(this.#live);
     const begunNs = this.#cluster.nowNs;
     const seen = await this.#observeInterval(forMs, text);
     if (seen === undefined) return notRecorded(text);
@@ -221,7 +225,7 @@ export class StepExpectationChecker {
       });
     const wanted = described(voters, learners);
     const found = (seen: Pick<ObservedSnapshot, 'state'> | undefined): string => {
-      const known = committedConfiguration(seen);
+      const known = findCommittedConfiguration(seen);
       if (known === undefined) return 'unknown';
       return known.outgoing.length > 0 ? describeMembers(known) : described(known.voters, known.learners);
     };
@@ -264,7 +268,7 @@ export class StepExpectationChecker {
     text: string,
     look: (seen: ObservedSnapshot, elected: readonly NodeId[]) => T | undefined,
   ): Promise<{ readonly found: T | undefined; readonly afterMs: number } | undefined> {
-    const { position } = currentBaseline(this.#live);
+    const { position } = getCurrentBaseline(this.#live);
     const begunNs = this.#cluster.nowNs;
     const endNs = begunNs + forMs * 1e6;
     const find = (seen: ObservedSnapshot) => {

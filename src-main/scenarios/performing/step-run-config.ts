@@ -1,7 +1,7 @@
 /** The inputs that determine how a scenario's steps run. */
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
-import { randomStream } from '../../node/random.ts';
-import { deriveStreamSeed } from '../../node/stream-seed.ts';
+import { createSeededRandom } from '../../node/random.ts';
+import { deriveProcessSeed } from '../../node/stream-seed.ts';
 import type { Scenario } from '../scenario.ts';
 
 export interface StepRunConfig {
@@ -25,13 +25,13 @@ export interface StepRunConfig {
  * The abort reason used when a fork replaces the scenario. The cluster keeps running, so no `end` event is
  * recorded.
  */
-export const REPLACED_BY_FORK = 'taken over';
+export const ABORT_REASON_REPLACED_BY_FORK = 'taken over';
 
 /** Returns the scenario's seeded random number generator for the given purpose. */
-export function randomStreamFor(
+export function getScenarioRandomStream(
   { seed, stream }: StepRunConfig,
   purpose: string,
   number: number,
 ): () => number {
-  return stream?.(purpose, number) ?? randomStream(deriveStreamSeed(seed, purpose, number));
+  return stream?.(purpose, number) ?? createSeededRandom(deriveProcessSeed(seed, purpose, number));
 }

@@ -1,12 +1,12 @@
 /** Lists the expectations that were not evaluated because the run stopped early. They never count as met. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
-import { getCallField, type ScenarioStep } from '../language/step.ts';
+import { getClientCallName, type ScenarioStep } from '../language/step.ts';
 import type { Scenario } from '../scenario.ts';
 import { describeStep, formatStepField } from './describe-step.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 
-export function unevaluatedResult(text: string): ExpectationResult {
+export function createUnevaluatedResult(text: string): ExpectationResult {
   return { text, met: false, measured: 'not evaluated: the run was stopped first', judged: false };
 }
 
@@ -15,7 +15,7 @@ export function unevaluatedResult(text: string): ExpectationResult {
  *
  * @param evaluated The steps and expectations that were evaluated.
  */
-export function listUnevaluated(
+export function listUnevaluatedExpectations(
   { steps, expect }: Scenario,
   evaluated: ReadonlySet<object>,
   protocol: ProtocolId,
@@ -23,10 +23,10 @@ export function listUnevaluated(
   const isLeft = (expectation: Expectation): boolean =>
     appliesToProtocol(expectation, protocol) && !evaluated.has(expectation);
   const inSteps = steps.flatMap((step, at) =>
-    ofStep(step, evaluated, isLeft).map((text) => ({ ...unevaluatedResult(text), step: at + 1 })),
+    ofStep(step, evaluated, isLeft).map((text) => ({ ...createUnevaluatedResult(text), step: at + 1 })),
   );
   const atEnd = expect.filter((expectation) => !isWholeRunExpectation(expectation) && isLeft(expectation));
-  return [...inSteps, ...atEnd.map((expectation) => unevaluatedResult(nameOf(expectation)))];
+  return [...inSteps, ...atEnd.map((expectation) => createUnevaluatedResult(nameOf(expectation)))];
 }
 
 function ofStep(
@@ -49,7 +49,7 @@ function ofStep(
 }
 
 function checksReply(step: ScenarioStep): boolean {
-  const field = getCallField(step);
+  const field = getClientCallName(step);
   const form: object = (field === undefined ? undefined : step[field]) ?? {};
   return ['outcome', 'value', 'answer'].some(
     (name) => (name !== 'value' || field === 'get') && (form as Record<string, unknown>)[name] !== undefined,

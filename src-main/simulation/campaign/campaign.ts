@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
 import type { ScheduleRequest } from '../schedule/generate.ts';
-import { workerEntry } from './thread-entries.ts';
-import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStart } from './seed-messages.ts';
+import { getWorkerEntryPath } from './thread-entries.ts';
+import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStartData } from './seed-messages.ts';
 
 export interface CampaignPlan {
   readonly firstSeed: number;
@@ -95,8 +95,8 @@ class SeedQueue {
 }
 
 function runWorker(request: ScheduleRequest, next: () => SeedBatch | undefined, tally: Tally): Promise<void> {
-  const start: WorkerStart = { request };
-  const worker = new Worker(workerEntry(), { workerData: start });
+  const start: WorkerStartData = { request };
+  const worker = new Worker(getWorkerEntryPath(), { workerData: start });
   return new Promise((resolve, reject) => {
     const proceed = (): void => {
       const order = next();

@@ -1,5 +1,5 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { RunFinding } from '../engine/finding.ts';
+import type { SimulationViolation } from '../engine/finding.ts';
 import type { ScheduleRequest } from '../schedule/generate.ts';
 
 /** The result of one schedule. */
@@ -7,12 +7,12 @@ export interface SeedResult {
   readonly seed: number;
   readonly hash: string;
   readonly messages: number;
-  readonly finding: RunFinding | undefined;
+  readonly finding: SimulationViolation | undefined;
   readonly endedNs: Nanoseconds;
 }
 
 /** The startup data of a worker. */
-export interface WorkerStart {
+export interface WorkerStartData {
   readonly request: ScheduleRequest;
 }
 

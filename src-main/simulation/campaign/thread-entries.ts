@@ -12,7 +12,7 @@ const runsFromSource = import.meta.filename.endsWith('.ts');
  * @param source The entry's path in the sources.
  * @param bundled The entry's name in the desktop build.
  */
-export function threadEntry(source: string, bundled: string): string {
+export function resolveThreadEntryPath(source: string, bundled: string): string {
   if (runsFromSource) return source;
   // In a bundle, all entry files are in one folder, but the bundler may have put this module in a subfolder
   // of it.
@@ -20,6 +20,6 @@ export function threadEntry(source: string, bundled: string): string {
   return existsSync(beside) ? beside : path.resolve(import.meta.dirname, '..', `${bundled}.js`);
 }
 
-export function workerEntry(): string {
-  return threadEntry(path.join(import.meta.dirname, 'worker.ts'), 'simulation');
+export function getWorkerEntryPath(): string {
+  return resolveThreadEntryPath(path.join(import.meta.dirname, 'worker.ts'), 'simulation');
 }

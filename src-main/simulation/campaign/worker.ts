@@ -3,14 +3,14 @@
  * results.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { runSeed } from './run-seed.ts';
-import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStart } from './seed-messages.ts';
+import { runSimulationWithSeed } from './run-seed.ts';
+import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStartData } from './seed-messages.ts';
 
-const { request } = workerData as WorkerStart;
+const { request } = workerData as WorkerStartData;
 
 parentPort?.on('message', ({ first, count }: SeedBatch) => {
   const results: SeedResult[] = [];
-  for (let seed = first; seed < first + count; seed++) results.push(runSeed(seed, request));
+  for (let seed = first; seed < first + count; seed++) results.push(runSimulationWithSeed(seed, request));
   const delivery: SeedBatchResult = { results };
   parentPort?.postMessage(delivery);
 });

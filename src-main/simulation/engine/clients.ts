@@ -2,7 +2,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { ClientSession, type SessionOptions } from '../../node/client/session.ts';
 import type { PeerAddress } from '../../node/node-messages.ts';
 import { VirtualClientClock } from './client-clock.ts';
-import type { SourceJournal } from './journal.ts';
+import type { ProcessEventJournal } from './journal.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { RandomStream } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
@@ -11,16 +11,19 @@ import { VirtualClientConnection, type ConnectionTarget } from './virtual-client
 export interface ClientEnvironment {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
-  readonly recorder: SourceJournal;
+  readonly recorder: ProcessEventJournal;
   readonly nodes: ReadonlyMap<NodeId, ConnectionTarget>;
 }
 
-export type SessionPlan = Pick<SessionOptions, 'timeoutMs' | 'reads' | 'asksAny' | 'retries' | 'patience'>;
+export type ClientSessionSettings = Pick<
+  SessionOptions,
+  'timeoutMs' | 'reads' | 'asksAny' | 'retries' | 'patience'
+>;
 
 /** The client sessions of a simulated run. They use the real client code in virtual time. */
 export class SimulatedClients {
   readonly clock: VirtualClientClock;
-  readonly recorder: SourceJournal;
+  readonly recorder: ProcessEventJournal;
   readonly #world: ClientEnvironment;
   readonly #sessions: ClientSession[] = [];
 
@@ -34,7 +37,7 @@ export class SimulatedClients {
    * Creates a session that connects to every node, including nodes that join later. `name` identifies its
    * links.
    */
-  connect(name: string, plan: SessionPlan, random: RandomStream): ClientSession {
+  connect(name: string, plan: ClientSessionSettings, random: RandomStream): ClientSession {
     const { timeline, links, recorder, nodes } = this.#world;
     const session = new ClientSession({
       ...plan,

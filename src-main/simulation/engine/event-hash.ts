@@ -3,14 +3,14 @@
  * hashed field by field. Human-readable text is excluded, so rewording it does not change the hash of a run.
  */
 import type { AppendEntriesReplyBody } from '../../consensus/raft/messages.ts';
-import type { RecordedEntries } from '../../node/host/recorded-body.ts';
-import type { EventHead, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
+import type { LogEntriesSummary } from '../../node/host/recorded-body.ts';
+import type { EventHeader, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import type { ContentHash } from './content-hash.ts';
 
 interface RecordedAppendEntries {
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
-  readonly entries: RecordedEntries;
+  readonly entries: LogEntriesSummary;
   readonly leaderCommit: number;
   readonly round: number;
 }
@@ -34,7 +34,7 @@ const NESTED_FIELDS: ReadonlySet<string> = new Set(['command', 'fault', 'paramet
 
 export function hashEvent(
   hash: ContentHash,
-  { source, incarnation, seq, step, cause }: EventHead,
+  { source, incarnation, seq, step, cause }: EventHeader,
   payload: EventPayload,
   virtualNs: Nanoseconds,
 ): void {

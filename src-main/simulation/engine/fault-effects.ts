@@ -2,7 +2,7 @@
  * Applies faults to simulated nodes, and approximates connection faults, because the simulation has no real
  * connections.
  */
-import { quantileAt } from '../../node/faults/distribution.ts';
+import { getQuantileForZScore } from '../../node/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import type { SimNode } from './sim-node.ts';
@@ -41,8 +41,8 @@ export function applyNodeFault(
       return () => node.releaseApply();
     case 'slow-disk': {
       const time = {
-        min: quantileAt(fault.write, -WIDEST_Z) * 1e6,
-        max: quantileAt(fault.write, WIDEST_Z) * 1e6,
+        min: getQuantileForZScore(fault.write, -WIDEST_Z) * 1e6,
+        max: getQuantileForZScore(fault.write, WIDEST_Z) * 1e6,
       };
       node.slowDisk(time);
       return () => node.endSlowDisk(time);
@@ -78,7 +78,7 @@ export function explainUnsupportedFault(fault: NodeFault): string | undefined {
  * the simulation has no real connections. Corruption becomes message loss, a half-open connection delivers
  * nothing, and `slice` becomes a bandwidth limit.
  */
-export function toFilterFault(fault: LinkFault): MessageFault | undefined {
+export function toMessageLevelFault(fault: LinkFault): MessageFault | undefined {
   switch (fault.type) {
     case 'corrupt':
       return { type: 'loss', links: fault.links, share: fault.share };

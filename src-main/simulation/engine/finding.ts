@@ -1,7 +1,7 @@
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 
 /** A rule violation in a simulated run. */
-export interface RunFinding {
+export interface SimulationViolation {
   readonly rule: string;
   readonly atNs: Nanoseconds;
   readonly text: string;

@@ -1,6 +1,6 @@
-import type { Recorder } from '../../node/host/ports.ts';
+import type { TraceEventRecorder } from '../../node/host/ports.ts';
 import type {
-  EventHead,
+  EventHeader,
   EventId,
   EventPayload,
   Nanoseconds,
@@ -14,7 +14,7 @@ import type { VirtualTimeline } from './timeline.ts';
 /**
  * Receives an event as a separate payload and header. Merging them is expensive, and few listeners need it.
  */
-export type JournalListener = (payload: EventPayload, head: EventHead) => void;
+export type JournalListener = (payload: EventPayload, head: EventHeader) => void;
 
 /** Adapts a listener that takes complete events. */
 export function toJournalListener(take: (event: TraceEvent) => void): JournalListener {
@@ -28,7 +28,7 @@ export function toJournalListener(take: (event: TraceEvent) => void): JournalLis
  * event is therefore stamped at least one nanosecond after the previous event of another source, so that the
  * trace keeps the journal's order. The stamps do not affect the run or its hash.
  */
-export class Journal {
+export class EventJournal {
   readonly #timeline: VirtualTimeline;
   readonly #listener: JournalListener;
   readonly #hash = new ContentHash();
@@ -57,8 +57,8 @@ export class Journal {
     return this.#hash.digest();
   }
 
-  source(source: SourceId, incarnation: number): SourceJournal {
-    return new SourceJournal(this, source, incarnation);
+  source(source: SourceId, incarnation: number): ProcessEventJournal {
+    return new ProcessEventJournal(this, source, incarnation);
   }
 
   /** Returns the timestamp for the next event, which `source` records at the virtual time `atNs`. */
@@ -68,7 +68,7 @@ export class Journal {
     return (this.#lastStampNs = Math.max(atNs, this.#lastStampNs + (isOther ? 1 : 0)));
   }
 
-  take(head: EventHead, payload: EventPayload, virtualNs: Nanoseconds): void {
+  take(head: EventHeader, payload: EventPayload, virtualNs: Nanoseconds): void {
     this.events++;
     if (payload.kind === 'deliver') this.delivered++;
     hashEvent(this.#hash, head, payload, virtualNs);
@@ -77,13 +77,13 @@ export class Journal {
 }
 
 /** Records the events of one process, from its start until it exits, with consecutive sequence numbers. */
-export class SourceJournal implements Recorder {
-  readonly #journal: Journal;
+export class ProcessEventJournal implements TraceEventRecorder {
+  readonly #journal: EventJournal;
   readonly #source: SourceId;
   readonly #incarnation: number;
   #seq = 0;
 
-  constructor(journal: Journal, source: SourceId, incarnation: number) {
+  constructor(journal: EventJournal, source: SourceId, incarnation: number) {
     this.#journal = journal;
     this.#source = source;
     this.#incarnation = incarnation;
@@ -94,12 +94,12 @@ export class SourceJournal implements Recorder {
     step: number,
     cause?: EventId,
     virtualNs: Nanoseconds = this.#journal.nowNs,
-  ): EventHead {
+  ): EventHeader {
     const source = this.#source;
     const incarnation = this.#incarnation;
     const seq = ++this.#seq;
     const atNs = this.#journal.stamp(source, virtualNs);
-    const head: EventHead =
+    const head: EventHeader =
       cause === undefined
         ? { source, incarnation, seq, atNs, step }
         : { source, incarnation, seq, atNs, step, cause };

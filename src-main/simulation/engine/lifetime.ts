@@ -1,4 +1,4 @@
-import type { Task } from './timeline.ts';
+import type { SimulationTask } from './timeline.ts';
 
 /**
  * Thrown to unwind the stack when a simulated process dies in the middle of a task. The stack trace is never
@@ -18,7 +18,7 @@ export class ProcessLifetime {
   #alive = true;
   #paused = false;
   #stalled = false;
-  #waiting: Task[] = [];
+  #waiting: SimulationTask[] = [];
   readonly #failed: (error: unknown) => void;
 
   /** @param failed Called with the error if the process fails. */
@@ -35,7 +35,7 @@ export class ProcessLifetime {
   }
 
   /** Runs `task` in the process: now, after it resumes, or never if it is dead. */
-  run(task: Task): void {
+  run(task: SimulationTask): void {
     if (!this.#alive) return;
     if (this.#paused || this.#stalled) {
       this.#waiting.push(task);

@@ -2,7 +2,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LinkQuality } from '../schedule/schedule.ts';
 import type { RandomStream, RandomStreams } from './streams.ts';
-import type { Task, VirtualTimeline } from './timeline.ts';
+import type { SimulationTask, VirtualTimeline } from './timeline.ts';
 
 const STRAGGLER_TIMES = 10;
 
@@ -87,7 +87,7 @@ export class SimulatedLink {
    * Schedules `arrive` for the message's arrival, or twice if it is duplicated. Returns the reason if the
    * message is dropped.
    */
-  carry(arrive: Task): string | undefined {
+  carry(arrive: SimulationTask): string | undefined {
     if (this.#cuts > 0) return 'the link is blocked';
     const random = this.#random;
     const quality = this.#faults[this.#faults.length - 1] ?? this.#usual;

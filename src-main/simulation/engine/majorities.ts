@@ -2,14 +2,14 @@
  * Determines whether a set of nodes can make progress. It needs a quorum in every configuration that may be
  * active, and nodes whose disk was replaced do not count.
  */
-import { isJoint } from '../../consensus/members.ts';
+import { isJointConfiguration } from '../../consensus/members.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import type { SimNode } from './sim-node.ts';
 
 type Nodes = ReadonlyMap<NodeId, SimNode>;
 
 /** Returns how many of the given number of voters guarantee progress. This is usually a majority. */
-export type VotersNeeded = (voters: number) => number;
+export type QuorumSizeFunction = (voters: number) => number;
 
 /**
  * Returns the configurations that may be active: the last committed one, and any uncommitted ones after it.
@@ -37,20 +37,20 @@ export function findActiveConfigurations(nodes: Nodes): Configuration[] {
  * True if the cluster would still have a quorum of intact disks after the given node (`lost`) has its disk
  * wiped.
  */
-export function quorumSurvivesDiskLoss(nodes: Nodes, lost: SimNode, needed: VotersNeeded): boolean {
+export function canQuorumSurviveDiskLoss(nodes: Nodes, lost: SimNode, needed: QuorumSizeFunction): boolean {
   const left = new Set([...nodes.keys()].filter((id) => id !== lost.id));
-  return hasQuorumInAll(nodes, findActiveConfigurations(nodes), left, needed);
+  return hasQuorumInAllConfigurations(nodes, findActiveConfigurations(nodes), left, needed);
 }
 
 /**
  * True if the given nodes form a quorum in each configuration. For a joint configuration, that means a quorum
  * of both the old and the new voters. Nodes whose disk was replaced do not count.
  */
-export function hasQuorumInAll(
+export function hasQuorumInAllConfigurations(
   nodes: Nodes,
   configurations: readonly Configuration[],
   some: ReadonlySet<NodeId>,
-  needed: VotersNeeded,
+  needed: QuorumSizeFunction,
 ): boolean {
   return configurations.every((configuration) => {
     const isReal = (id: NodeId): boolean => {
@@ -58,6 +58,8 @@ export function hasQuorumInAll(
       return some.has(id) && disk === (configuration.storage[id] ?? disk);
     };
     const holds = (half: readonly NodeId[]): boolean => half.filter(isReal).length >= needed(half.length);
-    return holds(configuration.voters) && (!isJoint(configuration) || holds(configuration.outgoing));
+    return (
+      holds(configuration.voters) && (!isJointConfiguration(configuration) || holds(configuration.outgoing))
+    );
   });
 }

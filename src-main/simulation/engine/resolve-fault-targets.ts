@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { isLinkFault, type Fault, type LinkName } from '../../trace/model/faults/fault.ts';
-import { parseLinkName, linkName } from '../../trace/model/faults/links.ts';
+import { parseLinkName, formatLinkName } from '../../trace/model/faults/links.ts';
 import type { NodeRef } from '../schedule/schedule.ts';
 
 /**
@@ -19,7 +19,7 @@ export function resolveFaultTargets(fault: Fault, resolve: (node: NodeRef) => No
   for (const link of fault.links) {
     const { from, to } = parseLinkName(link);
     const [sender, receiver] = [nodeAt(from), nodeAt(to)];
-    if (sender !== receiver) links.add(linkName(sender, receiver));
+    if (sender !== receiver) links.add(formatLinkName(sender, receiver));
   }
   return { ...fault, links: [...links] };
 }

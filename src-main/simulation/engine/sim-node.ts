@@ -1,5 +1,5 @@
 import type { KeyValueStore } from '../../consensus/kv/store.ts';
-import type { Configuration, NodeId, OperatorInput, Row, StorageId } from '../../consensus/replica.ts';
+import type { Configuration, NodeId, OperatorInput, StorageRow, StorageId } from '../../consensus/replica.ts';
 import {
   getProtocol,
   type ProtocolBug,
@@ -8,20 +8,20 @@ import {
 } from '../../consensus/protocols.ts';
 import type { ConfigurationEntry, ReplicaStatus, InspectableReplica } from '../../consensus/status.ts';
 import { CRASH_POINT_MATCHERS } from '../../node/faults/crash-points.ts';
-import { InboundFilters } from '../../node/faults/inbound-filters.ts';
-import { FaultyTime } from '../../node/faults/faulty-time.ts';
+import { InboundFaultFilters } from '../../node/faults/inbound-filters.ts';
+import { ClockWithFaults } from '../../node/faults/faulty-time.ts';
 import { InjectedDiskFaults } from '../../node/disk/disk-faults.ts';
-import { Host } from '../../node/host/host.ts';
+import { ReplicaRunner } from '../../node/host/host.ts';
 import { createNodeStartedEvent } from '../../node/node-started.ts';
-import type { Envelope, Request } from '../../node/host/ports.ts';
-import type { ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import type { MessageEnvelope, IncomingClientRequest } from '../../node/host/ports.ts';
+import type { HeldMessageAction, HeldMessageSelector } from '../../node/node-messages.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { EventId, EventPayload, ExitReason, Nanoseconds } from '../../trace/model/events.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 import type { SimulatedEnvironment } from '../schedule/schedule.ts';
 import type { LegacyCrashPoint } from '../version-1/actions.ts';
 import { LegacyAwareCrashPoints } from '../version-1/points.ts';
-import type { Journal, SourceJournal } from './journal.ts';
+import type { EventJournal, ProcessEventJournal } from './journal.ts';
 import { ProcessLifetime } from './lifetime.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { RandomStreams } from './streams.ts';
@@ -29,14 +29,14 @@ import type { VirtualTimeline } from './timeline.ts';
 import type { ConnectionTarget, ProcessObserver } from './virtual-client-connection.ts';
 import { MachineClock, VirtualClock } from './virtual-clock.ts';
 import { VirtualDisk } from './virtual-disk.ts';
-import { StoredState, VirtualStateMachine } from './virtual-state-machine.ts';
-import { VirtualNetwork, type Receive } from './virtual-network.ts';
-import { VirtualDiskWriter, type SimulatedPowerLoss, type WriteTime } from './virtual-writer.ts';
+import { PersistentStateMachineData, VirtualStateMachine } from './virtual-state-machine.ts';
+import { VirtualNetwork, type MessageArrivalHandler } from './virtual-network.ts';
+import { VirtualDiskWriter, type SimulatedPowerLoss, type WriteLatencyRange } from './virtual-writer.ts';
 
 /** The environment that all nodes of a run share. */
 export interface SimNodeEnvironment {
   readonly timeline: VirtualTimeline;
-  readonly journal: Journal;
+  readonly journal: EventJournal;
   readonly streams: RandomStreams;
   readonly links: SimulatedLinks;
   readonly environment: SimulatedEnvironment;
@@ -47,7 +47,7 @@ export interface SimNodeEnvironment {
   readonly sessions: boolean;
   readonly bug: ProtocolBug | undefined;
   readonly isNode: (id: NodeId) => boolean;
-  readonly receive: Receive;
+  readonly receive: MessageArrivalHandler;
   /** Records an event with the supervisor as its source. */
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   /** Called when a node's process has exited. */
@@ -60,12 +60,12 @@ export interface SimNodeEnvironment {
 interface Incarnation {
   readonly lifetime: ProcessLifetime;
   readonly replica: InspectableReplica;
-  readonly host: Host;
+  readonly host: ReplicaRunner;
   readonly clock: VirtualClock;
   readonly writer: VirtualDiskWriter;
-  readonly recorder: SourceJournal;
+  readonly recorder: ProcessEventJournal;
   readonly machine: VirtualStateMachine;
-  readonly doors: InboundFilters;
+  readonly doors: InboundFaultFilters;
 }
 
 /** A simulated node, with the disk and clock that persist across its restarts. */
@@ -77,13 +77,13 @@ export class SimNode implements ConnectionTarget {
   readonly #configuration: Configuration;
   #disks = 1;
   #disk: VirtualDisk;
-  #state: StoredState;
+  #state: PersistentStateMachineData;
   #incarnation = 0;
   #life: Incarnation | undefined;
-  readonly #writeTimes: WriteTime[] = [];
+  readonly #writeTimes: WriteLatencyRange[] = [];
   #slowApply = 0;
   /** The node's clock with faults applied. */
-  readonly #time: FaultyTime;
+  readonly #time: ClockWithFaults;
   #faults: readonly InjectedFault[] = [];
   #linkFaults: readonly InjectedFault[] = [];
   readonly #points: LegacyAwareCrashPoints;
@@ -97,10 +97,10 @@ export class SimNode implements ConnectionTarget {
     const { timeline, streams, environment } = world;
     const random = streams.of(`clock ${id}`);
     this.clock = new MachineClock(timeline, random() * 10_000);
-    this.#time = new FaultyTime(() => this.clock.now());
+    this.#time = new ClockWithFaults(() => this.clock.now());
     this.clock.drift(1 + (2 * random() - 1) * environment.drift);
     this.#disk = new VirtualDisk(storageId(id, 1), world.protocol);
-    this.#state = new StoredState(world.sessions);
+    this.#state = new PersistentStateMachineData(world.sessions);
     this.#points = new LegacyAwareCrashPoints(id, CRASH_POINT_MATCHERS[world.protocol], () =>
       this.#life?.lifetime.dieNow(() => this.kill(false)),
     );
@@ -172,14 +172,15 @@ export class SimNode implements ConnectionTarget {
       whenShows: (at: number) => this.clock.whenShows(this.#time.realAt(at)),
     };
     const clock = new VirtualClock(timeline, shown, environment.turnNs, turn);
-    const doors = new InboundFilters(this.id, {
+    const doors = new InboundFaultFilters(this.id, {
       nowNs: () => timeline.nowNs,
       at: (atNs, task) => timeline.at(atNs, () => lifetime.run(task)),
       random: (purpose) => streams.of(`door ${purpose}`, of),
       record: (payload, caused) => recorder.record(payload, 0, caused),
     });
     doors.set(this.#linkFaults);
-    const writeTime = (): WriteTime => this.#writeTimes[this.#writeTimes.length - 1] ?? environment.writeNs;
+    const writeTime = (): WriteLatencyRange =>
+      this.#writeTimes[this.#writeTimes.length - 1] ?? environment.writeNs;
     const writes = streams.of(`disk ${this.id}`, of);
     const failpoints = this.#points;
     const loses = (): SimulatedPowerLoss | undefined => this.#powerLoss();
@@ -208,7 +209,7 @@ export class SimNode implements ConnectionTarget {
     });
     const network = new VirtualNetwork(this.id, links, isNode, receive);
     const ports = { clock, disk: writer, network, recorder, machine, door: doors, failpoints };
-    const host = new Host({ replica, ...ports });
+    const host = new ReplicaRunner({ replica, ...ports });
     recorder.record(createNodeStartedEvent(of, replica, facts, machine.applied, disk), 0);
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
   }
@@ -219,7 +220,7 @@ export class SimNode implements ConnectionTarget {
   }
 
   /** The rows on the node's disk and the stored state of its state machine. */
-  get contents(): { readonly rows: readonly Row[]; readonly store: KeyValueStore } {
+  get contents(): { readonly rows: readonly StorageRow[]; readonly store: KeyValueStore } {
     return { rows: this.#disk.rows, store: this.#state.store };
   }
 
@@ -248,7 +249,7 @@ export class SimNode implements ConnectionTarget {
   }
 
   /** Delivers or drops messages that a fault is holding back, and returns their number. */
-  release(which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
+  release(which: HeldMessageSelector, how: HeldMessageAction, cause?: EventId): number {
     return this.#life?.doors.release(which, how, cause) ?? 0;
   }
 
@@ -287,7 +288,7 @@ export class SimNode implements ConnectionTarget {
   wipe(): void {
     this.#disks++;
     this.#disk = new VirtualDisk(storageId(this.id, this.#disks), this.#world.protocol);
-    this.#state = new StoredState(this.#world.sessions);
+    this.#state = new PersistentStateMachineData(this.#world.sessions);
   }
 
   pause(cause?: EventId): void {
@@ -307,11 +308,11 @@ export class SimNode implements ConnectionTarget {
     this.#life?.clock.reset();
   }
 
-  slowDisk(time: WriteTime): void {
+  slowDisk(time: WriteLatencyRange): void {
     this.#writeTimes.push(time);
   }
 
-  endSlowDisk(time: WriteTime): void {
+  endSlowDisk(time: WriteLatencyRange): void {
     const at = this.#writeTimes.indexOf(time);
     if (at >= 0) this.#writeTimes.splice(at, 1);
   }
@@ -326,17 +327,17 @@ export class SimNode implements ConnectionTarget {
   }
 
   /** Passes an arriving message to the node. */
-  arrive(envelope: Envelope): void {
+  arrive(envelope: MessageEnvelope): void {
     this.#life?.lifetime.run(() => this.#life?.host.arrive(envelope));
   }
 
   /** Records that a message was dropped on arrival. */
-  drop({ incarnation, seq, message }: Envelope, reason: string): void {
+  drop({ incarnation, seq, message }: MessageEnvelope, reason: string): void {
     const id = `${message.from}/${incarnation}/${seq}`;
     this.#life?.recorder.record({ kind: 'drop', message: id, reason }, 0, id);
   }
 
-  request(request: Request): void {
+  request(request: IncomingClientRequest): void {
     const life = this.#life;
     life?.lifetime.run(() => life.host.request(request));
   }

@@ -3,9 +3,13 @@
  * real processes.
  */
 import type { NodeId } from '../../consensus/replica.ts';
-import type { ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import type { HeldMessageAction, HeldMessageSelector } from '../../node/node-messages.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
-import { faultsOnNode, getAffectedNodes, faultStartedEvent } from '../../trace/model/faults/active-faults.ts';
+import {
+  listFaultsOnNode,
+  getAffectedNodes,
+  createFaultStartedEvent,
+} from '../../trace/model/faults/active-faults.ts';
 import { findFaultConflict } from '../../trace/model/faults/conflicts.ts';
 import {
   takesNodeDown,
@@ -19,12 +23,17 @@ import {
 } from '../../trace/model/faults/fault.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
 import {
-  unknownFaultMessage,
-  unknownNodeMessage,
+  formatUnknownFaultError,
+  formatUnknownNodeError,
   checkFaultPrecondition,
 } from '../../trace/model/faults/preconditions.ts';
 import { RejectedError } from '../../trace/model/rejected-error.ts';
-import { applyNodeFault, toFilterFault, explainUnsupportedFault, type UndoFault } from './fault-effects.ts';
+import {
+  applyNodeFault,
+  toMessageLevelFault,
+  explainUnsupportedFault,
+  type UndoFault,
+} from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
@@ -79,14 +88,14 @@ export class SimulatedFaults {
   refusalOf(fault: Fault): string | undefined {
     const { nodes } = this.#world;
     const missing = getAffectedNodes(fault).find((id) => !nodes.has(id));
-    if (missing !== undefined) return unknownNodeMessage(missing, [...nodes.keys()]);
+    if (missing !== undefined) return formatUnknownNodeError(missing, [...nodes.keys()]);
     return (isLinkFault(fault) ? undefined : this.#refusalOn(fault)) ?? findFaultConflict(fault, this.acting);
   }
 
   /** Ends a fault, restarting or resuming its node if necessary. Throws {@link RejectedError}. */
   end(id: FaultId, cause?: EventId): void {
     const acting = this.#acting.get(id);
-    if (acting === undefined) throw new RejectedError(unknownFaultMessage(id, [...this.#acting.keys()]));
+    if (acting === undefined) throw new RejectedError(formatUnknownFaultError(id, [...this.#acting.keys()]));
     const { fault } = acting;
     if (fault.type === 'pause') this.resume(fault.node, cause);
     else if (!isLinkFault(fault) && takesNodeDown(fault) && !this.#node(fault.node).alive)
@@ -112,7 +121,7 @@ export class SimulatedFaults {
   }
 
   /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
-  release(id: NodeId, which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
+  release(id: NodeId, which: HeldMessageSelector, how: HeldMessageAction, cause?: EventId): number {
     const node = this.#node(id);
     if (!node.running)
       throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`);
@@ -169,7 +178,10 @@ export class SimulatedFaults {
     countsDown: boolean,
   ): Acting {
     const id = this.#world.newId();
-    this.#world.record(faultStartedEvent(id, fault, forNs === undefined ? undefined : forNs / 1e6), cause);
+    this.#world.record(
+      createFaultStartedEvent(id, fault, forNs === undefined ? undefined : forNs / 1e6),
+      cause,
+    );
     const acting: Acting = {
       id,
       fault,
@@ -248,7 +260,7 @@ export class SimulatedFaults {
   }
 
   #on(node: NodeId): Acting[] {
-    return faultsOnNode(this.#acting.values(), node);
+    return listFaultsOnNode(this.#acting.values(), node);
   }
 
   #refusalOn(fault: NodeFault): string | undefined {
@@ -258,14 +270,15 @@ export class SimulatedFaults {
 
   #node(id: NodeId): SimNode {
     const node = this.#world.nodes.get(id);
-    if (node === undefined) throw new RejectedError(unknownNodeMessage(id, [...this.#world.nodes.keys()]));
+    if (node === undefined)
+      throw new RejectedError(formatUnknownNodeError(id, [...this.#world.nodes.keys()]));
     return node;
   }
 }
 
 /** Splits a link fault by receiver, because each receiver's filter applies its own part. */
 function inboundOf(id: FaultId, fault: LinkFault): ReadonlyMap<NodeId, InjectedFault> {
-  const atDoor = toFilterFault(fault);
+  const atDoor = toMessageLevelFault(fault);
   if (atDoor === undefined) return new Map();
   const byReceiver = new Map<NodeId, LinkName[]>();
   for (const link of atDoor.links) {

@@ -8,24 +8,24 @@ import {
   type OptionChanges,
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
-import type { Envelope } from '../../node/host/ports.ts';
-import { eventId } from '../../trace/model/events.ts';
+import type { MessageEnvelope } from '../../node/host/ports.ts';
+import { formatEventId } from '../../trace/model/events.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import type {
   EventId,
   EventPayload,
   FaultId,
   Nanoseconds,
-  SimulatedScenario,
+  SimulatedScenarioSettings,
 } from '../../trace/model/events.ts';
 import type { ClientPlan, NodeRef, Schedule } from '../schedule/schedule.ts';
 import { LegacyClient } from '../version-1/client.ts';
 import { LegacyFaults } from '../version-1/faults.ts';
 import { SimulatedClients } from './clients.ts';
 import { SimulatedFaults } from './simulated-faults.ts';
-import { Journal, type JournalListener, type SourceJournal } from './journal.ts';
+import { EventJournal, type JournalListener, type ProcessEventJournal } from './journal.ts';
 import { SimulatedLinks, type SimulatedLink } from './links.ts';
-import { quorumSurvivesDiskLoss } from './majorities.ts';
+import { canQuorumSurviveDiskLoss } from './majorities.ts';
 import { SimClient } from './sim-client.ts';
 import { SimNode, type SimNodeEnvironment } from './sim-node.ts';
 import { RandomStreams } from './streams.ts';
@@ -35,7 +35,7 @@ import { ActionScheduler } from './action-scheduler.ts';
 /** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {
   readonly timeline = new VirtualTimeline();
-  readonly journal: Journal;
+  readonly journal: EventJournal;
   readonly links: SimulatedLinks;
   readonly streams: RandomStreams;
   readonly nodes = new Map<NodeId, SimNode>();
@@ -46,7 +46,7 @@ export class Simulation {
   readonly #schedule: Schedule;
   readonly #timetable: ActionScheduler;
   readonly #oldFaults: LegacyFaults;
-  readonly #lab: SourceJournal;
+  readonly #lab: ProcessEventJournal;
   readonly #world: SimNodeEnvironment;
   #calmNs: Nanoseconds = 0;
   #options: ProtocolOptions;
@@ -60,7 +60,7 @@ export class Simulation {
     const { seed, environment, options, bug } = schedule;
     this.protocol = getProtocol(schedule.protocol);
     this.#schedule = schedule;
-    this.journal = new Journal(this.timeline, listener);
+    this.journal = new EventJournal(this.timeline, listener);
     this.streams = new RandomStreams(seed);
     this.links = new SimulatedLinks(this.timeline, this.streams, environment.links, environment.clientLinks);
     this.#lab = this.journal.source('lab', 1);
@@ -85,7 +85,7 @@ export class Simulation {
       receive: this.#receive,
       record: this.record,
       wentDown: (node, cause) => this.book.wentDown(node, cause),
-      failed: (node, error) => failed(node, error, eventId(this.#lastLab)),
+      failed: (node, error) => failed(node, error, formatEventId(this.#lastLab)),
     };
     const faultWorld = {
       timeline: this.timeline,
@@ -94,7 +94,7 @@ export class Simulation {
       record: this.record,
       newId: this.#newFaultId,
     };
-    const mayLose = (node: SimNode): boolean => quorumSurvivesDiskLoss(this.nodes, node, this.votersNeeded);
+    const mayLose = (node: SimNode): boolean => canQuorumSurviveDiskLoss(this.nodes, node, this.votersNeeded);
     this.book = new SimulatedFaults(faultWorld);
     this.#oldFaults = new LegacyFaults({ ...faultWorld, resolve: this.resolve, mayLose });
     this.#timetable = new ActionScheduler({
@@ -116,7 +116,7 @@ export class Simulation {
    * Starts all nodes and clients and schedules the actions. Pass `simulated` if the schedule was built from a
    * scenario file.
    */
-  start(simulated?: SimulatedScenario): void {
+  start(simulated?: SimulatedScenarioSettings): void {
     const { voters, clients, actions } = this.#schedule;
     this.record({
       kind: 'run-started',
@@ -207,10 +207,15 @@ export class Simulation {
   readonly record = (payload: EventPayload, cause?: EventId): EventId => {
     const head = this.#lab.record(payload, 0, cause);
     this.#lastLab = head;
-    return eventId(head);
+    return formatEventId(head);
   };
 
-  readonly #receive = (to: NodeId, envelope: Envelope, link: SimulatedLink, sentNs: Nanoseconds): void => {
+  readonly #receive = (
+    to: NodeId,
+    envelope: MessageEnvelope,
+    link: SimulatedLink,
+    sentNs: Nanoseconds,
+  ): void => {
     const node = this.nodes.get(to);
     if (node === undefined) return;
     if (sentNs < this.#calmNs) node.drop(envelope, 'lost when the network was healed');

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../consensus/replica.ts';
-import type { EventHead, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
+import type { EventHeader, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import { formatDuration } from '../../trace/model/time-format.ts';
-import type { StablePhase } from '../schedule/schedule.ts';
-import type { RunFinding } from './finding.ts';
+import type { LivenessCheckPhase } from '../schedule/schedule.ts';
+import type { SimulationViolation } from './finding.ts';
 
 /**
  * The name of the client that writes during the final phase of a simulated run, in which liveness is checked.
  */
-export const PROBE_CLIENT = 'probe';
+export const LIVENESS_PROBE_CLIENT_ID = 'probe';
 
 /**
  * Checks liveness in the final, stable phase of a simulated run. A write must commit within `commitWithinNs`.
@@ -15,7 +15,7 @@ export const PROBE_CLIENT = 'probe';
  * protocol allows some node to disrupt the leader, only the commit is required.
  */
 export class LivenessChecker {
-  readonly #plan: StablePhase;
+  readonly #plan: LivenessCheckPhase;
   readonly #healthy: string;
   readonly #isCalm: boolean;
   #leader: NodeId | undefined;
@@ -24,7 +24,7 @@ export class LivenessChecker {
   /** When the first write was committed under the current leader. */
   #settledNs: Nanoseconds | undefined;
 
-  constructor(plan: StablePhase, healthy: readonly NodeId[], isCalm: boolean) {
+  constructor(plan: LivenessCheckPhase, healthy: readonly NodeId[], isCalm: boolean) {
     this.#plan = plan;
     this.#healthy = healthy.join(', ');
     this.#isCalm = isCalm;
@@ -41,7 +41,7 @@ export class LivenessChecker {
     return this.#settledNs === undefined ? atNs + settleWithinNs : this.#settledNs + calmNs;
   }
 
-  feed(event: EventPayload, { source, atNs }: EventHead): void {
+  feed(event: EventPayload, { source, atNs }: EventHeader): void {
     if (event.kind === 'role' && event.to === 'leader') {
       this.#leader = source;
       this.#changes++;
@@ -49,7 +49,7 @@ export class LivenessChecker {
     } else if (
       event.kind === 'complete' &&
       event.outcome === 'ok' &&
-      event.operation.startsWith(`${PROBE_CLIENT}/`)
+      event.operation.startsWith(`${LIVENESS_PROBE_CLIENT_ID}/`)
     ) {
       this.#committed = true;
       this.#settledNs ??= atNs;
@@ -57,7 +57,7 @@ export class LivenessChecker {
   }
 
   /** Called at the end of the run. Returns the liveness violation, if any. */
-  finish(nowNs: Nanoseconds): RunFinding | undefined {
+  finish(nowNs: Nanoseconds): SimulationViolation | undefined {
     const { atNs, commitWithinNs, settleWithinNs } = this.#plan;
     const context = `although ${this.#healthy} were healthy and connected`;
     if (!this.#committed && nowNs >= atNs + commitWithinNs)
@@ -69,6 +69,6 @@ export class LivenessChecker {
   }
 }
 
-function liveness(atNs: Nanoseconds, text: string): RunFinding {
+function liveness(atNs: Nanoseconds, text: string): SimulationViolation {
   return { rule: 'liveness', atNs, text, events: [] };
 }

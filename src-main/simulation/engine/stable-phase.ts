@@ -3,14 +3,14 @@
  * other nodes are crashed, isolated or partly connected. Healing everything would hide bugs that show only
  * under a partial failure.
  */
-import { isJoint, isVoter } from '../../consensus/members.ts';
+import { isJointConfiguration, isVoter } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
-import { linksBetween } from '../../trace/model/faults/links.ts';
+import { listLinksBetween } from '../../trace/model/faults/links.ts';
 import { RandomChoices } from '../schedule/random-choices.ts';
-import type { MinorityNodeFate, StablePhase } from '../schedule/schedule.ts';
-import { findActiveConfigurations, hasQuorumInAll } from './majorities.ts';
+import type { MinorityNodeFailureMode, LivenessCheckPhase } from '../schedule/schedule.ts';
+import { findActiveConfigurations, hasQuorumInAllConfigurations } from './majorities.ts';
 import type { SimNode } from './sim-node.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -26,7 +26,7 @@ export interface StablePhaseSetup {
  */
 export function beginStablePhase(
   simulation: Simulation,
-  plan: StablePhase,
+  plan: LivenessCheckPhase,
   options: ProtocolOptions,
 ): StablePhaseSetup | undefined {
   simulation.stabilize();
@@ -34,7 +34,7 @@ export function beginStablePhase(
   const dice = new RandomChoices(simulation.streams.of('stable phase'));
   const configurations = findActiveConfigurations(nodes);
   const healthy = pickMajority(dice, [...nodes.keys()], (some) =>
-    hasQuorumInAll(nodes, configurations, some, simulation.votersNeeded),
+    hasQuorumInAllConfigurations(nodes, configurations, some, simulation.votersNeeded),
   );
   if (healthy === undefined) return undefined;
   const rest = [...nodes.keys()].filter((id) => !healthy.has(id));
@@ -56,7 +56,7 @@ export function beginStablePhase(
   // A node that does not know it was removed keeps starting elections, which disrupts the leader unless the
   // others use leader stickiness.
   const isQuiet =
-    configurations.every((configuration) => !isJoint(configuration)) &&
+    configurations.every((configuration) => !isJointConfiguration(configuration)) &&
     configurations.length === 1 &&
     [...healthy].every((id) => configurations.every((configuration) => isVoter(configuration, id)));
   return { healthy: [...healthy], isCalm: isQuiet || (usesPreVote && options.checkQuorum) };
@@ -105,9 +105,9 @@ function pickBlockedLinks(
   id: NodeId,
   nodes: ReadonlyMap<NodeId, SimNode>,
   healthy: ReadonlySet<NodeId>,
-  how: Exclude<MinorityNodeFate, 'crash'>,
+  how: Exclude<MinorityNodeFailureMode, 'crash'>,
 ): LinkName[] {
   const reached = how === 'bridge' ? dice.sample([...healthy], dice.integer(1, healthy.size - 1 || 1)) : [];
   const others = [...nodes.keys()].filter((peer) => peer !== id && !reached.includes(peer));
-  return [...linksBetween([id], others), ...linksBetween(others, [id])];
+  return [...listLinksBetween([id], others), ...listLinksBetween(others, [id])];
 }

@@ -1,5 +1,5 @@
-import { randomStream } from '../../node/random.ts';
-import { deriveStreamSeed } from '../../node/stream-seed.ts';
+import { createSeededRandom } from '../../node/random.ts';
+import { deriveProcessSeed } from '../../node/stream-seed.ts';
 
 /** Returns a uniform random number in [0, 1). */
 export type RandomStream = () => number;
@@ -35,6 +35,6 @@ export class RandomStreams {
   }
 
   #draw(purpose: string, number: number): RandomStream {
-    return randomStream(deriveStreamSeed(this.#seed, purpose, number));
+    return createSeededRandom(deriveProcessSeed(this.#seed, purpose, number));
   }
 }

@@ -1,12 +1,12 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
-export type Task = () => void;
+export type SimulationTask = () => void;
 
 interface ScheduledTask {
   readonly atNs: Nanoseconds;
   /** Breaks ties, so that tasks for the same time run in the order in which they were scheduled. */
   readonly order: number;
-  readonly task: Task;
+  readonly task: SimulationTask;
 }
 
 /** The event queue that drives virtual time. Nothing else in a simulation advances the time. */
@@ -22,13 +22,13 @@ export class VirtualTimeline {
   }
 
   /** Schedules `task` for the given time, or for now if that time has passed. */
-  at(atNs: Nanoseconds, task: Task): void {
+  at(atNs: Nanoseconds, task: SimulationTask): void {
     const scheduled = { atNs: Math.max(Math.round(atNs), this.#nowNs), order: ++this.#order, task };
     this.#heap.push(scheduled);
     this.#rise(scheduled);
   }
 
-  after(ns: Nanoseconds, task: Task): void {
+  after(ns: Nanoseconds, task: SimulationTask): void {
     this.at(this.#nowNs + ns, task);
   }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClientConnection, ClientConnectionEvents, ClientRequest } from '../../node/client/ports.ts';
-import type { ClientReply, Request } from '../../node/host/ports.ts';
+import type { ClientReply, IncomingClientRequest } from '../../node/host/ports.ts';
 import type { SimulatedLink, SimulatedLinks } from './links.ts';
 import type { VirtualTimeline } from './timeline.ts';
 import type { VirtualClientLink } from './virtual-network.ts';
@@ -11,7 +11,7 @@ export interface ConnectionTarget {
   readonly alive: boolean;
   /** The connections to notify when the process starts or exits. */
   readonly callers: Set<ProcessObserver>;
-  request(request: Request): void;
+  request(request: IncomingClientRequest): void;
 }
 
 export interface ProcessObserver {

@@ -1,25 +1,31 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
 import type { ConfigurationEntry } from '../../consensus/status.ts';
-import type { LogIndex, PersistRequest, Row, SnapshotMetadata, StorageId } from '../../consensus/replica.ts';
-import { DISK_FACTS_FACTORIES, type DiskFacts } from '../../node/disk/disk-facts.ts';
+import type {
+  LogIndex,
+  PersistRequest,
+  StorageRow,
+  SnapshotMetadata,
+  StorageId,
+} from '../../consensus/replica.ts';
+import { DISK_SUMMARY_TRACKER_FACTORIES, type DiskSummaryTracker } from '../../node/disk/disk-facts.ts';
 
 /** A simulated disk and its durable contents, which survive restarts of the node. */
 export class VirtualDisk {
   readonly storageId: StorageId;
   readonly #protocol: ProtocolId;
-  #facts: DiskFacts;
-  #spaces = new Map<string, Map<number, Row>>();
+  #facts: DiskSummaryTracker;
+  #spaces = new Map<string, Map<number, StorageRow>>();
   /** The rows that are really synced, while a fault makes fsync do nothing. Otherwise undefined. */
-  #synced: readonly Row[] | undefined;
+  #synced: readonly StorageRow[] | undefined;
 
   constructor(storageId: StorageId, protocol: ProtocolId) {
     this.storageId = storageId;
     this.#protocol = protocol;
-    this.#facts = DISK_FACTS_FACTORIES[protocol]();
+    this.#facts = DISK_SUMMARY_TRACKER_FACTORIES[protocol]();
   }
 
-  get facts(): DiskFacts {
+  get facts(): DiskSummaryTracker {
     return this.#facts;
   }
 
@@ -37,15 +43,15 @@ export class VirtualDisk {
   losePower(): void {
     const rows = this.#synced;
     if (rows === undefined) return;
-    this.#facts = DISK_FACTS_FACTORIES[this.#protocol]();
+    this.#facts = DISK_SUMMARY_TRACKER_FACTORIES[this.#protocol]();
     this.#spaces = new Map();
     for (const row of rows) this.#space(row.space).set(row.key, row);
     this.#facts.load(rows);
   }
 
   /** All rows, ordered by table and key. */
-  get rows(): Row[] {
-    const rows: Row[] = [];
+  get rows(): StorageRow[] {
+    const rows: StorageRow[] = [];
     for (const space of this.#spaces.values()) rows.push(...space.values());
     return rows.sort((left, right) => compare(left.space, right.space) || left.key - right.key);
   }
@@ -63,7 +69,7 @@ export class VirtualDisk {
 
   /** The latest configuration in the log or the snapshot, or undefined if there is none. */
   get configuration(): ConfigurationEntry | undefined {
-    let newest: Row | undefined;
+    let newest: StorageRow | undefined;
     for (const row of this.#spaces.get('log')?.values() ?? []) {
       const { kind } = row.value as { readonly kind: string };
       if (kind === 'configuration' && row.key > (newest?.key ?? 0)) newest = row;
@@ -96,7 +102,7 @@ export class VirtualDisk {
     for (const key of space.keys()) if (key >= from && key <= to) space.delete(key);
   }
 
-  #space(name: string): Map<number, Row> {
+  #space(name: string): Map<number, StorageRow> {
     let space = this.#spaces.get(name);
     if (space === undefined) {
       space = new Map();
@@ -106,7 +112,7 @@ export class VirtualDisk {
   }
 }
 
-function indexOfMark(row: Row | undefined): LogIndex {
+function indexOfMark(row: StorageRow | undefined): LogIndex {
   return row === undefined ? 0 : (row.value as { readonly index: LogIndex }).index;
 }
 

@@ -1,5 +1,11 @@
 import type { Entry, Message, NodeId } from '../../consensus/replica.ts';
-import type { ClientReply, ClientLink, Envelope, Network, PackedMessage } from '../../node/host/ports.ts';
+import type {
+  ClientReply,
+  ClientLink,
+  MessageEnvelope,
+  Network,
+  PackedMessage,
+} from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { SimulatedLink, SimulatedLinks } from './links.ts';
 
@@ -8,7 +14,12 @@ const HEAD_BYTES = 64;
 const ENTRY_BYTES = 24;
 
 /** Handles a message that arrives at a node. */
-export type Receive = (to: NodeId, envelope: Envelope, link: SimulatedLink, sentNs: Nanoseconds) => void;
+export type MessageArrivalHandler = (
+  to: NodeId,
+  envelope: MessageEnvelope,
+  link: SimulatedLink,
+  sentNs: Nanoseconds,
+) => void;
 
 /** The return path to a client that has sent a request. */
 export interface VirtualClientLink extends ClientLink {
@@ -20,10 +31,15 @@ export class VirtualNetwork implements Network {
   readonly #id: NodeId;
   readonly #links: SimulatedLinks;
   readonly #isNode: (id: NodeId) => boolean;
-  readonly #receive: Receive;
+  readonly #receive: MessageArrivalHandler;
   readonly #linksTo = new Map<NodeId, SimulatedLink>();
 
-  constructor(id: NodeId, links: SimulatedLinks, isNode: (id: NodeId) => boolean, receive: Receive) {
+  constructor(
+    id: NodeId,
+    links: SimulatedLinks,
+    isNode: (id: NodeId) => boolean,
+    receive: MessageArrivalHandler,
+  ) {
     this.#id = id;
     this.#links = links;
     this.#isNode = isNode;
@@ -34,7 +50,7 @@ export class VirtualNetwork implements Network {
     return { bytes: estimateBytes(message.body) };
   }
 
-  send(_parcel: PackedMessage, envelope: Envelope): string | undefined {
+  send(_parcel: PackedMessage, envelope: MessageEnvelope): string | undefined {
     const { to } = envelope.message;
     if (!this.#isNode(to)) return `unknown node ${to}`;
     const sentNs = this.#links.nowNs;

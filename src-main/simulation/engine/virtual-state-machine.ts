@@ -9,7 +9,7 @@ const IMAGES_KEPT = 2;
 /**
  * The part of a simulated state machine that survives a restart: the durable snapshots and the stored state.
  */
-export class StoredState {
+export class PersistentStateMachineData {
   readonly images = new Map<LogIndex, Uint8Array>();
   /** The state with its applied index. It is not synced, so a power loss discards it. */
   store: KeyValueStore;
@@ -38,13 +38,18 @@ export class StoredState {
 
 /** The key-value state machine of a simulated node, with its snapshots kept in memory. */
 export class VirtualStateMachine implements StateMachine {
-  readonly #stored: StoredState;
+  readonly #stored: PersistentStateMachineData;
   readonly #disk: VirtualDisk;
   readonly #isHeld: () => boolean;
   readonly #failpoints: Failpoints;
 
   /** @param isHeld Returns true while applying entries is suspended. */
-  constructor(stored: StoredState, disk: VirtualDisk, isHeld: () => boolean, failpoints: Failpoints) {
+  constructor(
+    stored: PersistentStateMachineData,
+    disk: VirtualDisk,
+    isHeld: () => boolean,
+    failpoints: Failpoints,
+  ) {
     this.#stored = stored;
     this.#disk = disk;
     this.#isHeld = isHeld;

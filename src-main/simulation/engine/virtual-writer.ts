@@ -1,6 +1,6 @@
 import type { PersistRequest } from '../../consensus/replica.ts';
 import type { Failpoints } from '../../node/host/failpoints.ts';
-import type { Disk, DurableFacts } from '../../node/host/ports.ts';
+import type { Disk, DurableStateSummary } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ProcessLifetime } from './lifetime.ts';
 import type { RandomStream } from './streams.ts';
@@ -13,7 +13,7 @@ export interface SimulatedPowerLoss {
   readonly die: () => void;
 }
 
-export interface WriteTime {
+export interface WriteLatencyRange {
   readonly min: Nanoseconds;
   readonly max: Nanoseconds;
 }
@@ -27,7 +27,7 @@ export class VirtualDiskWriter implements Disk {
   readonly #disk: VirtualDisk;
   readonly #lifetime: ProcessLifetime;
   readonly #random: RandomStream;
-  readonly #time: () => WriteTime;
+  readonly #time: () => WriteLatencyRange;
   readonly #failpoints: Failpoints;
   readonly #loses: () => SimulatedPowerLoss | undefined;
   #inFlight: readonly PersistRequest[] | undefined;
@@ -37,7 +37,7 @@ export class VirtualDiskWriter implements Disk {
     disk: VirtualDisk,
     lifetime: ProcessLifetime,
     random: RandomStream,
-    time: () => WriteTime,
+    time: () => WriteLatencyRange,
     failpoints: Failpoints,
     loses: () => SimulatedPowerLoss | undefined,
   ) {
@@ -88,7 +88,7 @@ export class VirtualDiskWriter implements Disk {
     done();
   }
 
-  durable(): DurableFacts {
+  durable(): DurableStateSummary {
     return this.#disk.facts.copy();
   }
 

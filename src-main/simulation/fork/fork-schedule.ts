@@ -6,13 +6,13 @@ import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import { getProtocol, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
-import type { ScheduleAction, ForkOrigin, Schedule, StablePhase } from '../schedule/schedule.ts';
+import type { ScheduleAction, ForkOrigin, Schedule, LivenessCheckPhase } from '../schedule/schedule.ts';
 
 /**
  * The changes that a forked run makes to the original run from the time of the fork onwards. Omitted fields
  * are unchanged.
  */
-export interface ForkContinuation {
+export interface ForkChanges {
   readonly options?: OptionChanges;
   /** Replaces the actions after the fork point. Each must come after that point. */
   readonly actions?: readonly ScheduleAction[];
@@ -23,14 +23,14 @@ export interface ForkContinuation {
 }
 
 /** The default time that a fork keeps running after its last action. */
-export const FORK_TAIL_NS = 2e9;
+export const FORK_EXTRA_RUN_TIME_NS = 2e9;
 
 /**
  * Returns the schedule of the forked run.
  *
  * @throws RangeError with a user-facing message if the requested changes are invalid.
  */
-export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: ForkContinuation): Schedule {
+export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: ForkChanges): Schedule {
   const { options, actions: instead, seed, forNs } = continuation;
   // Events at exactly the fork time belong to the original run.
   const forkNs = from.atNs + 1;
@@ -65,7 +65,11 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
       ...[...after].sort((left, right) => left.atNs - right.atNs),
     ],
     stable: isStable ? stable : stableAfter(schedule, lastNs, options),
-    untilNs: Math.max(schedule.untilNs, forkNs + (forNs ?? 0), lastNs === 0 ? 0 : lastNs + FORK_TAIL_NS),
+    untilNs: Math.max(
+      schedule.untilNs,
+      forkNs + (forNs ?? 0),
+      lastNs === 0 ? 0 : lastNs + FORK_EXTRA_RUN_TIME_NS,
+    ),
   };
 }
 
@@ -87,7 +91,7 @@ function stableAfter(
   { stable, options: before }: Schedule,
   lastNs: Nanoseconds,
   changes: OptionChanges = {},
-): StablePhase | null {
+): LivenessCheckPhase | null {
   if (stable === null || lastNs >= stable.atNs) return null;
   const { electionTimeoutMs } = mergeOptionChanges(before, changes);
   const times = Math.max(1, electionTimeoutMs.max / before.electionTimeoutMs.max);

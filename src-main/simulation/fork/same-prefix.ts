@@ -1,5 +1,5 @@
 /** Compares the events of two traces up to a given time. */
-import { eventId, type EventId, type Nanoseconds } from '../../trace/model/events.ts';
+import { formatEventId, type EventId, type Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, body';
@@ -50,7 +50,7 @@ function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): numb
         .prepare('SELECT count(*) FROM replayed.event WHERE at_ns <= ?')
         .pluck()
         .get(atNs) as number;
-    return eventId(row);
+    return formatEventId(row);
   } finally {
     trace.close();
   }

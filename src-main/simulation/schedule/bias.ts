@@ -2,22 +2,27 @@
  * Biases random schedules so that a deliberately injected bug is likely to show up. It picks options that do
  * not mask the bug and faults that trigger it. Everything else stays random.
  */
-import type { ProtocolId, ProtocolOptions, Protocols } from '../../consensus/protocols.ts';
-import { PLANTED_BUGS, plantedBugsOf, type PlantedBug } from '../../node/planted-bugs.ts';
+import type { ProtocolId, ProtocolOptions, ProtocolTypeMap } from '../../consensus/protocols.ts';
+import { PLANTED_BUGS, listPlantedBugs, type PlantedBug } from '../../node/planted-bugs.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultKind, FaultGenerationContext } from './generate-faults.ts';
 import {
-  competingChangesPattern,
-  crashWhileProposingPattern,
-  figure8Pattern,
-  interruptedVotesPattern,
-  delayedOldLeaderPattern,
-  isolatedLongLogPattern,
-  readsAtOldLeaderPattern,
-  rivalCandidatesPattern,
-  wipedVoterPattern,
+  generateMembershipRaceFaults,
+  generateProposerCrashFaults,
+  generateRaftFigure8Faults,
+  generateInterruptedVoteFaults,
+  generateDelayedLeaderFaults,
+  generateIsolatedLeaderFaults,
+  generateStaleLeaderReadFaults,
+  generateRivalCandidateFaults,
+  generateWipedVoterFaults,
 } from './patterns.ts';
-import type { ScheduleAction, SimulatedEnvironment, LinkQuality, MinorityNodeFate } from './schedule.ts';
+import type {
+  ScheduleAction,
+  SimulatedEnvironment,
+  LinkQuality,
+  MinorityNodeFailureMode,
+} from './schedule.ts';
 
 /**
  * The injectable bugs that the simulation supports. `applied-not-atomic` is excluded because it needs real
@@ -27,8 +32,8 @@ export type SimulatedBug = Exclude<PlantedBug, 'applied-not-atomic'>;
 
 export const SIMULATED_BUGS: readonly SimulatedBug[] = PLANTED_BUGS.filter(isSimulated);
 
-export function simulatedBugsOf(protocol: ProtocolId): readonly SimulatedBug[] {
-  return plantedBugsOf(protocol).filter(isSimulated);
+export function listSimulatedBugs(protocol: ProtocolId): readonly SimulatedBug[] {
+  return listPlantedBugs(protocol).filter(isSimulated);
 }
 
 function isSimulated(bug: PlantedBug): bug is SimulatedBug {
@@ -48,7 +53,7 @@ export interface ScheduleBias {
    * The duration of the phase in which faults are injected, as a multiple of the maximum election timeout.
    */
   readonly timeouts?: number;
-  readonly rest?: MinorityNodeFate;
+  readonly rest?: MinorityNodeFailureMode;
   /** The fraction of calls that are reads, and whether calls often go to a random node. */
   readonly reads?: { readonly share: number; readonly anyNode: boolean };
   /** How long clients wait for a reply, as a multiple of the maximum election timeout. */
@@ -66,7 +71,7 @@ export function getScheduleBias(protocol: ProtocolId, bug: SimulatedBug): Schedu
   return biases[bug] ?? {};
 }
 
-type BugOf<Id extends ProtocolId> = Protocols[Id]['bug'] | 'retry-applies-twice';
+type BugOf<Id extends ProtocolId> = ProtocolTypeMap[Id]['bug'] | 'retry-applies-twice';
 
 /** Plain elections as in the Raft paper, with no extensions. */
 const BARE = { preVote: false, checkQuorum: false, priorities: {} } as const;
@@ -101,20 +106,20 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
     actionsMax: 2,
     timeouts: 9,
     clientTimeouts: 20,
-    pattern: figure8Pattern,
+    pattern: generateRaftFigure8Faults,
   },
   'vote-not-durable': {
     nodes: [4, 5],
     options: { ...BARE, electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     environment: { writeNs: { min: 2e6, max: 10e6 } },
     weights: { kill: 4 },
-    pattern: interruptedVotesPattern,
+    pattern: generateInterruptedVoteFaults,
   },
   'step-down-clears-vote': {
     nodes: [4, 5, 6, 7],
     options: { ...BARE, electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     weights: { links: 6, kill: 3 },
-    pattern: rivalCandidatesPattern,
+    pattern: generateRivalCandidateFaults,
   },
   'append-truncates-match': {
     options: { maxEntriesPerMessage: 2, maxInflightMessages: 256, maxInflightBytes: 2 ** 26 },
@@ -124,7 +129,7 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
     nodes: [4],
     options: { ...BARE, termStartNoOp: false },
     weights: { membership: 4, partition: 3 },
-    pattern: competingChangesPattern,
+    pattern: generateMembershipRaceFaults,
   },
   'config-at-apply': { weights: { membership: 6, 'slow-apply': 5 } },
   'prevote-deadlock': {
@@ -135,7 +140,7 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
     timeouts: 6,
     rest: 'crash',
     clientTimeouts: 20,
-    pattern: isolatedLongLogPattern,
+    pattern: generateIsolatedLeaderFaults,
   },
   'no-check-quorum': {
     nodes: [3, 5],
@@ -148,10 +153,15 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
     options: { ...BARE, reads: 'read-index' },
     weights: { partition: 4, pause: 3 },
     reads: { share: 0.6, anyNode: true },
-    pattern: readsAtOldLeaderPattern,
+    pattern: generateStaleLeaderReadFaults,
   },
   'ack-before-durable': { environment: { writeNs: { min: 1e6, max: 8e6 } } },
-  'wiped-node-rejoins': { nodes: [3, 5], options: BARE, weights: { wipe: 4 }, pattern: wipedVoterPattern },
+  'wiped-node-rejoins': {
+    nodes: [3, 5],
+    options: BARE,
+    weights: { wipe: 4 },
+    pattern: generateWipedVoterFaults,
+  },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 
@@ -165,21 +175,21 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, ScheduleBias>> = {
     weights: NOTHING_ELSE,
     actionsMax: 1,
     timeouts: 9,
-    pattern: delayedOldLeaderPattern,
+    pattern: generateDelayedLeaderFaults,
   },
   'promise-not-durable': {
     nodes: [4, 5],
     options: { checkQuorum: false, reads: 'log', electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     environment: SLOW_DISKS,
     weights: { kill: 4 },
-    pattern: interruptedVotesPattern,
+    pattern: generateInterruptedVoteFaults,
   },
   'ballot-reused': {
     nodes: [5],
     options: { checkQuorum: false, reads: 'log', overlapPersistence: true, ...NO_SNAPSHOTS },
     environment: SLOW_DISKS,
     weights: { ...NOTHING_ELSE, kill: 1 },
-    pattern: crashWhileProposingPattern,
+    pattern: generateProposerCrashFaults,
   },
   'adopts-any-value': {
     nodes: [5],
@@ -188,13 +198,13 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, ScheduleBias>> = {
     actionsMax: 2,
     timeouts: 9,
     clientTimeouts: 20,
-    pattern: figure8Pattern,
+    pattern: generateRaftFigure8Faults,
   },
   'stale-promise': {
     nodes: [4, 5, 6, 7],
     options: { checkQuorum: false, reads: 'log', electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     weights: { links: 6, kill: 3 },
-    pattern: rivalCandidatesPattern,
+    pattern: generateRivalCandidateFaults,
   },
   'promise-omits-chosen': {},
   'compaction-forgets': {
@@ -209,14 +219,14 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, ScheduleBias>> = {
     options: { checkQuorum: false, reads: 'read-index' },
     weights: { partition: 4, pause: 3 },
     reads: { share: 0.6, anyNode: true },
-    pattern: readsAtOldLeaderPattern,
+    pattern: generateStaleLeaderReadFaults,
   },
   'ack-before-durable': { environment: SLOW_DISKS },
   'wiped-node-rejoins': {
     nodes: [3, 5],
     options: { checkQuorum: false, reads: 'log' },
     weights: { wipe: 4 },
-    pattern: wipedVoterPattern,
+    pattern: generateWipedVoterFaults,
   },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
@@ -235,7 +245,7 @@ const BASIC_PAXOS_BIASES: Readonly<Record<BugOf<'basic-paxos'>, ScheduleBias>> =
   },
   'snapshot-drops-log': { options: { snapshotEveryEntries: 5 }, weights: { kill: 6 } },
   'ack-before-durable': { environment: SLOW_DISKS },
-  'wiped-node-rejoins': { nodes: [3, 5], weights: { wipe: 4 }, pattern: wipedVoterPattern },
+  'wiped-node-rejoins': { nodes: [3, 5], weights: { wipe: 4 }, pattern: generateWipedVoterFaults },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 

@@ -3,12 +3,12 @@ import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
-import type { Distribution, Fault, LinkName } from '../../trace/model/faults/fault.ts';
+import type { DelayDistribution, Fault, LinkName } from '../../trace/model/faults/fault.ts';
 import {
-  allLinks,
-  bridgePartitionLinks,
-  majorityRingPartitionLinks,
-  linksBetween,
+  listAllLinks,
+  listLinksCutByBridgePartition,
+  listLinksCutByMajorityRing,
+  listLinksBetween,
 } from '../../trace/model/faults/links.ts';
 import type { RandomChoices } from './random-choices.ts';
 import type { ScheduleAction, NodeRef } from './schedule.ts';
@@ -60,15 +60,15 @@ function generateBlockedLinks({ dice, nodeRefs }: FaultGenerationContext, shape:
   const minority = Math.floor((nodeRefs.length - 1) / 2);
   switch (shape) {
     case 'isolated-leader':
-      return linksBothWays([leader], others);
+      return listBidirectionalLinks([leader], others);
     case 'leader-in-minority': {
       const withLeader = dice.sample(others, Math.max(0, minority - 1));
       const rest = others.filter((node) => !withLeader.includes(node));
-      return linksBothWays([leader, ...withLeader], rest);
+      return listBidirectionalLinks([leader, ...withLeader], rest);
     }
     case 'split': {
       const side = dice.sample(nodeRefs, dice.integer(1, nodeRefs.length - 1));
-      return linksBothWays(
+      return listBidirectionalLinks(
         side,
         nodeRefs.filter((node) => !side.includes(node)),
       );
@@ -77,22 +77,22 @@ function generateBlockedLinks({ dice, nodeRefs }: FaultGenerationContext, shape:
       const node = dice.chance(0.5) ? leader : dice.pick(others);
       const peers = nodeRefs.filter((peer) => peer !== node);
       const some = dice.sample(peers, dice.integer(1, peers.length));
-      return dice.chance(0.5) ? linksBetween([node], some) : linksBetween(some, [node]);
+      return dice.chance(0.5) ? listLinksBetween([node], some) : listLinksBetween(some, [node]);
     }
     case 'ring':
-      return majorityRingPartitionLinks(nodeRefs);
+      return listLinksCutByMajorityRing(nodeRefs);
     case 'bridge': {
       const bridge = dice.pick(nodeRefs);
-      return bridgePartitionLinks(bridge, dice.sample(nodeRefs, nodeRefs.length));
+      return listLinksCutByBridgePartition(bridge, dice.sample(nodeRefs, nodeRefs.length));
     }
     case 'random':
-      return allLinks(nodeRefs).filter(() => dice.chance(0.3));
+      return listAllLinks(nodeRefs).filter(() => dice.chance(0.3));
   }
 }
 
 /** Returns all links between two groups of nodes, in both directions. */
-export function linksBothWays(left: readonly NodeRef[], right: readonly NodeRef[]): LinkName[] {
-  return [...linksBetween(left, right), ...linksBetween(right, left)];
+export function listBidirectionalLinks(left: readonly NodeRef[], right: readonly NodeRef[]): LinkName[] {
+  return [...listLinksBetween(left, right), ...listLinksBetween(right, left)];
 }
 
 /**
@@ -101,7 +101,7 @@ export function linksBothWays(left: readonly NodeRef[], right: readonly NodeRef[
  */
 export function generateLinkFaults(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
-  const all = allLinks(nodeRefs);
+  const all = listAllLinks(nodeRefs);
   const links = dice.chance(0.5) ? all : dice.sample(all, dice.integer(1, all.length));
   const slowestNs = timeoutNs * dice.between(0.05, 1);
   const later = (): number => toRoundedMs(slowestNs * dice.between(1, 5));
@@ -134,12 +134,12 @@ export function generatePause(setting: FaultGenerationContext, atNs: Nanoseconds
   return [createFaultAction(atNs, { type: 'pause', node }, randomDuration(setting, 0.3, 3))];
 }
 
-export function generateSlowApply(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
+export function generateSlowApplyFault(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const node = pickNode(setting, 0.4);
   return [createFaultAction(atNs, { type: 'slow-apply', node }, randomDuration(setting, 0.3, 3))];
 }
 
-export function generateSlowDisk(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
+export function generateSlowDiskFault(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const slowestNs = setting.timeoutNs * setting.dice.between(0.05, 1);
   const node = pickNode(setting, 0.5);
   const write = uniformDistribution(slowestNs / 4, slowestNs);
@@ -171,7 +171,7 @@ export function createFaultAction(atNs: Nanoseconds, fault: Fault, forNs?: Nanos
   return { atNs, kind: 'fault', fault, ...(forNs !== undefined && { forNs }) };
 }
 
-export function uniformDistribution(minNs: Nanoseconds, maxNs: Nanoseconds): Distribution {
+export function uniformDistribution(minNs: Nanoseconds, maxNs: Nanoseconds): DelayDistribution {
   return { kind: 'uniform', minMs: toRoundedMs(minNs), maxMs: toRoundedMs(maxNs) };
 }
 

@@ -1,5 +1,5 @@
-import type { LogOptions } from '../../consensus/log-options.ts';
-import type { Quorums } from '../../consensus/paxos/options.ts';
+import type { ReplicationOptions } from '../../consensus/log-options.ts';
+import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { RandomChoices } from './random-choices.ts';
@@ -102,13 +102,16 @@ function generateAcceptorOptions(dice: RandomChoices, voters: number) {
 }
 
 /** Generates quorum sizes that overlap by one or two nodes. */
-function generateQuorums(dice: RandomChoices, voters: number): Quorums {
+function generateQuorums(dice: RandomChoices, voters: number): QuorumSizes {
   const accept = dice.integer(1, voters);
   return { accept, prepare: Math.min(voters, voters - accept + dice.pick([1, 1, 2])) };
 }
 
 /** Adjusts the generated options where they conflict with the given ones. */
-function reconcile<Options extends LogOptions>(drawn: Options, given: Partial<ProtocolOptions>): Options {
+function reconcile<Options extends ReplicationOptions>(
+  drawn: Options,
+  given: Partial<ProtocolOptions>,
+): Options {
   if (!('reads' in given || 'checkQuorum' in given)) return drawn;
   if (given.checkQuorum === false && given.reads === undefined && drawn.reads === 'lease')
     return { ...drawn, reads: 'read-index' };
@@ -129,7 +132,7 @@ function generatePriorities(dice: RandomChoices, voters: readonly NodeId[]): Rec
 function generateLimits(
   dice: RandomChoices,
 ): Pick<
-  LogOptions,
+  ReplicationOptions,
   | 'maxEntriesPerMessage'
   | 'maxBytesPerMessage'
   | 'maxInflightMessages'

@@ -15,8 +15,8 @@ import {
   generateLinkFaults,
   generatePartition,
   generatePause,
-  generateSlowApply,
-  generateSlowDisk,
+  generateSlowApplyFault,
+  generateSlowDiskFault,
   type FaultKind,
   type FaultGenerationContext,
 } from './generate-faults.ts';
@@ -28,7 +28,7 @@ import {
 import { OPTION_GENERATORS } from './generate-options.ts';
 import { generateClients, generateEnvironment } from './generate-environment.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
-import type { ScheduleAction, MinorityNodeFate, Schedule, StablePhase } from './schedule.ts';
+import type { ScheduleAction, MinorityNodeFailureMode, Schedule, LivenessCheckPhase } from './schedule.ts';
 
 /** The fixed parameters of a generated schedule. Everything else is random. */
 export interface ScheduleRequest {
@@ -152,9 +152,9 @@ function generateAction(
     case 'pause':
       return generatePause(setting, atNs);
     case 'slow-apply':
-      return generateSlowApply(setting, atNs);
+      return generateSlowApplyFault(setting, atNs);
     case 'slow-disk':
-      return generateSlowDisk(setting, atNs);
+      return generateSlowDiskFault(setting, atNs);
     case 'clock':
       return generateClockFault(setting, atNs);
     case 'wipe':
@@ -176,10 +176,10 @@ function generateStablePhase(
   nodes: number,
   atNs: number,
   bias: ScheduleBias,
-): StablePhase {
+): LivenessCheckPhase {
   const timeoutNs = options.electionTimeoutMs.max * MS;
   const bridges = withLeaderDefaults(options).checkQuorum;
-  const kinds: MinorityNodeFate[] = bridges ? ['crash', 'cut', 'bridge', 'bridge'] : ['crash', 'cut'];
+  const kinds: MinorityNodeFailureMode[] = bridges ? ['crash', 'cut', 'bridge', 'bridge'] : ['crash', 'cut'];
   return {
     atNs,
     rest: Array.from({ length: nodes }, () => bias.rest ?? dice.pick(kinds)),

@@ -1,9 +1,9 @@
 /** Scripted fault sequences that reproduce well-known bugs, with random variation in timing and targets. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
-import { allLinks } from '../../trace/model/faults/links.ts';
+import { listAllLinks } from '../../trace/model/faults/links.ts';
 import {
-  linksBothWays,
+  listBidirectionalLinks,
   createFaultAction,
   toRoundedMs,
   uniformDistribution,
@@ -33,7 +33,7 @@ class ActionScript {
   /** Partitions the groups from each other for `min` to `max` times the maximum election timeout. */
   partition(groups: readonly Group[], min: number, max: number): this {
     const links = groups.flatMap((group, at) =>
-      groups.slice(at + 1).flatMap((other) => linksBothWays(group, other)),
+      groups.slice(at + 1).flatMap((other) => listBidirectionalLinks(group, other)),
     );
     return this.fault({ type: 'partition', links, shape: 'split' }, min, max);
   }
@@ -77,7 +77,7 @@ class ActionScript {
  * reaching any node. n1 leads again and replicates its old entry to n3, which makes a majority. Finally, n5
  * returns with an entry from a newer term.
  */
-export function figure8Pattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateRaftFigure8Faults(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).campaign('n1').wait(0.3, 0.8);
   script
     .partition(
@@ -114,7 +114,7 @@ export function figure8Pattern(setting: FaultGenerationContext): ScheduleAction[
  * Kills the leader. Each voter then loses power before its vote is written, and restarts while the election
  * is still running.
  */
-export function interruptedVotesPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateInterruptedVoteFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).wait(1.2, 2);
   for (let round = 0; round < 3; round++) {
     script.kill('@0', 2, 3);
@@ -126,10 +126,10 @@ export function interruptedVotesPattern(setting: FaultGenerationContext): Schedu
 }
 
 /** Makes several nodes start elections at once, while their messages are delayed and reordered. */
-export function rivalCandidatesPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateRivalCandidateFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
   const script = new ActionScript(setting).wait(1.2, 2);
-  const links = allLinks(nodeRefs);
+  const links = listAllLinks(nodeRefs);
   const slowestNs = timeoutNs * dice.between(0.1, 0.3);
   script.actions.push(
     createFaultAction(0, { type: 'delay', links, delay: uniformDistribution(0, slowestNs) }, 8 * timeoutNs),
@@ -151,7 +151,7 @@ export function rivalCandidatesPattern(setting: FaultGenerationContext): Schedul
  * The single-server change bug (Ongaro, raft-dev, 2015-07-10). n1 adds n5 and replicates only to it. n2 then
  * leads and commits the removal of n1 with n3. Finally, n1 returns and wins with n4 and n5.
  */
-export function competingChangesPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateMembershipRaceFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).campaign('n1').join('n5').wait(0.5, 1);
   script
     .partition(
@@ -178,7 +178,7 @@ export function competingChangesPattern(setting: FaultGenerationContext): Schedu
  * Isolates the leader n1 while its log grows. The other nodes go through several terms without writing
  * anything.
  */
-export function isolatedLongLogPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateIsolatedLeaderFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).campaign('n1').wait(0.3, 1.5);
   script.partition([['n1'], ['n2', 'n3']], 20, 20).wait(0.8, 1.5);
   for (let round = 0; round < 3; round++)
@@ -187,7 +187,7 @@ export function isolatedLongLogPattern(setting: FaultGenerationContext): Schedul
 }
 
 /** Isolates the old leader while a new leader accepts writes. */
-export function readsAtOldLeaderPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateStaleLeaderReadFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { nodeRefs } = setting;
   const [leader = '@0', ...others] = nodeRefs;
   const script = new ActionScript(setting).wait(1, 2);
@@ -204,7 +204,7 @@ export function readsAtOldLeaderPattern(setting: FaultGenerationContext): Schedu
  * Makes n3 miss the entries that n1 and n2 commit. Then wipes n2's disk and partitions n2 and n3 from the
  * rest, so that neither has those entries.
  */
-export function wipedVoterPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateWipedVoterFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice, nodeRefs } = setting;
   const rest = nodeRefs.length === 3 ? ['n3'] : ['n3', 'n4'];
   const deciding = nodeRefs.length === 3 ? ['n1', 'n2'] : ['n1', 'n2', 'n5'];
@@ -219,7 +219,7 @@ export function wipedVoterPattern(setting: FaultGenerationContext): ScheduleActi
  * Delays a leader's proposals to one node. That node misses the next leader's Prepare, follows it anyway, and
  * then receives the old leader's proposals.
  */
-export function delayedOldLeaderPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateDelayedLeaderFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
   const script = new ActionScript(setting).wait(0.2, 0.5);
   for (let round = 0; round < 6; round++) {
@@ -237,7 +237,7 @@ export function delayedOldLeaderPattern(setting: FaultGenerationContext): Schedu
  * Kills n1 just after its proposal is sent to the first peer. It restarts and becomes a candidate before
  * another node takes over.
  */
-export function crashWhileProposingPattern(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateProposerCrashFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice } = setting;
   const script = new ActionScript(setting).wait(0.2, 0.5);
   for (let round = 0; round < 6; round++) {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { PROTOCOLS, getProtocol, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import { legacyFaultSchemas } from '../version-1/schemas.ts';
+import { createLegacyFaultSchemas } from '../version-1/schemas.ts';
 import { SIMULATED_BUGS } from './bias.ts';
 import { plannedFaultSchema } from './planned-fault.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type ScheduleAction, type Schedule } from './schedule.ts';
@@ -44,7 +44,7 @@ const at = { atNs: ns };
 
 const action = z.discriminatedUnion('kind', [
   z.strictObject({ ...at, kind: z.literal('fault'), fault: plannedFaultSchema, forNs: ns.optional() }),
-  ...legacyFaultSchemas(quality),
+  ...createLegacyFaultSchemas(quality),
   z.strictObject({ ...at, kind: z.literal('join'), node }),
   z.strictObject({ ...at, kind: z.literal('operator'), command }),
   z.strictObject({ ...at, kind: z.literal('options'), options: z.looseObject({}) }),
@@ -92,7 +92,7 @@ const schedule = z.strictObject({
  *
  * @throws RangeError that says what is wrong and where.
  */
-export function readSchedule(text: string): Schedule {
+export function parseSchedule(text: string): Schedule {
   const read = readJson(text, schedule);
   const { resolve } = getProtocol(read.protocol).options;
   return {
@@ -106,7 +106,7 @@ export function readSchedule(text: string): Schedule {
  *
  * @throws RangeError that says what is wrong and where.
  */
-export function readActions(text: string): ScheduleAction[] {
+export function parseScheduleActions(text: string): ScheduleAction[] {
   const read = readJson(text, z.union([z.array(action), z.looseObject({ actions: z.array(action) })]));
   return (Array.isArray(read) ? read : read.actions) as ScheduleAction[];
 }

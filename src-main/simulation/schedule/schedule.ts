@@ -132,12 +132,12 @@ export interface ForkOrigin {
  * What happens in the run's final phase to a node outside the healthy majority: it crashes, is isolated
  * (`cut`), or can reach only part of the majority (`bridge`).
  */
-export type MinorityNodeFate = 'crash' | 'cut' | 'bridge';
+export type MinorityNodeFailureMode = 'crash' | 'cut' | 'bridge';
 
 /** The final phase of a run. From `atNs` on, one connected majority is healthy. */
-export interface StablePhase {
+export interface LivenessCheckPhase {
   readonly atNs: Nanoseconds;
-  readonly rest: readonly MinorityNodeFate[];
+  readonly rest: readonly MinorityNodeFailureMode[];
   /** A write must commit within this time. */
   readonly commitWithinNs: Nanoseconds;
   /** Within this time, there must be a commit that is followed by `calmNs` without a leader change. */
@@ -160,7 +160,7 @@ export interface Schedule {
   readonly clients: readonly ClientPlan[];
   /** Sorted by time. */
   readonly actions: readonly ScheduleAction[];
-  readonly stable: StablePhase | null;
+  readonly stable: LivenessCheckPhase | null;
   /** The latest time at which the run ends. */
   readonly untilNs: Nanoseconds;
 }

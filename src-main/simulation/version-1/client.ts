@@ -2,11 +2,11 @@
  * The client for version 1 schedules. It reproduces that version's retry logic and random choices exactly.
  * All other clients use `ClientSession`.
  */
-import { encodeCommand, type KeyCommand } from '../../consensus/kv/command.ts';
+import { encodeCommand, type KeyValueCommand } from '../../consensus/kv/command.ts';
 import type { NodeId, OperationId } from '../../consensus/replica.ts';
 import type { ClientReply, ClientReadMode } from '../../node/host/ports.ts';
-import { eventId, type EventId, type EventPayload } from '../../trace/model/events.ts';
-import type { SourceJournal } from '../engine/journal.ts';
+import { formatEventId, type EventId, type EventPayload } from '../../trace/model/events.ts';
+import type { ProcessEventJournal } from '../engine/journal.ts';
 import type { SimulatedLinks } from '../engine/links.ts';
 import type { SimNode } from '../engine/sim-node.ts';
 import type { RandomStream } from '../engine/streams.ts';
@@ -19,7 +19,7 @@ const PAUSE_NS = { min: 2e6, max: 20e6 };
 export interface LegacyClientEnvironment {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
-  readonly recorder: SourceJournal;
+  readonly recorder: ProcessEventJournal;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
 }
@@ -82,7 +82,7 @@ export class LegacyClient {
       planned,
       data: encodeCommand(command),
       read,
-      invoke: eventId(head),
+      invoke: formatEventId(head),
       attempts: 0,
       perhapsTaken: false,
       refusal: 'no node answered',
@@ -90,7 +90,7 @@ export class LegacyClient {
     this.#attempt(this.#current, planned.node === undefined ? undefined : this.#world.resolve(planned.node));
   }
 
-  #command({ call, key }: PlannedCall, value: OperationId): KeyCommand {
+  #command({ call, key }: PlannedCall, value: OperationId): KeyValueCommand {
     switch (call) {
       case 'put':
         return { op: 'put', key, value };
@@ -200,7 +200,7 @@ export class LegacyClient {
 function invoked(
   operation: OperationId,
   client: string,
-  command: KeyCommand,
+  command: KeyValueCommand,
   read: ClientReadMode,
 ): EventPayload {
   const { op: call, key } = command;

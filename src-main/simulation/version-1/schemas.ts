@@ -11,7 +11,7 @@ const pair = z.tuple([node, node]);
  *
  * @param quality The schema of a link's latency and loss settings.
  */
-export function legacyFaultSchemas<Q extends z.ZodType>(quality: Q) {
+export function createLegacyFaultSchemas<Q extends z.ZodType>(quality: Q) {
   return [
     z.strictObject({ atNs, kind: z.literal('partition'), shape: z.string(), cuts: z.array(pair), forNs: ns }),
     z.strictObject({ atNs, kind: z.literal('links'), links: z.array(pair), quality, forNs: ns }),

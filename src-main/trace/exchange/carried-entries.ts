@@ -6,7 +6,7 @@ type Range = readonly [first: LogIndex, last: LogIndex];
  * Formats the log indexes that a message carries or acknowledges, such as `5–9, 11`. Returns undefined if
  * there are none.
  */
-export function formatCarriedEntries(body: object): string | undefined {
+export function formatMessageLogIndexes(body: object): string | undefined {
   const { entries, slots } = body as {
     readonly entries?: { readonly terms?: unknown } | null;
     slots?: unknown;

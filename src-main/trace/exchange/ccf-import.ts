@@ -4,7 +4,7 @@
  */
 import { readCcfLine } from './ccf-line.ts';
 import { CcfNode } from './ccf-node.ts';
-import { EtcdImport } from './etcd-import.ts';
+import { EtcdTraceImporter } from './etcd-import.ts';
 import type { TraceProducer } from './etcd-import.ts';
 import type { ImportedRun, ImportJob } from './import-job.ts';
 import { parseJsonLine, createLineError } from './json-line.ts';
@@ -42,7 +42,7 @@ const NAME_LENGTH_MAX = 31;
  */
 export function importCcf(job: ImportJob): ImportedRun {
   const { file, progress } = job;
-  const reading = new EtcdImport(job, CCF);
+  const reading = new EtcdTraceImporter(job, CCF);
   const names = new Names();
   const nodes = new Map<string, CcfNode>();
   for (const line of readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress })) {

@@ -1,6 +1,6 @@
 /** Translates the lines of one node in a CCF consensus trace to the trace format of etcd-io/raft. */
 import type { CcfConfiguration, CcfLine, CcfPacket } from './ccf-line.ts';
-import { ETCD_NONE } from './etcd-mapping.ts';
+import { ETCD_NO_NODE_ID } from './etcd-mapping.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 
 /** Maps CCF function names to etcd event names. Other functions only report the node's state. */
@@ -79,7 +79,7 @@ export class CcfNode {
     const told: EtcdLine = {
       name: NAMES[originalName] ?? STATE_ONLY,
       nid: this.#nid,
-      state: { term: state.current_view, vote: ETCD_NONE, commit },
+      state: { term: state.current_view, vote: ETCD_NO_NODE_ID, commit },
       role: ROLES[state.leadership_state ?? ''] ?? 'StateFollower',
       log: LOGGED_MID_MESSAGE.has(originalName)
         ? Math.max(state.last_idx, this.#receivingUpTo)
@@ -155,7 +155,7 @@ export class CcfNode {
       term: packet.term,
       from: from === undefined ? this.#nid : this.#nameOf(from),
       to: to === undefined ? this.#nid : this.#nameOf(to),
-      vote: ETCD_NONE,
+      vote: ETCD_NO_NODE_ID,
       rejectHint: 0,
       ...contentsOf(packet),
     };

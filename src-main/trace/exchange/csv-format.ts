@@ -1,21 +1,21 @@
 /** Exports a table of a trace as CSV with a header row. */
-import { measureCertainty, type RunMeasure } from '../model/certainty.ts';
+import { getMeasureCertainty, type RunMeasure } from '../model/certainty.ts';
 import { formatCsvRow, type CsvCell } from '../model/csv.ts';
 import type { TraceEvent } from '../model/events.ts';
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import type { TraceConnection } from '../reader/connection.ts';
-import { expectedSchemaObjects } from '../schema.ts';
+import { getExpectedSchemaObjects } from '../schema.ts';
 import type { TraceSource, ExportWriter } from './trace-source.ts';
 import { isEventId } from './field-schema.ts';
 import { ExchangeError } from './output-file.ts';
 import type { ExportOutput } from './output-file.ts';
-import type { Redaction } from './redaction.ts';
+import type { TraceRedactor } from './redaction.ts';
 
 type Value = CsvCell | Uint8Array;
 
 /** Returns the table names, in the order of the trace format's documentation. */
-export function tableNames(): string[] {
-  return [...expectedSchemaObjects()]
+export function listExportableTables(): string[] {
+  return [...getExpectedSchemaObjects()]
     .filter(([, sql]) => sql.startsWith('CREATE TABLE'))
     .map(([name]) => name);
 }
@@ -26,7 +26,7 @@ export function tableNames(): string[] {
  * @throws ExchangeError with the list of tables if the name is unknown.
  */
 export function createCsvWriter(table = 'event'): ExportWriter {
-  const names = tableNames();
+  const names = listExportableTables();
   if (!names.includes(table))
     throw new ExchangeError(`Unknown table "${table}". Available tables: ${names.join(', ')}.`);
   return table === 'event' ? writeEvents : (from, output) => writeTable(from, table, output);
@@ -34,7 +34,7 @@ export function createCsvWriter(table = 'event'): ExportWriter {
 
 /**
  * True if the table contains non-ASCII text and therefore needs {@link CSV_BOM}. `table` must be one of
- * {@link tableNames}.
+ * {@link listExportableTables}.
  */
 export function needsByteOrderMark(trace: TraceConnection, table = 'event'): boolean {
   const columns = trace.statement(`SELECT * FROM ${table}`).columns();
@@ -53,7 +53,7 @@ function writeEvents(from: TraceSource, output: ExportOutput): void {
 
 function eventCells(event: TraceEvent): CsvCell[] {
   const { source, incarnation, seq, atNs, step, cause, ...payload } = event;
-  const id = eventId(event);
+  const id = formatEventId(event);
   return [id, source, incarnation, seq, atNs, step, cause ?? null, event.kind, JSON.stringify(payload)];
 }
 
@@ -82,9 +82,11 @@ function writeTable({ trace, redaction }: TraceSource, table: string, output: Ex
   const rows = trace.statement(`SELECT * FROM ${table}`);
   const columns = rows.columns().map(({ name }) => name);
   const inexact = Object.entries(MEASURED_COLUMNS[table] ?? {}).filter(
-    ([, measure]) => measureCertainty(measure, trace.coverage) !== 'exact',
+    ([, measure]) => getMeasureCertainty(measure, trace.coverage) !== 'exact',
   );
-  const hasBounds = inexact.some(([, measure]) => measureCertainty(measure, trace.coverage) === 'at-least');
+  const hasBounds = inexact.some(
+    ([, measure]) => getMeasureCertainty(measure, trace.coverage) === 'at-least',
+  );
   output.write(formatCsvRow(hasBounds ? [...columns, 'lower_bounds'] : columns));
   for (const row of rows.raw().iterate() as Iterable<Value[]>) {
     const cells =
@@ -94,7 +96,7 @@ function writeTable({ trace, redaction }: TraceSource, table: string, output: Ex
     const bounds: string[] = [];
     for (const [column, measure] of inexact) {
       const at = columns.indexOf(column);
-      if (at >= 0 && measureCertainty(measure, trace.coverage, Number(cells[at])) === 'unknown')
+      if (at >= 0 && getMeasureCertainty(measure, trace.coverage, Number(cells[at])) === 'unknown')
         cells[at] = null;
       else bounds.push(column);
     }
@@ -153,7 +155,7 @@ const JSON_COLUMNS: ReadonlySet<string> = new Set([
 ]);
 
 /** Redacts a cell. Any text that is not known to be safe is hashed. */
-function redactCell(table: string, column: string, cell: Value, redaction: Redaction): Value {
+function redactCell(table: string, column: string, cell: Value, redaction: TraceRedactor): Value {
   if (cell instanceof Uint8Array) return redaction.hash(Buffer.from(cell).toString('hex'));
   if (typeof cell !== 'string') return cell;
   const place = `${table}.${column}`;
@@ -169,7 +171,7 @@ function redactCell(table: string, column: string, cell: Value, redaction: Redac
   return redaction.hash(cell);
 }
 
-function redactCommands(json: string, redaction: Redaction): string {
+function redactCommands(json: string, redaction: TraceRedactor): string {
   try {
     const commands = JSON.parse(json) as unknown[];
     return JSON.stringify(commands.map((text) => redaction.command(String(text))));
@@ -178,7 +180,7 @@ function redactCommands(json: string, redaction: Redaction): string {
   }
 }
 
-function redactJson(json: string, name: string, redaction: Redaction): string {
+function redactJson(json: string, name: string, redaction: TraceRedactor): string {
   try {
     return JSON.stringify(redaction.tree(JSON.parse(json), name));
   } catch {

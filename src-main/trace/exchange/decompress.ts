@@ -14,14 +14,14 @@ import { createGunzip } from 'node:zlib';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { ImportedFile } from './exchange-messages.ts';
 import { ExchangeError } from './output-file.ts';
-import { unpackedFolderOf } from './partial-output.ts';
+import { getDecompressedInputFolder } from './partial-output.ts';
 
 /** The limit on decompressed size, because a small file can expand enormously. */
 const BYTES_MAX = 8 * 2 ** 30;
 const NAME_LENGTH_MAX = 80;
 const GZIP = Buffer.from([0x1f, 0x8b]);
 
-export type UnpackedFile = Required<ImportedFile>;
+export type DecompressedInputFile = Required<ImportedFile>;
 
 /**
  * Returns the input files, with each gzipped file replaced by a decompressed copy.
@@ -29,16 +29,16 @@ export type UnpackedFile = Required<ImportedFile>;
  * @param part The temporary path of the trace.
  */
 export async function decompressInputs(
-  files: readonly UnpackedFile[],
+  files: readonly DecompressedInputFile[],
   part: string,
-): Promise<UnpackedFile[]> {
-  const plain: UnpackedFile[] = [];
+): Promise<DecompressedInputFile[]> {
+  const plain: DecompressedInputFile[] = [];
   for (const [at, given] of files.entries()) {
     if (!isPacked(given.file)) {
       plain.push(given);
       continue;
     }
-    const folder = unpackedFolderOf(part);
+    const folder = getDecompressedInputFolder(part);
     mkdirSync(folder, { recursive: true });
     const name = given.name.replace(/\.gz$/i, '');
     // Keep the name for error messages, but sanitise it because it is untrusted.

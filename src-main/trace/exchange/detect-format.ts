@@ -1,8 +1,8 @@
 /** Detects the format of an external file from its contents. */
-import { commandText } from '../../runtime/command-text.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
 import { IMPORT_FORMATS, isHistoryFormat } from '../model/exchange-formats.ts';
 import type { HistoryFormat, ImportFormat } from '../model/exchange-formats.ts';
-import { isLogLine } from './history-log.ts';
+import { isJepsenLogLine } from './history-log.ts';
 import { readLines } from './lines.ts';
 import { ExchangeError } from './output-file.ts';
 import { NATIVE_FORMAT } from './native-format.ts';
@@ -73,7 +73,7 @@ export function detectImportFormat(file: string, named: ImportFormat | undefined
   const format = chooseFormat(detectFromContents(file), named);
   if (format !== undefined) return format;
   throw new ExchangeError(
-    `${file} is not a trace or a file in a supported format (${IMPORT_FORMATS.join(', ')}). You can import ${TRACES}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${commandText('trace import')} --format".`,
+    `${file} is not a trace or a file in a supported format (${IMPORT_FORMATS.join(', ')}). You can import ${TRACES}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${formatCliCommand('trace import')} --format".`,
   );
 }
 
@@ -87,7 +87,7 @@ export function detectHistoryFormat(file: string, named: HistoryFormat | undefin
   const shown = detectFromContents(file);
   if (shown !== undefined && !isHistoryFormat(shown))
     throw new ExchangeError(
-      `${file} is a trace, not a client history. Import it with "${commandText('trace import')}", then check it with "${commandText('check')}".`,
+      `${file} is a trace, not a client history. Import it with "${formatCliCommand('trace import')}", then check it with "${formatCliCommand('check')}".`,
     );
   const format = chooseFormat(shown, named);
   if (format !== undefined) return format;
@@ -106,7 +106,7 @@ function detectFromContents(file: string): ImportFormat | undefined {
   let lines = 0;
   for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX })) {
     const head = text.slice(0, HEAD_LENGTH_MAX);
-    if (isLogLine(head) || LOGGED_BY_JEPSEN.test(head)) return 'jepsen';
+    if (isJepsenLogLine(head) || LOGGED_BY_JEPSEN.test(head)) return 'jepsen';
     if (detectLogSystem([head]) !== undefined) return 'server-logs';
     if (CHECKED_BY_JEPSEN.test(head))
       throw new ExchangeError(

@@ -1,8 +1,8 @@
 /** The schema of a field that holds an EDN value as a string. */
-import { canonicalEdn, EdnSet, EdnKeyword, readEdn, writeEdn } from './edn.ts';
+import { toCanonicalEdn, EdnSet, EdnKeyword, readEdn, writeEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { FieldSchema } from './field-schema.ts';
-import type { Redaction } from './redaction.ts';
+import type { TraceRedactor } from './redaction.ts';
 
 /** The maximum length of the EDN text. It is large because one value can be an entire set. */
 const TEXT_LENGTH_MAX = 4 * 1024 * 1024;
@@ -26,10 +26,10 @@ export const ednField: FieldSchema = {
   optional: false,
 };
 
-function redacted(value: Edn, redaction: Redaction): Edn {
+function redacted(value: Edn, redaction: TraceRedactor): Edn {
   if (value === null) return null;
   if (value instanceof EdnSet) return new EdnSet(value.items.map((item) => redacted(item, redaction)));
-  if (!Array.isArray(value)) return redaction.hash(canonicalEdn(value));
+  if (!Array.isArray(value)) return redaction.hash(toCanonicalEdn(value));
   const [first] = value;
   const isStep = first instanceof EdnKeyword && STEPS.has(first.name);
   return value.map((item, at) => (isStep && at === 0 ? item : redacted(item, redaction)));

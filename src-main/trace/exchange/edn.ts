@@ -111,7 +111,7 @@ class EdnReader {
     this.at++;
     while (!this.#closes('}')) {
       const key = this.value(depth + 1);
-      const name = key instanceof EdnKeyword ? key.name : canonicalEdn(key);
+      const name = key instanceof EdnKeyword ? key.name : toCanonicalEdn(key);
       if (this.#closes('}')) throw new EdnError(`the map key ${name} has no value`, this.at);
       map.set(name, this.value(depth + 1));
     }
@@ -228,7 +228,7 @@ export function writeEdn(value: Edn): string {
 }
 
 /** Serializes a value with sorted maps and sets, so that equal values produce the same text. */
-export function canonicalEdn(value: Edn): string {
+export function toCanonicalEdn(value: Edn): string {
   return writeEdn(inOrder(value));
 }
 
@@ -237,7 +237,7 @@ function inOrder(value: Edn): Edn {
   if (value instanceof Map)
     return new Map([...value].map(([key, item]) => [key, inOrder(item)] as const).sort(byFirst));
   if (!(value instanceof EdnSet)) return value;
-  const byText = new Map(value.items.map((item) => [canonicalEdn(item), inOrder(item)]));
+  const byText = new Map(value.items.map((item) => [toCanonicalEdn(item), inOrder(item)]));
   return new EdnSet([...byText].sort(byFirst).map(([, item]) => item));
 }
 

@@ -4,7 +4,7 @@ import { validateFields } from './field-schema.ts';
 import { EVENT_FIELD_SCHEMAS } from './event-field-schemas.ts';
 import { toEtcdId } from './etcd-mapping.ts';
 
-export interface EtcdChange {
+export interface EtcdMembershipChange {
   readonly nid: string;
   readonly action: 'AddNewServer' | 'AddLearner' | 'RemoveServer';
 }
@@ -31,9 +31,12 @@ export function parseConfigurationEntry(
  * Returns a change for each node that becomes a voter or learner, or is removed. Leaving a joint
  * configuration produces none.
  */
-export function diffConfigurations(before: Configuration | undefined, next: Configuration): EtcdChange[] {
-  const changes: EtcdChange[] = [];
-  const add = (nodes: readonly NodeId[], action: EtcdChange['action']): void => {
+export function diffConfigurations(
+  before: Configuration | undefined,
+  next: Configuration,
+): EtcdMembershipChange[] {
+  const changes: EtcdMembershipChange[] = [];
+  const add = (nodes: readonly NodeId[], action: EtcdMembershipChange['action']): void => {
     for (const node of nodes) {
       const nid = toEtcdId(node);
       if (nid !== undefined) changes.push({ nid, action });

@@ -6,10 +6,10 @@
 import type { EventPayload, MessageId } from '../model/events.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { compareNodeIds } from '../model/reducer.ts';
-import type { LogRun } from '../model/state.ts';
+import type { LogTermRange } from '../model/state.ts';
 import { EtcdNode } from './etcd-node.ts';
 import type { SyncedState } from './etcd-node.ts';
-import { CHANGES_FROM_ETCD, fromEtcdMessage, fromEtcdId } from './etcd-mapping.ts';
+import { MEMBERSHIP_CHANGES_FROM_ETCD, fromEtcdMessage, fromEtcdId } from './etcd-mapping.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 import { readEtcdLine } from './etcd-line.ts';
 import { createImportedHeader } from './imported-header.ts';
@@ -57,7 +57,7 @@ export interface TraceProducer {
  * @throws ExchangeError with the file, line and field at fault.
  */
 export function importEtcd(job: ImportJob): ImportedRun {
-  const reading = new EtcdImport(job, ETCD);
+  const reading = new EtcdTraceImporter(job, ETCD);
   for (const line of readLines(job.file, { lineBytesMax: LINE_BYTES_MAX, progress: job.progress })) {
     const fields = parseJsonLine(job.file, line, ETCD_REMEDY);
     reading.take(readEtcdLine(job.file, line.number, fields), fields['ts'] ?? fields['time']);
@@ -69,7 +69,7 @@ export function importEtcd(job: ImportJob): ImportedRun {
 interface InFlightMessage {
   readonly id: MessageId | undefined;
   /** The terms of the message's entries, according to the sender's log. */
-  readonly runs: readonly LogRun[];
+  readonly runs: readonly LogTermRange[];
   /** What the sender must have synced before it sent this reply. */
   readonly synced: SyncedState | undefined;
   readonly incarnation: number;
@@ -81,7 +81,7 @@ interface Starting {
   readonly tell: (payload: EventPayload) => void;
 }
 
-export class EtcdImport {
+export class EtcdTraceImporter {
   readonly #job: ImportJob;
   readonly #source: TraceProducer;
   readonly #clock: SourceClock;
@@ -260,7 +260,10 @@ export class EtcdImport {
     if (!Array.isArray(changes)) return;
     const wanted = changes.map((change: unknown) => {
       const { nid, action } = (change ?? {}) as { nid?: unknown; action?: unknown };
-      return { kind: CHANGES_FROM_ETCD[String(action)] ?? 'add-voter', node: fromEtcdId(String(nid)) };
+      return {
+        kind: MEMBERSHIP_CHANGES_FROM_ETCD[String(action)] ?? 'add-voter',
+        node: fromEtcdId(String(nid)),
+      };
     });
     const command = { kind: 'change-membership', changes: wanted };
     this.#record(id, { kind: 'operator', command, origin: 'etcd' });
@@ -268,7 +271,10 @@ export class EtcdImport {
 }
 
 /** Returns the terms of the entries in a message, according to the sender's current log. */
-function runsIn({ type, index, entries, entriesTerm }: EtcdMessage, { log }: EtcdNode): readonly LogRun[] {
+function runsIn(
+  { type, index, entries, entriesTerm }: EtcdMessage,
+  { log }: EtcdNode,
+): readonly LogTermRange[] {
   const isSnapshot = type === 'MsgSnap';
   const [first, last] = isSnapshot ? [entries, entries] : [index + 1, index + entries];
   if (entriesTerm === undefined) return log.between(first, last);

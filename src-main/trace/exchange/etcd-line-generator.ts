@@ -4,12 +4,12 @@
  */
 import type { Configuration, NodeId, Role } from '../../consensus/replica.ts';
 import type { MessageId, TraceEvent } from '../model/events.ts';
-import { eventId } from '../model/events.ts';
-import { initialState, reduce } from '../model/reducer.ts';
+import { formatEventId } from '../model/events.ts';
+import { createInitialClusterState, reduceClusterState } from '../model/reducer.ts';
 import type { ClusterState, NodeState } from '../model/state.ts';
 import { diffConfigurations, parseConfigurationEntry } from './etcd-changes.ts';
 import { createSelfReply, toEtcdMessage } from './etcd-messages.ts';
-import { ETCD_NONE, ETCD_ROLES, toEtcdId } from './etcd-mapping.ts';
+import { ETCD_NO_NODE_ID, ETCD_ROLES, toEtcdId } from './etcd-mapping.ts';
 import type { EtcdConf, EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 
 type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
@@ -48,7 +48,7 @@ export class EtcdLineGenerator {
   readonly #inFlight = new Map<MessageId, InFlightMessage>();
 
   constructor(nodes: readonly NodeId[]) {
-    this.#state = initialState(nodes);
+    this.#state = createInitialClusterState(nodes);
   }
 
   /** Returns the lines for an event. Most events produce none. */
@@ -61,7 +61,7 @@ export class EtcdLineGenerator {
       before.entersTerm = false;
       if (event.kind !== 'role') lines.push(lineOf(before, 'BecomeFollower'));
     }
-    reduce(this.#state, event);
+    reduceClusterState(this.#state, event);
     const writer = before ?? this.#writer(event.source);
     if (writer === undefined) return lines;
     if (event.kind === 'node-started') return [...lines, ...this.#start(writer, event)];
@@ -191,7 +191,7 @@ export class EtcdLineGenerator {
   #send(writer: Writer, event: EventOfKind<'send'>): EtcdLine[] {
     const message = toEtcdMessage(event);
     if (message === undefined) return [];
-    this.#inFlight.set(eventId(event), { from: writer, message, readies: writer.readies });
+    this.#inFlight.set(formatEventId(event), { from: writer, message, readies: writer.readies });
     if (this.#inFlight.size > IN_FLIGHT_MAX) this.#inFlight.delete(this.#inFlight.keys().next().value ?? '');
     return [lineOf(writer, `Send${eventName(message.type)}`, { msg: message })];
   }
@@ -241,7 +241,7 @@ function lineOf({ nid, node, applied }: Writer, name: string, more: Partial<Etcd
   return {
     name,
     nid,
-    state: { term, vote: (votedFor && toEtcdId(votedFor)) ?? ETCD_NONE, commit },
+    state: { term, vote: (votedFor && toEtcdId(votedFor)) ?? ETCD_NO_NODE_ID, commit },
     role: ETCD_ROLES[role],
     log: lastIndex,
     conf,

@@ -3,7 +3,7 @@
  * messages and term changes.
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
-import type { LogRun } from '../model/state.ts';
+import type { LogTermRange } from '../model/state.ts';
 
 /** The term of an entry that exists but whose term the trace does not reveal. */
 export const UNKNOWN_TERM: Term = 0;
@@ -12,10 +12,10 @@ export class EtcdLog {
   last: LogIndex = 0;
   /** The last entry that a snapshot has replaced. */
   start: { readonly index: LogIndex; readonly term: Term } | undefined;
-  #runs: LogRun[] = [];
+  #runs: LogTermRange[] = [];
 
   /** A copy of the log, as ranges of entries with the same term. */
-  get runs(): LogRun[] {
+  get runs(): LogTermRange[] {
     return this.#runs.map((run) => ({ ...run }));
   }
 
@@ -27,8 +27,8 @@ export class EtcdLog {
    * Returns the terms of the entries from `first` to `last`, as ranges. Entries that are not in the log get
    * `UNKNOWN_TERM`.
    */
-  between(first: LogIndex, last: LogIndex): LogRun[] {
-    const found: LogRun[] = [];
+  between(first: LogIndex, last: LogIndex): LogTermRange[] {
+    const found: LogTermRange[] = [];
     for (let index = first; index <= last;) {
       const run = this.#runAt(index);
       const end = Math.min(run?.last ?? this.#holeEndAt(index), last);
@@ -67,7 +67,7 @@ export class EtcdLog {
    * Returns the first of the given entries that is missing or has a different term, or undefined if the log
    * has them all.
    */
-  firstMissing(entries: readonly LogRun[]): LogIndex | undefined {
+  firstMissing(entries: readonly LogTermRange[]): LogIndex | undefined {
     for (const { first, last, term } of entries) {
       for (let index = first; index <= last;) {
         if (index > this.last) return index;
@@ -90,7 +90,7 @@ export class EtcdLog {
    * Finds the range that contains `index`. It searches backwards, because the index is almost always near the
    * end.
    */
-  #runAt(index: LogIndex): LogRun | undefined {
+  #runAt(index: LogIndex): LogTermRange | undefined {
     for (let at = this.#runs.length - 1; at >= 0; at--) {
       const run = this.#runs[at];
       if (run !== undefined && index >= run.first) return index <= run.last ? run : undefined;

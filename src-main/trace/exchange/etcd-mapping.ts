@@ -3,10 +3,10 @@
  * equivalents in the lab. etcd's node 1 is the lab's `n1`.
  */
 import type { LogIndex, NodeId, Role } from '../../consensus/replica.ts';
-import type { LogRun } from '../model/state.ts';
+import type { LogTermRange } from '../model/state.ts';
 import { UNKNOWN_TERM } from './etcd-log.ts';
 
-export const ETCD_NONE = '0';
+export const ETCD_NO_NODE_ID = '0';
 
 /** Maps the lab's roles to etcd's. A learner is a follower that does not vote. */
 export const ETCD_ROLES: Readonly<Record<Role, string>> = {
@@ -71,7 +71,7 @@ export interface TranslatedLineInfo {
 }
 
 /** Returns the event name of a line. Events that are derived from the line use it as their `reason`. */
-export function etcdEventName({ name, other }: EtcdLine): string {
+export function getEtcdEventName({ name, other }: EtcdLine): string {
   return other?.originalName ?? name;
 }
 
@@ -101,11 +101,12 @@ export const ETCD_EVENTS: ReadonlySet<string> = new Set([
 ]);
 
 /** Maps etcd's membership changes to the lab's. */
-export const CHANGES_FROM_ETCD: Readonly<Record<string, 'add-voter' | 'add-learner' | 'remove'>> = {
-  AddNewServer: 'add-voter',
-  AddLearner: 'add-learner',
-  RemoveServer: 'remove',
-};
+export const MEMBERSHIP_CHANGES_FROM_ETCD: Readonly<Record<string, 'add-voter' | 'add-learner' | 'remove'>> =
+  {
+    AddNewServer: 'add-voter',
+    AddLearner: 'add-learner',
+    RemoveServer: 'remove',
+  };
 
 export function fromEtcdId(id: string): NodeId {
   return `n${id}`;
@@ -123,7 +124,7 @@ export function toEtcdId(node: NodeId): string | undefined {
  */
 export function fromEtcdMessage(
   message: EtcdMessage,
-  runs: readonly LogRun[],
+  runs: readonly LogTermRange[],
 ): { type: string; body: object } {
   const { type, entries, logTerm, index, commit, reject, rejectHint } = message;
   switch (type) {
@@ -179,7 +180,7 @@ export function fromEtcdMessage(
   }
 }
 
-function entriesBody(first: LogIndex, count: number, runs: readonly LogRun[]): object {
+function entriesBody(first: LogIndex, count: number, runs: readonly LogTermRange[]): object {
   if (count === 0) return { count: 0, first: null, last: null, terms: [] };
   const terms = runs.filter(({ term }) => term !== UNKNOWN_TERM);
   return { count, first, last: first + count - 1, terms };

@@ -4,7 +4,7 @@
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { TraceEvent } from '../model/events.ts';
-import { ETCD_NONE, toEtcdId } from './etcd-mapping.ts';
+import { ETCD_NO_NODE_ID, toEtcdId } from './etcd-mapping.ts';
 import type { EtcdMessage } from './etcd-mapping.ts';
 
 type Send = Extract<TraceEvent, { kind: 'send' }>;
@@ -94,7 +94,7 @@ function blank(type: string, term: Term, from: string, to: string): EtcdMessage 
     logTerm: 0,
     index: 0,
     commit: 0,
-    vote: ETCD_NONE,
+    vote: ETCD_NO_NODE_ID,
     reject: false,
     rejectHint: 0,
   };

@@ -3,10 +3,10 @@
  */
 import type { LogIndex, NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventPayload } from '../model/events.ts';
-import type { LogRun } from '../model/state.ts';
+import type { LogTermRange } from '../model/state.ts';
 import { EtcdLog, UNKNOWN_TERM } from './etcd-log.ts';
 import { EtcdMembers } from './etcd-members.ts';
-import { ETCD_NONE, ROLES_FROM_ETCD, toEtcdId, fromEtcdId, etcdEventName } from './etcd-mapping.ts';
+import { ETCD_NO_NODE_ID, ROLES_FROM_ETCD, toEtcdId, fromEtcdId, getEtcdEventName } from './etcd-mapping.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 
 /** Entries or a snapshot that the node received from a leader and may have stored since. */
@@ -14,7 +14,7 @@ interface Offer {
   /** The index before the first entry, or the index of the snapshot. */
   readonly after: LogIndex;
   readonly last: LogIndex;
-  readonly runs: readonly LogRun[];
+  readonly runs: readonly LogTermRange[];
   readonly snapshotFrom?: NodeId;
 }
 
@@ -62,7 +62,7 @@ export class EtcdNode {
   startUnloaded(line: EtcdLine): EventPayload {
     const { term, votedFor } = this.#synced;
     if (line.log === 0) return this.start(line);
-    const vote = (votedFor === null ? undefined : toEtcdId(votedFor)) ?? ETCD_NONE;
+    const vote = (votedFor === null ? undefined : toEtcdId(votedFor)) ?? ETCD_NO_NODE_ID;
     return this.start({ ...line, state: { ...line.state, term, vote } });
   }
 
@@ -152,7 +152,7 @@ export class EtcdNode {
   }
 
   /** Records a received message with entries or a snapshot. `runs` gives the terms of the entries. */
-  receiveOffer({ type, from, term, index, entries }: EtcdMessage, runs: readonly LogRun[]): void {
+  receiveOffer({ type, from, term, index, entries }: EtcdMessage, runs: readonly LogTermRange[]): void {
     // Ignore a leader from an earlier term.
     if (term < this.term) return;
     const leader = fromEtcdId(from);
@@ -176,7 +176,7 @@ export class EtcdNode {
 
   /** Returns events for everything that changed since the node's previous line. */
   changes(line: EtcdLine): EventPayload[] {
-    const reason = etcdEventName(line);
+    const reason = getEtcdEventName(line);
     const events: EventPayload[] = [];
     const { term, commit } = line.state;
     // If the node was the leader, it created the entries added since the previous line, so they belong to the
@@ -226,7 +226,7 @@ export class EtcdNode {
     // A candidate that starts another election gets a role event even though its role is unchanged.
     const again = line.name === 'BecomeCandidate' && role === 'candidate';
     if (role === this.#role && !again) return;
-    events.push({ kind: 'role', from: this.#role, to: role, term, reason: etcdEventName(line) });
+    events.push({ kind: 'role', from: this.#role, to: role, term, reason: getEtcdEventName(line) });
     this.#role = role;
     this.#hearsItself = false;
     if (role === 'candidate') this.#votes = new Set();
@@ -285,7 +285,7 @@ export class EtcdNode {
       return;
     }
     if (missing === undefined) return;
-    this.#truncate(missing, etcdEventName(line), events);
+    this.#truncate(missing, getEtcdEventName(line), events);
     for (const run of runs)
       this.#append(Math.max(run.first, missing), Math.min(run.last, log), run.term, events);
   }
@@ -294,7 +294,7 @@ export class EtcdNode {
   #changeLog(line: EtcdLine, events: EventPayload[]): void {
     const { log } = line;
     this.#applyOffers(line, events);
-    this.#truncate(log + 1, etcdEventName(line), events);
+    this.#truncate(log + 1, getEtcdEventName(line), events);
     // In term 1 every entry must have term 1, because no entry has term 0 or a term later than the node's.
     this.#append(this.log.last + 1, log, this.term === 1 ? 1 : UNKNOWN_TERM, events);
   }
@@ -318,5 +318,5 @@ export class EtcdNode {
 
 function voteOf({ state, other }: EtcdLine): NodeId | null {
   if (other !== undefined) return other.votedFor === undefined ? null : fromEtcdId(other.votedFor);
-  return state.vote === ETCD_NONE ? null : fromEtcdId(state.vote);
+  return state.vote === ETCD_NO_NODE_ID ? null : fromEtcdId(state.vote);
 }

@@ -7,8 +7,8 @@
 import path from 'node:path';
 import { EdnKeyword } from './edn.ts';
 import type { Edn } from './edn.ts';
-import { returnedPairs, readEtcdRecord } from './etcd-record.ts';
-import type { EtcdCondition, EtcdRecord, KeyRange, RangeAnswer, TxnStep } from './etcd-record.ts';
+import { getReturnedKeyValues, readEtcdRecord } from './etcd-record.ts';
+import type { EtcdCondition, EtcdRecord, KeyRange, RangeResponse, TxnStep } from './etcd-record.ts';
 import type { HistoryOp } from './history-line.ts';
 import { createLineError } from './json-line.ts';
 import { splitJsonRecords } from './json-records.ts';
@@ -21,7 +21,7 @@ const REMEDY =
 const READ = new EdnKeyword('r');
 const WRITE = new EdnKeyword('w');
 
-export interface TimedOp {
+export interface TimedHistoryOp {
   readonly op: HistoryOp;
   readonly line: NumberedLine;
   /** Identifies the operation across all files, because operations are not returned in line order. */
@@ -49,7 +49,7 @@ interface RequestEffect {
 export function* readEtcdOperations(
   files: readonly string[],
   linesOf: (file: string) => Iterable<NumberedLine>,
-): Generator<TimedOp> {
+): Generator<TimedHistoryOp> {
   const placed: Placed[] = [];
   for (const file of files)
     for (const line of splitJsonRecords(file, linesOf(file), REMEDY)) {
@@ -68,7 +68,7 @@ export function* readEtcdOperations(
     }
   const store = new KnownStore(placed.map(({ record }) => record));
   if (files.length === 1) requireAllWriters(placed, store);
-  const timedOps: (TimedOp & { readonly atNs: number; readonly ends: boolean })[] = [];
+  const timedOps: (TimedHistoryOp & { readonly atNs: number; readonly ends: boolean })[] = [];
   let others = placed.reduce((most, { record }) => Math.max(most, record.client), 0);
   for (const { file, line, record } of placed) {
     const place = `${files.length === 1 ? '' : `${path.basename(path.dirname(file))}, `}line ${line.number}`;
@@ -105,7 +105,7 @@ export function* readEtcdOperations(
  */
 function requireAllWriters(placed: readonly Placed[], store: KnownStore): void {
   for (const { file, line, record } of placed)
-    for (const { key, value } of returnedPairs(record))
+    for (const { key, value } of getReturnedKeyValues(record))
       if (!store.isPut(key, value))
         throw new ExchangeError(
           `${file}, line ${line.number}: the operation reads ${value} from ${key}, but no operation in this file wrote that value. Other clients have their own files, so specify the folder that contains client-1, client-2 and so on.`,
@@ -123,7 +123,7 @@ class KnownStore {
   constructor(records: readonly EtcdRecord[]) {
     const keys = new Set<string>();
     for (const record of records) {
-      for (const { key } of returnedPairs(record)) keys.add(key);
+      for (const { key } of getReturnedKeyValues(record)) keys.add(key);
       const { txn } = record.request;
       for (const { put, deletes } of [...(txn?.onSuccess ?? []), ...(txn?.onFailure ?? [])]) {
         if (deletes !== undefined) keys.add(deletes);
@@ -177,7 +177,7 @@ class KnownStore {
     return [nothing, ...freed.map((key) => uncertainEffect([WRITE, key, null]))];
   }
 
-  #stepsOf({ put, deletes, range }: TxnStep, result: RangeAnswer | undefined): readonly Edn[] {
+  #stepsOf({ put, deletes, range }: TxnStep, result: RangeResponse | undefined): readonly Edn[] {
     if (put !== undefined) return [[WRITE, put.key, put.value]];
     if (deletes !== undefined) return [[WRITE, deletes, null]];
     return range === undefined ? [] : this.#readsOf(range, result);
@@ -186,7 +186,7 @@ class KnownStore {
   /**
    * Converts a range read to reads of both present and absent keys, up to where the response was truncated.
    */
-  #readsOf({ start, end, revision }: KeyRange, answer: RangeAnswer | undefined): readonly Edn[] {
+  #readsOf({ start, end, revision }: KeyRange, answer: RangeResponse | undefined): readonly Edn[] {
     if (revision > 0) return [];
     const found = new Map(answer?.found.map(({ key, value }) => [key, value]));
     const last =

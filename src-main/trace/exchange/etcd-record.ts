@@ -30,7 +30,7 @@ export interface TxnStep {
   readonly deletes: string | undefined;
 }
 
-export interface RangeAnswer {
+export interface RangeResponse {
   readonly found: readonly { readonly key: string; readonly value: string }[];
   /** The total number of matching keys. `found` may have fewer if the request had a limit. */
   readonly count: number;
@@ -61,8 +61,8 @@ export interface EtcdRecord {
     /** True if the request was executed but its response is unknown. */
     readonly isLost: boolean;
     readonly revision: number;
-    readonly range: RangeAnswer | undefined;
-    readonly txn: { readonly failed: boolean; readonly results: readonly RangeAnswer[] } | undefined;
+    readonly range: RangeResponse | undefined;
+    readonly txn: { readonly failed: boolean; readonly results: readonly RangeResponse[] } | undefined;
   };
 }
 
@@ -99,7 +99,7 @@ const stepSchema = z
   }));
 const answerSchema = z
   .object({ KVs: list(z.object({ Key: z.string(), Value: valueSchema })), Count: whole })
-  .transform(({ KVs, Count: count }): RangeAnswer => ({
+  .transform(({ KVs, Count: count }): RangeResponse => ({
     found: KVs.map(({ Key: key, Value: value }) => ({ key, value })),
     count,
   }));
@@ -187,7 +187,7 @@ export function readEtcdRecord(file: string, line: NumberedLine, remedy: string)
 }
 
 /** Returns the key-value pairs in the response, except for reads at an old revision. */
-export function returnedPairs({ request, answer }: EtcdRecord): RangeAnswer['found'] {
+export function getReturnedKeyValues({ request, answer }: EtcdRecord): RangeResponse['found'] {
   const ranges =
     (request.range?.revision ?? 0) > 0 ? [] : [answer.range ?? [], answer.txn?.results ?? []].flat();
   return ranges.flatMap(({ found }) => found);

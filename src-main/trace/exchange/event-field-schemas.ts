@@ -5,7 +5,7 @@ import { REASON_CODES } from '../../consensus/reasons.ts';
 import type { EventKind, EventPayload } from '../model/events.ts';
 import { ednField } from './edn-field.ts';
 import {
-  byNode,
+  perNodeField,
   clientField,
   commandField,
   countField,
@@ -21,10 +21,10 @@ import {
   orNull,
   recordOf,
   sensitiveField,
-  sentenceField,
+  protocolTextField,
   sourceField,
   objectField,
-  wordField,
+  identifierField,
 } from './field-schema.ts';
 import type { FieldSchema } from './field-schema.ts';
 
@@ -34,7 +34,7 @@ type FieldsOf<Kind extends EventKind> = {
 
 const role = oneOf('follower', 'pre-candidate', 'candidate', 'leader', 'learner', 'proposer');
 const outcome = oneOf('ok', 'fail', 'unknown');
-const read = optional(wordField);
+const read = optional(identifierField);
 const reasonCode = optional(oneOf(...REASON_CODES));
 const logEnd = recordOf({ index: countField, term: countField });
 const run = recordOf({ first: countField, last: countField, term: countField, ballot: optional(countField) });
@@ -45,18 +45,18 @@ const configuration = recordOf({
   learners: listOf(sourceField),
   learnersNext: listOf(sourceField),
   autoLeave: booleanField,
-  storage: byNode(diskIdField),
+  storage: perNodeField(diskIdField),
 });
 
 export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind> } = {
-  role: { from: role, to: role, term: countField, reason: sentenceField, reasonCode },
-  term: { from: countField, to: countField, reason: sentenceField },
-  vote: { term: countField, candidate: sourceField, reason: sentenceField, slot: optional(countField) },
+  role: { from: role, to: role, term: countField, reason: protocolTextField, reasonCode },
+  term: { from: countField, to: countField, reason: protocolTextField },
+  vote: { term: countField, candidate: sourceField, reason: protocolTextField, slot: optional(countField) },
   ballot: {
     stage: oneOf('begun', 'proposed', 'chosen', 'outbid', 'ended'),
     slot: countField,
     ballot: countField,
-    reason: sentenceField,
+    reason: protocolTextField,
     reasonCode,
     by: optional(countField),
     pauseMs: optional(numberField),
@@ -85,7 +85,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     ballot: countField,
     peer: optional(sourceField),
   },
-  truncate: { first: countField, last: countField, reason: sentenceField },
+  truncate: { first: countField, last: countField, reason: protocolTextField },
   commit: { from: countField, to: countField, hash: countField },
   progress: {
     peer: sourceField,
@@ -99,15 +99,15 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     index: countField,
     configuration,
   },
-  lease: { held: booleanField, forMs: numberField, reason: sentenceField },
+  lease: { held: booleanField, forMs: numberField, reason: protocolTextField },
   reads: {
     stage: oneOf('asked', 'confirmed'),
-    mode: wordField,
+    mode: identifierField,
     ids: listOf(operationIdField),
     atIndex: countField,
     round: countField,
   },
-  transfer: { stage: oneOf('started', 'timeout-now', 'ended'), to: sourceField, reason: sentenceField },
+  transfer: { stage: oneOf('started', 'timeout-now', 'ended'), to: sourceField, reason: protocolTextField },
   snapshot: {
     stage: oneOf('saved', 'sending', 'sent', 'receiving', 'installed', 'abandoned'),
     index: countField,
@@ -116,19 +116,19 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     peer: optional(sourceField),
     bytes: optional(countField),
     total: optional(countField),
-    reason: optional(sentenceField),
+    reason: optional(protocolTextField),
     keepsBehind: optional(booleanField),
   },
   compact: { to: countField, term: countField },
   refuse: {
-    what: sentenceField,
+    what: protocolTextField,
     peer: sourceField,
-    reason: sentenceField,
+    reason: protocolTextField,
     reasonCode,
     logs: optional(recordOf({ candidate: logEnd, voter: logEnd })),
   },
-  'timer-armed': { timer: wordField, deadlineNs: numberField, timeoutMs: numberField },
-  'timer-fired': { timer: wordField, lateNs: numberField },
+  'timer-armed': { timer: identifierField, deadlineNs: numberField, timeoutMs: numberField },
+  'timer-fired': { timer: identifierField, lateNs: numberField },
   'process-spawned': { node: sourceField, pid: countField, port: optional(countField), of: countField },
   'process-ready': { node: sourceField, of: countField },
   'process-exited': {
@@ -136,22 +136,22 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     of: countField,
     reason: oneOf('killed', 'stopped', 'failed', 'crashed'),
     code: orNull(numberField),
-    signal: orNull(wordField),
+    signal: orNull(identifierField),
     error: optional(sensitiveField),
   },
   'process-paused': { node: sourceField },
   'process-resumed': { node: sourceField },
-  operator: { command: objectField, origin: wordField, refused: optional(sensitiveField) },
+  operator: { command: objectField, origin: identifierField, refused: optional(sensitiveField) },
   'fault-started': {
-    fault: wordField,
-    type: wordField,
-    targets: listOf(sentenceField),
+    fault: identifierField,
+    type: identifierField,
+    targets: listOf(protocolTextField),
     parameters: objectField,
     confirmedBy: optional(listOf(sourceField)),
   },
-  'fault-ended': { fault: wordField },
-  'fault-applied': { fault: wordField },
-  'fault-lifted': { fault: wordField },
+  'fault-ended': { fault: identifierField },
+  'fault-applied': { fault: identifierField },
+  'fault-lifted': { fault: identifierField },
   'node-started': {
     pid: countField,
     term: countField,
@@ -166,12 +166,18 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     untold: optional(listOf(oneOf('pid', 'applied', 'disk', 'log'))),
   },
   'node-stopped': { reason: sensitiveField },
-  send: { to: sourceField, type: wordField, term: countField, bytes: countField, body: objectField },
-  arrive: { message: eventIdField, from: sourceField, type: wordField },
-  deliver: { message: eventIdField, from: sourceField, type: wordField, term: countField },
-  hold: { message: eventIdField, from: sourceField, type: wordField, term: countField, fault: wordField },
+  send: { to: sourceField, type: identifierField, term: countField, bytes: countField, body: objectField },
+  arrive: { message: eventIdField, from: sourceField, type: identifierField },
+  deliver: { message: eventIdField, from: sourceField, type: identifierField, term: countField },
+  hold: {
+    message: eventIdField,
+    from: sourceField,
+    type: identifierField,
+    term: countField,
+    fault: identifierField,
+  },
   release: { message: eventIdField, how: oneOf('deliver', 'drop', 'twice') },
-  drop: { message: eventIdField, reason: sentenceField },
+  drop: { message: eventIdField, reason: protocolTextField },
   'persist-begun': { ids: listOf(countField), rows: countField },
   'persist-completed': {
     ids: listOf(countField),
@@ -186,7 +192,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
   request: { operation: operationIdField, read },
   answer: {
     operation: operationIdField,
-    outcome: wordField,
+    outcome: identifierField,
     index: optional(countField),
     reason: optional(sensitiveField),
     reasonCode,
@@ -198,18 +204,23 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     reason: sensitiveField,
     inbound: optional(booleanField),
   },
-  complaint: { about: wordField, times: countField, forNs: numberField, worstNs: optional(numberField) },
+  complaint: {
+    about: identifierField,
+    times: countField,
+    forNs: numberField,
+    worstNs: optional(numberField),
+  },
   invoke: {
     operation: operationIdField,
     client: clientField,
-    call: wordField,
+    call: identifierField,
     key: sensitiveField,
     value: optional(sensitiveField),
     expected: optional(sensitiveField),
     stale: optional(booleanField),
     waitedNs: optional(numberField),
     written: optional(
-      recordOf({ f: sentenceField, key: optional(sensitiveField), value: optional(ednField) }),
+      recordOf({ f: protocolTextField, key: optional(sensitiveField), value: optional(ednField) }),
     ),
   },
   complete: {
@@ -242,12 +253,12 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     keys: countField,
     rules: listOf(
       recordOf({
-        rule: wordField,
+        rule: identifierField,
         verdict: oneOf('holds', 'violated', 'unknown'),
         checked: countField,
         violations: countField,
         lostWrites: optional(countField),
-        reason: optional(sentenceField),
+        reason: optional(protocolTextField),
       }),
     ),
   },

@@ -41,7 +41,7 @@ export interface ImportOptions extends ImportedFile {
   readonly now: string;
 }
 
-export interface ExchangeProgress {
+export interface ImportExportProgress {
   /** The `reading` phase counts bytes of the file, and the other phases count events. */
   readonly phase: 'reading' | 'recording' | 'writing';
   readonly done: number;
@@ -63,12 +63,12 @@ export interface ImportOutcome {
   readonly status: 'complete' | 'truncated';
 }
 
-export type ToExchange =
+export type MessageToImportExport =
   | { readonly kind: 'export'; readonly options: ExportOptions }
   | { readonly kind: 'import'; readonly options: ImportOptions };
 
-export type FromExchange =
-  | { readonly kind: 'progress'; readonly progress: ExchangeProgress }
+export type MessageFromImportExport =
+  | { readonly kind: 'progress'; readonly progress: ImportExportProgress }
   | { readonly kind: 'exported'; readonly outcome: ExportOutcome }
   | { readonly kind: 'imported'; readonly outcome: ImportOutcome }
   /** `usage` is true if the input or the request is at fault, rather than the machine. */

@@ -1,11 +1,11 @@
 /** Exports a trace to another format. It streams row by row, so traces of any length can be exported. */
 import { CSV_BOM } from '../model/csv.ts';
-import { protocolName } from '../model/protocols.ts';
+import { getProtocolName } from '../model/protocols.ts';
 import { TraceOpenError } from '../reader/trace-open-error.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
-import { queryInfo } from '../reader/queries/overview.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
+import { queryTraceInfo } from '../reader/queries/overview.ts';
 import { readInitialNodes } from '../reader/queries/state-at.ts';
 import { createCsvWriter, needsByteOrderMark } from './csv-format.ts';
 import { writeEtcdFormat } from './etcd-format.ts';
@@ -13,7 +13,7 @@ import { createTraceSource } from './trace-source.ts';
 import type { ExportWriter } from './trace-source.ts';
 import { formatSupportsProtocol } from '../model/exchange-formats.ts';
 import type { TextFormat } from '../model/exchange-formats.ts';
-import { writeHistory, writeHistoryLog } from './history-format.ts';
+import { writeJepsenHistory, writeJepsenLog } from './history-format.ts';
 import {
   ExchangeError,
   rejectExistingFile,
@@ -24,8 +24,8 @@ import {
 import type { ExportOutput } from './output-file.ts';
 import { writeNativeFormat } from './native-format.ts';
 import { writePerfetto } from './perfetto-format.ts';
-import type { ExportOptions, ExportOutcome, ExchangeProgress } from './exchange-messages.ts';
-import { Redaction } from './redaction.ts';
+import type { ExportOptions, ExportOutcome, ImportExportProgress } from './exchange-messages.ts';
+import { TraceRedactor } from './redaction.ts';
 import { writeShiViz } from './shiviz-format.ts';
 
 const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
@@ -33,8 +33,8 @@ const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
   'etcd-ndjson': writeEtcdFormat,
   perfetto: writePerfetto,
   shiviz: writeShiViz,
-  jepsen: writeHistory,
-  'jepsen-log': writeHistoryLog,
+  jepsen: writeJepsenHistory,
+  'jepsen-log': writeJepsenLog,
 };
 
 /**
@@ -55,7 +55,7 @@ const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
  */
 export function exportTrace(
   options: ExportOptions & { readonly format: TextFormat },
-  progress: (at: ExchangeProgress) => void,
+  progress: (at: ImportExportProgress) => void,
 ): ExportOutcome {
   const { traceFile, foreign = false, format, title, table, redact, out, part, force, freshId } = options;
   if (out !== '-') {
@@ -66,17 +66,17 @@ export function exportTrace(
   try {
     // Use one transaction, so that a trace that is still being recorded is exported as a consistent snapshot.
     return trace.database.transaction(() => {
-      if (WHOLE_ONLY.has(format) && discardedUntilNs(trace.database) > 0)
+      if (WHOLE_ONLY.has(format) && getDiscardedRangeEndNs(trace.database) > 0)
         throw new ExchangeError(
           `${traceFile} contains only time windows of its run, but ${format} needs the whole run. Share the trace file itself, or export it as csv, perfetto or shiviz.`,
         );
-      const { protocol } = queryInfo(trace);
+      const { protocol } = queryTraceInfo(trace);
       if (!formatSupportsProtocol(format, protocol))
         throw new ExchangeError(
-          `${traceFile} is a ${protocolName(protocol)} run, but ${format} supports only Raft. Export it as ndjson, csv, perfetto or shiviz.`,
+          `${traceFile} is a ${getProtocolName(protocol)} run, but ${format} supports only Raft. Export it as ndjson, csv, perfetto or shiviz.`,
         );
       const writer = format === 'csv' ? createCsvWriter(table) : WRITERS[format];
-      const redaction = redact ? new Redaction(readInitialNodes(trace)) : undefined;
+      const redaction = redact ? new TraceRedactor(readInitialNodes(trace)) : undefined;
       const from = createTraceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
         progress({ phase: 'writing', done, total }),
       );

@@ -2,15 +2,15 @@
  * Field schemas for events. Each schema defines both how an untrusted value is validated and how it is
  * redacted for sharing. Keeping the two together ensures that redaction misses no field.
  */
-import { COMPARED_UNEQUAL } from './history-line.ts';
-import type { Redaction } from './redaction.ts';
+import { CAS_MISMATCH_ERROR } from './history-line.ts';
+import type { TraceRedactor } from './redaction.ts';
 
 /** The schema of one field. */
 export interface FieldSchema {
   /** Returns an error message to append to the field's name, or undefined if the value is valid. */
   validate(value: unknown): string | undefined;
   /** Returns the redacted value. The value must be valid. */
-  redact(value: unknown, redaction: Redaction): unknown;
+  redact(value: unknown, redaction: TraceRedactor): unknown;
   readonly optional: boolean;
 }
 
@@ -48,7 +48,7 @@ export const sourceField = form('a node or process name', isSourceName, (value, 
   redaction.node(value as string),
 );
 /** An identifier that needs no redaction, such as a role or a message type. */
-export const wordField = form('a word', (value) => typeof value === 'string' && WORD.test(value));
+export const identifierField = form('a word', (value) => typeof value === 'string' && WORD.test(value));
 export const eventIdField = form('an event id, such as n1/1/7', isEventId, (value, redaction) =>
   redaction.eventId(value as string),
 );
@@ -60,7 +60,7 @@ export const clientField = form('a client name', isText, (value, redaction) =>
   redaction.client(value as string),
 );
 /** Human-readable text that the protocol code generates, such as the reason for a vote. */
-export const sentenceField = form('a string', isText, (value, redaction) =>
+export const protocolTextField = form('a string', isText, (value, redaction) =>
   redaction.sentence(value as string),
 );
 /** Arbitrary text that may be sensitive: keys, values, errors and paths. Redaction hashes it. */
@@ -70,7 +70,7 @@ export const sensitiveField = form('a string', isText, (value, redaction) => red
  * compare-and-set mismatch, which the checks must still recognise.
  */
 export const errorField = form('a string', isText, (value, redaction) =>
-  value === COMPARED_UNEQUAL ? value : redaction.hash(value as string),
+  value === CAS_MISMATCH_ERROR ? value : redaction.hash(value as string),
 );
 /** The contents of a log entry. */
 export const commandField = form('a string', isText, (value, redaction) =>
@@ -130,7 +130,7 @@ export function recordOf(forms: FieldSchemas): FieldSchema {
 }
 
 /** An object that maps node names to values of the given schema. */
-export function byNode(inner: FieldSchema): FieldSchema {
+export function perNodeField(inner: FieldSchema): FieldSchema {
   return {
     validate(value) {
       if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'must be an object';
@@ -177,7 +177,7 @@ export function validateFields(
 export function redactFields(
   forms: FieldSchemas,
   fields: Readonly<Record<string, unknown>>,
-  redaction: Redaction,
+  redaction: TraceRedactor,
 ): Record<string, unknown> {
   const shown: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(fields)) {

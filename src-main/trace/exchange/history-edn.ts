@@ -3,14 +3,14 @@ import { EdnError, readEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
 import { HistoryClock, parseOperationMap } from './history-map.ts';
-import type { HistoryNotation } from './history-map.ts';
+import type { HistorySyntax } from './history-map.ts';
 import { createLineError } from './json-line.ts';
 import type { NumberedLine } from './lines.ts';
 import { ExchangeError } from './output-file.ts';
 
 const REMEDY =
   'Each line of a history must be a map such as {:process 0, :type :invoke, :f :read, :value nil}.';
-const EDN: HistoryNotation = { word: (name) => `:${name}`, remedy: REMEDY };
+const EDN: HistorySyntax = { word: (name) => `:${name}`, remedy: REMEDY };
 /** A map that is still open after this many lines is treated as an error. */
 const MAP_LINES_MAX = 64;
 

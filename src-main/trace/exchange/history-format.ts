@@ -13,7 +13,7 @@ import { EdnKeyword, readEdn, writeEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { TraceSource } from './trace-source.ts';
 import { NemesisTranslator } from './nemesis-translator.ts';
-import { COMPARED_UNEQUAL } from './history-line.ts';
+import { CAS_MISMATCH_ERROR } from './history-line.ts';
 import { ExchangeError, type ExportOutput } from './output-file.ts';
 
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
@@ -50,7 +50,7 @@ const FUNCTIONS: Readonly<Record<string, string>> = {
 const NEMESIS = new EdnKeyword('nemesis');
 const TYPES = { ok: 'ok', fail: 'fail', unknown: 'info' } as const;
 
-export function writeHistory(from: TraceSource, output: ExportOutput): void {
+export function writeJepsenHistory(from: TraceSource, output: ExportOutput): void {
   let index = 0;
   for (const { process, type, f, value, timeNs, error, more = [] } of historyOf(from)) {
     const map = new Map<string, Edn>([
@@ -67,7 +67,7 @@ export function writeHistory(from: TraceSource, output: ExportOutput): void {
   }
 }
 
-export function writeHistoryLog(from: TraceSource, output: ExportOutput): void {
+export function writeJepsenLog(from: TraceSource, output: ExportOutput): void {
   for (const op of historyOf(from)) {
     const { process, type, f, value } = op;
     const error = type === 'fail' && f === 'cas' ? whyFailed(op) : op.error;
@@ -82,7 +82,7 @@ export function writeHistoryLog(from: TraceSource, output: ExportOutput): void {
  * redacted, so a fixed one is used.
  */
 function whyFailed({ isApplied, error }: Op): string {
-  return isApplied ? COMPARED_UNEQUAL : (error ?? 'never applied');
+  return isApplied ? CAS_MISMATCH_ERROR : (error ?? 'never applied');
 }
 
 function* historyOf(from: TraceSource): Generator<Op> {

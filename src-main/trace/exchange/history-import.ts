@@ -2,15 +2,15 @@
  * Imports a Jepsen or Maelstrom history: the clients' requests and results, and the actions of the nemesis. A
  * history has no information about the cluster itself.
  */
-import { commandText } from '../../runtime/command-text.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
 import type { EventId, EventPayload } from '../model/events.ts';
 import type { HistoryFormat } from '../model/exchange-formats.ts';
-import { canonicalEdn, EdnKeyword } from './edn.ts';
+import { toCanonicalEdn, EdnKeyword } from './edn.ts';
 import type { Edn } from './edn.ts';
 import { deriveFaults } from './history-faults.ts';
 import type { FaultTransition, NemesisOp } from './history-faults.ts';
 import {
-  COMPARED_UNEQUAL,
+  CAS_MISMATCH_ERROR,
   isCasMismatch,
   isPair,
   isTransaction,
@@ -142,7 +142,7 @@ class HistoryImport {
     const { file } = this.#job;
     if (this.#ops === 0)
       throw new ExchangeError(
-        `${file} contains no history operations. Choose another file, or specify its format with "${commandText('trace import')} --format".`,
+        `${file} contains no history operations. Choose another file, or specify its format with "${formatCliCommand('trace import')} --format".`,
       );
     this.#clock.record('lab', { kind: 'run-stopped', reason: 'end of the history' });
     this.#job.spools.close();
@@ -218,7 +218,7 @@ class HistoryImport {
   }
 
   #errorOf(op: HistoryOp): string | undefined {
-    if (this.#isUnequal(op)) return COMPARED_UNEQUAL;
+    if (this.#isUnequal(op)) return CAS_MISMATCH_ERROR;
     return op.error ?? (op.type !== 'ok' && op.value instanceof EdnKeyword ? op.value.name : undefined);
   }
 
@@ -283,7 +283,7 @@ function onlyStep(value: Edn): readonly [does: Edn, object: Edn, value: Edn] | u
 }
 
 function writtenValue(edn: Edn): { readonly value?: string } {
-  const value = canonicalEdn(edn);
+  const value = toCanonicalEdn(edn);
   const isShort = value.length * JSON_BYTES_MAX < WRITTEN_BYTES_MAX;
   return isShort || Buffer.byteLength(JSON.stringify(value)) < WRITTEN_BYTES_MAX ? { value } : {};
 }

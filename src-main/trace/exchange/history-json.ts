@@ -2,16 +2,16 @@
  * Reads histories in the JSON format of elle-cli, with one object per operation: `{"process": 0, "type":
  * "invoke", "f": "read", "value": null}`.
  */
-import { canonicalEdn, EdnKeyword, EdnNumeral } from './edn.ts';
+import { toCanonicalEdn, EdnKeyword, EdnNumeral } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
 import { HistoryClock, parseOperationMap } from './history-map.ts';
-import type { HistoryNotation } from './history-map.ts';
+import type { HistorySyntax } from './history-map.ts';
 import { parseJsonLine } from './json-line.ts';
 import { splitJsonRecords } from './json-records.ts';
 import type { NumberedLine } from './lines.ts';
 
-const JSON_NOTATION: HistoryNotation = {
+const JSON_NOTATION: HistorySyntax = {
   word: (name) => `"${name}"`,
   remedy:
     'Each operation in a JSON history must be an object such as {"process": 0, "type": "invoke", "f": "read", "value": null}.',
@@ -44,7 +44,7 @@ function ednOf(value: unknown): Edn {
   if (value instanceof EdnNumeral) return value;
   if (Array.isArray(value)) return value.map(ednOf);
   if (typeof value !== 'object' || value === null) return value as Edn;
-  return new Map(Object.entries(value).map(([key, item]) => [canonicalEdn(key), ednOf(item)]));
+  return new Map(Object.entries(value).map(([key, item]) => [toCanonicalEdn(key), ednOf(item)]));
 }
 
 /**

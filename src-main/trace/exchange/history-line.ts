@@ -1,6 +1,6 @@
 /** One operation of a history, independent of the tool and format that recorded it. */
-import { isReleasedCasMismatch } from '../model/released-reasons.ts';
-import { canonicalEdn, EdnKeyword } from './edn.ts';
+import { isLegacyCasMismatch } from '../model/released-reasons.ts';
+import { toCanonicalEdn, EdnKeyword } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import { createLineError } from './json-line.ts';
 import type { NumberedLine } from './lines.ts';
@@ -39,7 +39,7 @@ const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b
  * The error text for a compare-and-set mismatch in exported histories and in traces imported from them. It is
  * part of those formats, so do not reword it.
  */
-export const COMPARED_UNEQUAL = 'compared unequal';
+export const CAS_MISMATCH_ERROR = 'compared unequal';
 
 /**
  * True if a compare-and-set failed because the current value did not match. Jepsen's log shows this as
@@ -49,7 +49,7 @@ export const COMPARED_UNEQUAL = 'compared unequal';
 export function isCasMismatch({ type, f, value, error }: HistoryOp): boolean {
   const reason = value instanceof EdnKeyword ? value.name : error;
   if (type !== 'fail' || f !== 'cas') return false;
-  return reason === undefined || MISMATCH.test(reason) || isReleasedCasMismatch(reason);
+  return reason === undefined || MISMATCH.test(reason) || isLegacyCasMismatch(reason);
 }
 
 /**
@@ -102,5 +102,5 @@ export function requireReturnValue(
 /** Formats a value as plain text: strings without quotes, and keywords without the colon. */
 export function ednToPlainText(value: Edn): string {
   if (value instanceof EdnKeyword) return value.name;
-  return typeof value === 'string' ? value : canonicalEdn(value);
+  return typeof value === 'string' ? value : toCanonicalEdn(value);
 }

@@ -27,7 +27,7 @@ interface Logged {
   readonly seconds: number | undefined;
 }
 
-export function isLogLine(text: string): boolean {
+export function isJepsenLogLine(text: string): boolean {
   return LOG_TYPE.test(LOG_LINE.exec(loggedIn(text).text)?.groups?.['rest'] ?? '');
 }
 
@@ -36,7 +36,7 @@ export function isLogLine(text: string): boolean {
  *
  * @throws ExchangeError with the line and column at fault.
  */
-export function* readLogOps(
+export function* readJepsenLogOps(
   file: string,
   lines: Iterable<NumberedLine>,
 ): Generator<{ readonly op: HistoryOp; readonly line: NumberedLine }> {

@@ -7,7 +7,7 @@ import { createLineError } from './json-line.ts';
 import type { NumberedLine } from './lines.ts';
 
 /** The syntax of a history format, for error messages. */
-export interface HistoryNotation {
+export interface HistorySyntax {
   /** Formats a field name or keyword, such as `:process`. */
   readonly word: (name: string) => string;
   readonly remedy: string;
@@ -54,7 +54,7 @@ export function parseOperationMap(
   line: NumberedLine,
   map: EdnMap,
   clock: HistoryClock,
-  { word, remedy }: HistoryNotation,
+  { word, remedy }: HistorySyntax,
 ): HistoryOp {
   const wrong = (what: string): Error => createLineError(file, line.number, what, remedy);
   const value = map.get('value') ?? null;

@@ -4,7 +4,7 @@ import { readEtcdOperations } from './etcd-operations.ts';
 import { readEdnOps } from './history-edn.ts';
 import { readJsonOps } from './history-json.ts';
 import type { HistoryOp } from './history-line.ts';
-import { readLogOps } from './history-log.ts';
+import { readJepsenLogOps } from './history-log.ts';
 import { readLines } from './lines.ts';
 import type { NumberedLine, ReadLinesOptions } from './lines.ts';
 import { findHistory, isFolder } from './find-history.ts';
@@ -54,7 +54,7 @@ export function readHistoryOps(
     readLines(one, { lineBytesMax: LINE_BYTES_MAX, ...(progress && { progress }) });
   switch (format) {
     case 'jepsen':
-      return readLogOps(file, linesOf(file));
+      return readJepsenLogOps(file, linesOf(file));
     case 'jepsen-edn':
     case 'maelstrom':
       return readEdnOps(file, linesOf(file));

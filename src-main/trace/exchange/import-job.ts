@@ -7,8 +7,8 @@ import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { ExchangeError } from './output-file.ts';
 import type { AnnotationRow, AnnotationTable } from './native-format.ts';
-import { ReplayedSpools } from './replayed-spools.ts';
-import { spoolFolderOf } from './partial-output.ts';
+import { ImportSpoolWriter } from './replayed-spools.ts';
+import { getImportSpoolFolder } from './partial-output.ts';
 
 export interface ImportJob {
   readonly file: string;
@@ -16,7 +16,7 @@ export interface ImportJob {
   readonly name: string;
   /** The additional files, for formats that accept several. */
   readonly more: readonly { readonly file: string; readonly name: string }[];
-  readonly spools: ReplayedSpools;
+  readonly spools: ImportSpoolWriter;
   /** The run id to use if the file has none. */
   readonly freshId: string;
   readonly labVersion: string;
@@ -42,13 +42,13 @@ export interface ImportedRun {
  */
 export async function recordImportedTrace(
   part: string,
-  read: (spools: ReplayedSpools) => ImportedRun,
+  read: (spools: ImportSpoolWriter) => ImportedRun,
   recorded: (done: number, total: number) => void,
 ): Promise<{ run: ImportedRun; events: number; gaps: number }> {
-  const spoolFolder = spoolFolderOf(part);
+  const spoolFolder = getImportSpoolFolder(part);
   makeFolder(spoolFolder);
   try {
-    const spools = new ReplayedSpools(spoolFolder);
+    const spools = new ImportSpoolWriter(spoolFolder);
     const run = read(spools);
     const total = spools.taken;
     // Do not use a worker thread for recording, because this process has a memory limit.

@@ -10,12 +10,12 @@ import { recordImportedTrace } from './import-job.ts';
 import type { ImportedRun, ImportJob } from './import-job.ts';
 import { ExchangeError, UnrelatedFilesError, rejectExistingFile } from './output-file.ts';
 import { importNativeFormat } from './native-import.ts';
-import type { ImportOptions, ImportOutcome, ExchangeProgress } from './exchange-messages.ts';
+import type { ImportOptions, ImportOutcome, ImportExportProgress } from './exchange-messages.ts';
 import { detectImportFormat } from './detect-format.ts';
 import { SpoolReplayError } from './replayed-spools.ts';
 import { importServerLogs } from './server-logs/server-logs-import.ts';
-import { removePartialOutput, unpackedFolderOf } from './partial-output.ts';
-import { decompressInputs, type UnpackedFile } from './decompress.ts';
+import { removePartialOutput, getDecompressedInputFolder } from './partial-output.ts';
+import { decompressInputs, type DecompressedInputFile } from './decompress.ts';
 
 const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   ndjson: importNativeFormat,
@@ -36,7 +36,7 @@ const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
  */
 export async function importTrace(
   options: ImportOptions,
-  progress: (at: ExchangeProgress) => void,
+  progress: (at: ImportExportProgress) => void,
 ): Promise<ImportOutcome> {
   const { more = [], out, part, force } = options;
   rejectExistingFile(out, force);
@@ -51,7 +51,7 @@ export async function importTrace(
     const outcome = await importFiles(await decompressInputs(given, part), options, taken, progress);
     rejectExistingFile(out, force);
     renameSync(part, out);
-    rmSync(unpackedFolderOf(part), { recursive: true, force: true });
+    rmSync(getDecompressedInputFolder(part), { recursive: true, force: true });
     return outcome;
   } catch (error) {
     removePartialOutput(part);
@@ -67,10 +67,10 @@ export async function importTrace(
  * @param taken The files that were selected, if the user specified a folder.
  */
 async function importFiles(
-  [first, ...others]: readonly UnpackedFile[],
+  [first, ...others]: readonly DecompressedInputFile[],
   { format: asked, more = [], part, freshId, labVersion, now }: ImportOptions,
   taken: HistoryFiles['taken'],
-  progress: (at: ExchangeProgress) => void,
+  progress: (at: ImportExportProgress) => void,
 ): Promise<ImportOutcome> {
   if (first === undefined) throw new ExchangeError('No file was given. Specify a file to import.');
   const { file, name } = first;

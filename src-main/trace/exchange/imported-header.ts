@@ -1,6 +1,6 @@
 /** Builds the run header of an imported trace. */
 import type { NodeId } from '../../consensus/replica.ts';
-import { formatCoverage, type ExternalFormat } from '../model/format-coverage.ts';
+import { getImportFormatCoverage, type ExternalFormat } from '../model/format-coverage.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import type { ImportJob } from './import-job.ts';
 
@@ -41,6 +41,6 @@ export function createImportedHeader(job: ImportJob, origin: ImportOrigin): RunH
     scenario: null,
     versions: { 'quorum-lab': job.labVersion, 'imported from': format },
     machine: { os: 'unknown', cpu: 'unknown', cores: 0 },
-    coverage: formatCoverage(format, hasTimestamps),
+    coverage: getImportFormatCoverage(format, hasTimestamps),
   };
 }

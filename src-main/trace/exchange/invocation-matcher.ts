@@ -3,7 +3,7 @@ import type { HistoryOp } from './history-line.ts';
 import { createLineError } from './json-line.ts';
 import type { ExchangeError } from './output-file.ts';
 
-export interface OpenInvocation<Note> {
+export interface PendingInvocation<Note> {
   readonly op: HistoryOp;
   readonly line: number;
   readonly note: Note;
@@ -19,7 +19,7 @@ export function isClientOp({ process }: HistoryOp): boolean {
 
 export class InvocationMatcher<Note> {
   readonly #file: string;
-  readonly #open = new Map<string, OpenInvocation<Note>>();
+  readonly #open = new Map<string, PendingInvocation<Note>>();
   /** The line on which each process's last call completed. */
   readonly #ended = new Map<string, number>();
   /** The last timestamp of each process. */
@@ -30,7 +30,7 @@ export class InvocationMatcher<Note> {
   }
 
   /** The calls that have not completed. */
-  get open(): Iterable<OpenInvocation<Note>> {
+  get open(): Iterable<PendingInvocation<Note>> {
     return this.#open.values();
   }
 
@@ -57,7 +57,7 @@ export class InvocationMatcher<Note> {
    *
    * @throws ExchangeError if an `ok` or `fail` completion has no matching invocation.
    */
-  end(op: HistoryOp, line: number): OpenInvocation<Note> | undefined {
+  end(op: HistoryOp, line: number): PendingInvocation<Note> | undefined {
     this.#requireMonotonicTime(op, line);
     const { process, f, type } = op;
     const begun = this.#open.get(process);

@@ -5,11 +5,11 @@
  */
 import { z } from 'zod';
 import type { EventPayload, TraceEvent } from '../model/events.ts';
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import { isSourceName } from './field-schema.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { ExportOutput } from './output-file.ts';
-import type { Redaction } from './redaction.ts';
+import type { TraceRedactor } from './redaction.ts';
 
 export const NATIVE_FORMAT = 'quorum-lab/trace';
 /**
@@ -78,7 +78,7 @@ export function writeNativeFormat(from: TraceSource, output: ExportOutput): void
 
 /** Formats an event. The payload is nested under `event`, exactly as it was recorded. */
 function eventLine({ source, incarnation, seq, atNs, step, cause, ...payload }: TraceEvent): string {
-  const head = { id: eventId({ source, incarnation, seq }), atNs, step, cause };
+  const head = { id: formatEventId({ source, incarnation, seq }), atNs, step, cause };
   return JSON.stringify({ ...head, event: payload as EventPayload });
 }
 
@@ -99,7 +99,7 @@ function* annotationRows(
  */
 const KEPT_COLUMNS: ReadonlySet<string> = new Set(['rule', 'id', 'created_at']);
 
-function redactedRow(row: AnnotationRow, redaction: Redaction): AnnotationRow {
+function redactedRow(row: AnnotationRow, redaction: TraceRedactor): AnnotationRow {
   return Object.fromEntries(
     Object.entries(row).map(([column, value]) => {
       if (typeof value !== 'string' || KEPT_COLUMNS.has(column)) return [column, value];
@@ -111,7 +111,7 @@ function redactedRow(row: AnnotationRow, redaction: Redaction): AnnotationRow {
 }
 
 /** Redacts a finding's detail, keeping the references to its events. */
-function redactedDetail(detail: string, redaction: Redaction): string {
+function redactedDetail(detail: string, redaction: TraceRedactor): string {
   try {
     return JSON.stringify(redaction.tree(JSON.parse(detail)));
   } catch {

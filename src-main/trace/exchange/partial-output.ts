@@ -1,26 +1,26 @@
 /** The temporary files of an import or export, and their removal after an interruption. */
 import { rmSync } from 'node:fs';
-import { SIDE_SUFFIXES } from '../side-files.ts';
+import { SQLITE_SIDE_FILE_SUFFIXES } from '../side-files.ts';
 
 /**
  * Returns the folder for an import's spools (temporary event files). It is next to the trace, so that both
  * can be removed if the import is cancelled.
  */
-export function spoolFolderOf(part: string): string {
+export function getImportSpoolFolder(part: string): string {
   return `${part}.spools`;
 }
 
 /** Returns the folder for decompressed input files. */
-export function unpackedFolderOf(part: string): string {
+export function getDecompressedInputFolder(part: string): string {
   return `${part}.unpacked`;
 }
 
 /** Returns the path of the temporary NDJSON file of redacted events, from which a redacted trace is built. */
-export function redactedEventsPath(part: string): string {
+export function getRedactedEventsPath(part: string): string {
   return `${part}.ndjson`;
 }
 
-const SIDES = ['', ...SIDE_SUFFIXES, '.making', '.making-journal'];
+const SIDES = ['', ...SQLITE_SIDE_FILE_SUFFIXES, '.making', '.making-journal'];
 
 /**
  * Removes all temporary files of an import or export.
@@ -28,11 +28,11 @@ const SIDES = ['', ...SIDE_SUFFIXES, '.making', '.making-journal'];
  * @param part The temporary path of the output file.
  */
 export function removePartialOutput(part: string): void {
-  const text = redactedEventsPath(part);
-  rmSync(unpackedFolderOf(part), { recursive: true, force: true });
+  const text = getRedactedEventsPath(part);
+  rmSync(getDecompressedInputFolder(part), { recursive: true, force: true });
   for (const file of [part, `${part}.made`]) {
     for (const side of SIDES) rmSync(file + side, { force: true });
-    rmSync(spoolFolderOf(file), { recursive: true, force: true });
+    rmSync(getImportSpoolFolder(file), { recursive: true, force: true });
   }
   for (const file of [text, `${text}.part`]) rmSync(file, { force: true });
 }

@@ -5,20 +5,20 @@
  */
 import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { measureCertainty, formatMeasure, type RunMeasure } from '../model/certainty.ts';
-import { coverageNotes } from '../model/coverage.ts';
+import { getMeasureCertainty, formatMeasure, type RunMeasure } from '../model/certainty.ts';
+import { describeMissingCoverage } from '../model/coverage.ts';
 import { describeEvent } from '../model/describe.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
-import { eventId, isNode } from '../model/events.ts';
-import { leaderlessMs } from '../model/leaderless-periods.ts';
-import { termToCell, type ProtocolVocabulary } from '../model/protocol-vocabulary.ts';
+import { formatEventId, isNode } from '../model/events.ts';
+import { getLeaderlessTimeMs } from '../model/leaderless-periods.ts';
+import { toTermTableCell, type ProtocolVocabulary } from '../model/protocol-vocabulary.ts';
 import { getVocabulary } from '../model/protocols.ts';
-import { initialState, reduce } from '../model/reducer.ts';
+import { createInitialClusterState, reduceClusterState } from '../model/reducer.ts';
 import { getAppliedIndex } from '../model/state.ts';
 import type { NodeState } from '../model/state.ts';
 import { formatMilliseconds } from '../model/time-format.ts';
 import { queryElections } from '../reader/queries/overview.ts';
-import { formatCarriedEntries } from './carried-entries.ts';
+import { formatMessageLogIndexes } from './carried-entries.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { ExportOutput } from './output-file.ts';
 
@@ -38,7 +38,7 @@ interface NodeTrack {
 
 export function writePerfetto(from: TraceSource, output: ExportOutput): void {
   const { runId, title, startedAt, coverage } = from.header;
-  const limits = coverageNotes(coverage).length > 0 ? { coverage } : {};
+  const limits = describeMissingCoverage(coverage).length > 0 ? { coverage } : {};
   output.write('{"displayTimeUnit":"ns","otherData":');
   output.write(JSON.stringify({ run: runId, title, startedAt, recordedBy: 'Quorum Lab', ...limits }));
   output.write(',"traceEvents":[\n');
@@ -63,18 +63,18 @@ class TraceEvents {
     this.#from = from;
     this.#output = output;
     this.#words = getVocabulary(from.header.protocol);
-    this.#state = initialState(from.header.nodes);
+    this.#state = createInitialClusterState(from.header.nodes);
     for (const node of from.nodes) this.#knownOf(node);
   }
 
   elections(): void {
     for (const election of queryElections(this.#from.trace).elections) {
       const { number, term, leader, startedNs, candidates, splitVotes } = election;
-      const endNs = startedNs + Math.round(leaderlessMs(election) * 1e6);
+      const endNs = startedNs + Math.round(getLeaderlessTimeMs(election) * 1e6);
       const name = `election of ${this.#words.named(term)}`;
       const shown = (node: NodeId): NodeId => this.#from.redaction?.node(node) ?? node;
       const { coverage } = this.#from.header;
-      const isExact = (measure: RunMeasure): boolean => measureCertainty(measure, coverage) === 'exact';
+      const isExact = (measure: RunMeasure): boolean => getMeasureCertainty(measure, coverage) === 'exact';
       const args = {
         leader: shown(leader),
         [fieldOf(this.#words.candidates)]: candidates.map(shown).join(' '),
@@ -84,7 +84,12 @@ class TraceEvents {
         ...(isExact('leaderless')
           ? {}
           : {
-              leaderless: formatMeasure('leaderless', coverage, leaderlessMs(election), formatMilliseconds),
+              leaderless: formatMeasure(
+                'leaderless',
+                coverage,
+                getLeaderlessTimeMs(election),
+                formatMilliseconds,
+              ),
             }),
       };
       this.#async('b', 'election', `e${number}`, name, startedNs, args);
@@ -93,12 +98,12 @@ class TraceEvents {
   }
 
   take(event: TraceEvent): void {
-    reduce(this.#state, event);
+    reduceClusterState(this.#state, event);
     switch (event.kind) {
       case 'send':
-        this.#message(event, `${event.type} to ${event.to}`, eventId(event), 'flow_out', {
+        this.#message(event, `${event.type} to ${event.to}`, formatEventId(event), 'flow_out', {
           ...this.#numbered(event.term),
-          [this.#words.entries]: formatCarriedEntries(event.body),
+          [this.#words.entries]: formatMessageLogIndexes(event.body),
         });
         break;
       case 'deliver':
@@ -179,7 +184,7 @@ class TraceEvents {
    * for Paxos.
    */
   #numbered(term: Term): object {
-    return { [this.#words.term]: termToCell(this.#words, term) };
+    return { [this.#words.term]: toTermTableCell(this.#words, term) };
   }
 
   #slice(ph: 'B' | 'E', { pid }: NodeTrack, name: string, atNs: Nanoseconds, args?: object): void {

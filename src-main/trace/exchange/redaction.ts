@@ -68,7 +68,7 @@ const NODE_FIELDS: ReadonlySet<string> = new Set([
 const EVENT_FIELDS: ReadonlySet<string> = new Set(['event', 'events', 'cause']);
 
 /** Redacts one export. Each instance has its own key, so two exports of the same trace share no hashes. */
-export class Redaction {
+export class TraceRedactor {
   readonly #key = randomBytes(32);
   /** Maps the member names of external systems, which are often host names, to `n1`, `n2` and so on. */
   readonly #nodes: ReadonlyMap<NodeId, NodeId>;

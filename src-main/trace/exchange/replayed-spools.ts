@@ -6,7 +6,12 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EventId, Nanoseconds } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
-import { FRAME_BODY_BYTES_MAX, FRAME_HEAD_BYTES, serializeSpoolHeader, sealFrame } from '../spool/frame.ts';
+import {
+  FRAME_BODY_BYTES_MAX,
+  FRAME_HEADER_BYTES,
+  serializeSpoolHeader,
+  writeSpoolFrameHeader,
+} from '../spool/frame.ts';
 
 export interface ReplayedEvent {
   readonly source: string;
@@ -41,7 +46,7 @@ interface Spool {
 /** Thrown when events cannot be replayed. The message identifies them. */
 export class SpoolReplayError extends Error {}
 
-export class ReplayedSpools {
+export class ImportSpoolWriter {
   /** The number of events received, including buffered ones. */
   taken = 0;
   readonly #folder: string;
@@ -147,11 +152,11 @@ let scratch = Buffer.alloc(2 * FRAME_CHARACTERS);
 
 /** Encodes a frame. The result is valid only until the next call. */
 function frameOf(body: string): Buffer {
-  const end = FRAME_HEAD_BYTES + Buffer.byteLength(body);
+  const end = FRAME_HEADER_BYTES + Buffer.byteLength(body);
   if (end > FRAME_BODY_BYTES_MAX) throw new SpoolReplayError('an event exceeds the maximum size');
   if (end > scratch.length) scratch = Buffer.alloc(end);
-  scratch.write(body, FRAME_HEAD_BYTES);
-  sealFrame(scratch, end);
+  scratch.write(body, FRAME_HEADER_BYTES);
+  writeSpoolFrameHeader(scratch, end);
   return scratch.subarray(0, end);
 }
 

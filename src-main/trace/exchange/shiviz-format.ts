@@ -5,9 +5,9 @@
  */
 import { describeEvent } from '../model/describe.ts';
 import type { EventKind } from '../model/events.ts';
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import { getVocabulary } from '../model/protocols.ts';
-import { formatCarriedEntries } from './carried-entries.ts';
+import { formatMessageLogIndexes } from './carried-entries.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { ExportOutput } from './output-file.ts';
 import { VectorClocks } from './vector-clocks.ts';
@@ -33,10 +33,10 @@ export function writeShiViz(from: TraceSource, output: ExportOutput): void {
     if (LEFT_OUT.has(event.kind)) continue;
     const clock = JSON.stringify(Object.fromEntries(clocks.next(event)));
     const description = describeEvent(event, protocol).replaceAll(/[\r\n]+/g, ' ');
-    const carried = event.kind === 'send' ? formatCarriedEntries(event.body) : undefined;
+    const carried = event.kind === 'send' ? formatMessageLogIndexes(event.body) : undefined;
     const about = carried === undefined ? '' : `, ${entries} ${carried}`;
     output.write(
-      `${event.source} ${clock} ${event.atNs} ${eventId(event)} ${event.kind} ${description}${about}\n`,
+      `${event.source} ${clock} ${event.atNs} ${formatEventId(event)} ${event.kind} ${description}${about}\n`,
     );
   }
 }

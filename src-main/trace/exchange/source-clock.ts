@@ -4,7 +4,7 @@
  */
 import type { EventId, EventPayload, Nanoseconds } from '../model/events.ts';
 import { parseLogTimestamp } from './logged-time.ts';
-import type { ReplayedEvent, ReplayedSpools } from './replayed-spools.ts';
+import type { ReplayedEvent, ImportSpoolWriter } from './replayed-spools.ts';
 
 /** The time that is assumed to pass between two lines that have no timestamp. */
 const STEP_NS = 1_000_000;
@@ -13,7 +13,7 @@ const NS_MAX = 2 ** 52;
 export class SourceClock {
   /** True if the lines have timestamps. */
   timed = false;
-  readonly #spools: ReplayedSpools;
+  readonly #spools: ImportSpoolWriter;
   readonly #incarnations = new Map<string, number>();
   readonly #numbers = new Map<string, number>();
   /** The Unix time of the first line. */
@@ -21,7 +21,7 @@ export class SourceClock {
   #nowNs: Nanoseconds = 0;
   #lines = 0;
 
-  constructor(spools: ReplayedSpools) {
+  constructor(spools: ImportSpoolWriter) {
     this.#spools = spools;
   }
 

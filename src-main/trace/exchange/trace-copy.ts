@@ -4,19 +4,19 @@
  */
 import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import { labVersion } from '../../runtime/version.ts';
+import { getAppVersion } from '../../runtime/version.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
-import { queryInfo } from '../reader/queries/overview.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
+import { queryTraceInfo } from '../reader/queries/overview.ts';
 import { TraceOpenError } from '../reader/trace-open-error.ts';
 import { syncFile } from '../recorder/trace-file.ts';
 import { recoverFromSpools } from '../repair.ts';
 import { openDatabase } from '../sqlite.ts';
-import type { ExportOptions, ExportOutcome, ExchangeProgress } from './exchange-messages.ts';
+import type { ExportOptions, ExportOutcome, ImportExportProgress } from './exchange-messages.ts';
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
 import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from './output-file.ts';
-import { redactedEventsPath, removePartialOutput, spoolFolderOf } from './partial-output.ts';
+import { getRedactedEventsPath, removePartialOutput, getImportSpoolFolder } from './partial-output.ts';
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 
@@ -27,7 +27,7 @@ const STILL_RECORDED = 'exported while it was still being recorded';
  */
 export async function copyTrace(
   options: ExportOptions,
-  progress: (at: ExchangeProgress) => void,
+  progress: (at: ImportExportProgress) => void,
 ): Promise<ExportOutcome> {
   const { traceFile, redact, out, part, force } = options;
   if (out === '-')
@@ -73,7 +73,7 @@ async function copyWhole({ traceFile, foreign = false, title, part }: ExportOpti
 /** Marks the copy of a live trace as closed, because no recorder will ever close the copy. */
 async function closeCopy(part: string): Promise<number> {
   change(part, 'UPDATE run SET recorder_pid = NULL, recorder_token = NULL');
-  const spools = spoolFolderOf(part);
+  const spools = getImportSpoolFolder(part);
   mkdirSync(spools);
   try {
     return (await recoverFromSpools(part, spools, STILL_RECORDED)).events;
@@ -88,15 +88,15 @@ async function closeCopy(part: string): Promise<number> {
  */
 async function copyRedacted(
   options: ExportOptions,
-  progress: (at: ExchangeProgress) => void,
+  progress: (at: ImportExportProgress) => void,
 ): Promise<number> {
   const { traceFile, foreign = false, part, freshId } = options;
   refuseWindows(traceFile, foreign);
-  const text = redactedEventsPath(part);
+  const text = getRedactedEventsPath(part);
   exportTrace({ ...options, format: 'ndjson', out: text, part: `${text}.part` }, progress);
   const made = { file: text, format: 'ndjson', out: part, part: `${part}.made`, force: false } as const;
   const now = new Date().toISOString();
-  const { events } = await importTrace({ ...made, freshId, labVersion: labVersion(), now }, progress);
+  const { events } = await importTrace({ ...made, freshId, labVersion: getAppVersion(), now }, progress);
   rmSync(text);
   return events;
 }
@@ -104,7 +104,7 @@ async function copyRedacted(
 function refuseWindows(traceFile: string, foreign: boolean): void {
   const trace = new TraceConnection(traceFile, { foreign });
   try {
-    if (discardedUntilNs(trace.database) > 0)
+    if (getDiscardedRangeEndNs(trace.database) > 0)
       throw new ExchangeError(
         `${traceFile} contains only time windows of its run, but a redacted qlab export needs the whole run. Export it without redaction, or redacted as csv, perfetto or shiviz.`,
       );
@@ -117,7 +117,7 @@ function storedIn(file: string): { status: string; events: number } {
   const trace = new TraceConnection(file);
   try {
     const status = trace.statement('SELECT status FROM run').pluck().get() as string;
-    return { status, events: queryInfo(trace).events };
+    return { status, events: queryTraceInfo(trace).events };
   } finally {
     trace.close();
   }

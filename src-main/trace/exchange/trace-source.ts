@@ -4,11 +4,11 @@ import type { TraceEvent } from '../model/events.ts';
 import type { TraceInfo, TraceStatus } from '../model/queries.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import type { TraceConnection } from '../reader/connection.ts';
-import { queryInfo } from '../reader/queries/overview.ts';
+import { queryTraceInfo } from '../reader/queries/overview.ts';
 import { readInitialNodes } from '../reader/queries/state-at.ts';
 import { readAllEvents } from '../reader/rows.ts';
 import type { ExportOutput } from './output-file.ts';
-import type { Redaction } from './redaction.ts';
+import type { TraceRedactor } from './redaction.ts';
 
 export interface TraceSource {
   readonly trace: TraceConnection;
@@ -18,7 +18,7 @@ export interface TraceSource {
   readonly reason: string | null;
   /** Every node that took part at any time. */
   readonly nodes: readonly NodeId[];
-  readonly redaction: Redaction | undefined;
+  readonly redaction: TraceRedactor | undefined;
   /** Yields the events in order, redacted if requested. */
   events(): Generator<TraceEvent>;
 }
@@ -34,11 +34,11 @@ const PROGRESS_EVENTS = 20_000;
  */
 export function createTraceSource(
   trace: TraceConnection,
-  redaction: Redaction | undefined,
+  redaction: TraceRedactor | undefined,
   { redactedId, title: newTitle }: { readonly redactedId: string; readonly title?: string | undefined },
   progress: (done: number, total: number) => void,
 ): TraceSource {
-  const known = queryInfo(trace);
+  const known = queryTraceInfo(trace);
   const { runId, title, protocol, profile, options, seed, startedAt, scenario, versions, machine } = known;
   const nodes = readInitialNodes(trace);
   const header = {

@@ -1,6 +1,6 @@
 /** Computes vector clocks for the events of a trace (Fidge, Mattern). */
 import type { EventId, SourceId, TraceEvent } from '../model/events.ts';
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 
 export type VectorClock = ReadonlyMap<SourceId, number>;
 
@@ -25,7 +25,7 @@ export class VectorClocks {
       for (const [other, time] of before) if (time > (clock.get(other) ?? 0)) clock.set(other, time);
     }
     clock.set(source, (clock.get(source) ?? 0) + 1);
-    if (mayCause(event)) this.#remember(eventId(event), new Map(clock));
+    if (mayCause(event)) this.#remember(formatEventId(event), new Map(clock));
     return clock;
   }
 

@@ -5,17 +5,17 @@
 import { randomUUID } from 'node:crypto';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../model/events.ts';
-import { LANE_MARK_EVENT_KINDS } from '../model/lane-marks.ts';
+import { TIMELINE_MARKER_EVENT_KINDS } from '../model/lane-marks.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
-import { DensityWriter } from '../recorder/density.ts';
-import { LaneTableWriter } from '../recorder/lanes.ts';
+import { EventDensityWriter } from '../recorder/density.ts';
+import { TimelineLaneWriter } from '../recorder/lanes.ts';
 import { indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { countAppended } from './from-2.ts';
+import { countAppendEvents } from './from-2.ts';
 import { SCHEMA_V3 } from './from-3.ts';
 import { SCHEMA_V1 } from './version-1.ts';
 
-const REPLAYED: ReadonlySet<EventKind> = new Set<EventKind>([...LANE_MARK_EVENT_KINDS, 'commit']);
+const REPLAYED: ReadonlySet<EventKind> = new Set<EventKind>([...TIMELINE_MARKER_EVENT_KINDS, 'commit']);
 
 export function migrateFromVersion1(database: SqliteDatabase): void {
   const bookmarks = database.prepare('SELECT at_ns, event, text FROM bookmark ORDER BY key').all();
@@ -26,7 +26,7 @@ export function migrateFromVersion1(database: SqliteDatabase): void {
     if (known.get(name) !== statement) database.exec(statement);
   }
   keepBookmarks(database, bookmarks as OldBookmark[]);
-  new LaneTableWriter(database).rewrite();
+  new TimelineLaneWriter(database).rewrite();
   recomputeDensities(database);
 }
 
@@ -50,7 +50,7 @@ function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark
  * connection cannot write while it iterates over a query.
  */
 function recomputeDensities(database: SqliteDatabase): void {
-  const density = new DensityWriter(database);
+  const density = new EventDensityWriter(database);
   const kinds = database.prepare('SELECT kind, at_ns FROM event INDEXED BY event_by_kind').raw();
   for (const row of kinds.iterate()) {
     const [kind, atNs] = row as [EventKind, Nanoseconds];
@@ -60,13 +60,13 @@ function recomputeDensities(database: SqliteDatabase): void {
     if (event.kind === 'commit') density.committed(event.source, event.atNs, event.to);
     else density.mark(event);
   }
-  countAppended(database, density);
+  countAppendEvents(database, density);
   countMessages(database, density);
   countOperations(database, density);
   density.flush();
 }
 
-function countMessages(database: SqliteDatabase, density: DensityWriter): void {
+function countMessages(database: SqliteDatabase, density: EventDensityWriter): void {
   const rows = database
     .prepare('SELECT sender, receiver, rank, sent_ns, fate FROM message WHERE sent_ns IS NOT NULL')
     .raw();
@@ -77,7 +77,7 @@ function countMessages(database: SqliteDatabase, density: DensityWriter): void {
   }
 }
 
-function countOperations(database: SqliteDatabase, density: DensityWriter): void {
+function countOperations(database: SqliteDatabase, density: EventDensityWriter): void {
   const rows = database.prepare('SELECT invoked_ns, completed_ns, outcome FROM operation').raw();
   for (const row of rows.iterate()) {
     const [invokedNs, completedNs, outcome] = row as [

@@ -4,7 +4,7 @@
  */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../model/events.ts';
-import { DensityWriter } from '../recorder/density.ts';
+import { EventDensityWriter } from '../recorder/density.ts';
 import { indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { SCHEMA_V3 } from './from-3.ts';
@@ -31,8 +31,8 @@ export function migrateFromVersion2(database: SqliteDatabase): void {
     `INSERT INTO log_density (slot_ns, slot, appended, committed) SELECT slot_ns, slot, '{}', reached FROM commit_density`,
   );
   database.exec('DROP TABLE commit_density');
-  const density = new DensityWriter(database);
-  countAppended(database, density);
+  const density = new EventDensityWriter(database);
+  countAppendEvents(database, density);
   density.flush();
 }
 
@@ -40,7 +40,7 @@ export function migrateFromVersion2(database: SqliteDatabase): void {
  * Counts `append` events in the density tables. Only the `last` field is read, because the full event bodies
  * contain the entries and can be large.
  */
-export function countAppended(database: SqliteDatabase, density: DensityWriter): void {
+export function countAppendEvents(database: SqliteDatabase, density: EventDensityWriter): void {
   const rows = database
     .prepare(
       `SELECT source, at_ns, body ->> '$.last' FROM event INDEXED BY event_by_kind WHERE kind = 'append'`,

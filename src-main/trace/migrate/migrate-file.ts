@@ -2,7 +2,7 @@
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { migrate } from './migrate.ts';
+import { migrateTraceDatabase } from './migrate.ts';
 
 /** True if the database is a trace from an earlier version, which must be migrated before it can be read. */
 export function needsMigration(database: SqliteDatabase): boolean {
@@ -19,7 +19,7 @@ export function needsMigration(database: SqliteDatabase): boolean {
 export function migrateTraceFile(file: string): void {
   const database = openDatabase(file);
   try {
-    migrate(database);
+    migrateTraceDatabase(database);
   } finally {
     database.close();
   }

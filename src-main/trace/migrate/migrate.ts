@@ -28,7 +28,7 @@ const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => vo
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
-export function schemaForVersion(version: number): ReadonlyMap<string, string> | undefined {
+export function getSchemaForVersion(version: number): ReadonlyMap<string, string> | undefined {
   const statements = VERSIONS.get(version);
   return statements && indexStatementsByName(statements);
 }
@@ -40,12 +40,12 @@ export function schemaForVersion(version: number): ReadonlyMap<string, string> |
  * @returns False if the trace was already up to date.
  * @throws If the file is not a trace, has an unknown version, or cannot be written.
  */
-export function migrate(database: SqliteDatabase): boolean {
+export function migrateTraceDatabase(database: SqliteDatabase): boolean {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
     throw new Error('the file is not a trace');
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version === SCHEMA_VERSION) return false;
-  if (schemaForVersion(version) === undefined) throw new Error(`unknown trace version ${version}`);
+  if (getSchemaForVersion(version) === undefined) throw new Error(`unknown trace version ${version}`);
   database
     .transaction(() => {
       for (const step of MIGRATIONS.get(version) ?? []) step(database);

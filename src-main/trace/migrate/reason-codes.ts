@@ -1,6 +1,10 @@
 /** Adds reason codes to a trace that was recorded before reasons had codes. */
 import type { EventPayload } from '../model/events.ts';
-import { CODED_KINDS, releasedReasonFacts, withReasonCode } from '../model/released-reasons.ts';
+import {
+  EVENT_KINDS_WITH_REASON_CODES,
+  parseLegacyReason,
+  withReasonCode,
+} from '../model/released-reasons.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
@@ -10,7 +14,7 @@ import type { SqliteDatabase } from '../sqlite.ts';
 export function addReasonCodes(database: SqliteDatabase): void {
   database.function('coded_body', codedBody);
   database.function('coded_state', codedState);
-  const kinds = CODED_KINDS.map((kind) => `'${kind}'`).join(', ');
+  const kinds = EVENT_KINDS_WITH_REASON_CODES.map((kind) => `'${kind}'`).join(', ');
   database.exec(`UPDATE event SET body = coded_body(body, source)
     WHERE kind IN (${kinds}) AND instr(body, '"reason"') > 0 AND coded_body(body, source) IS NOT NULL`);
   database.exec('UPDATE keyframe SET state = coded_state(state) WHERE coded_state(state) IS NOT NULL');
@@ -33,7 +37,7 @@ function codedState(json: unknown): string | null {
   let isChanged = false;
   for (const node of nodes) {
     if (typeof node?.['error'] !== 'string') continue;
-    const logs = releasedReasonFacts('refuse', String(node['id']), node['error'])?.logs;
+    const logs = parseLegacyReason('refuse', String(node['id']), node['error'])?.logs;
     if (logs === undefined) continue;
     node['refusedLogs'] = logs;
     isChanged = true;

@@ -2,7 +2,7 @@
 import type { OperationId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from './events.ts';
 
-export class Acknowledgements {
+export class AcknowledgementTracker {
   #atNs: Nanoseconds[] = [];
   /**
    * For each acknowledgement, how long clients had been waiting since the previous one. Only time with an

@@ -6,25 +6,25 @@ import type { BallotRow } from './ballots.ts';
  * The state of an acceptor's reply. `given` means that the acceptor has promised or accepted, but the
  * proposer has not counted the reply yet. `refused` means that its latest reply was a rejection.
  */
-export type ReplyStage = 'counted' | 'given' | 'refused' | 'awaited';
+export type AcceptorReplyStatus = 'counted' | 'given' | 'refused' | 'awaited';
 
 export interface BallotPhase {
   /** The number of replies that form a quorum. */
   needed: number;
   /** One item per voter. Counted replies come first, in order of arrival. */
-  answers: { node: NodeId; stage: ReplyStage }[];
+  answers: { node: NodeId; stage: AcceptorReplyStatus }[];
 }
 
-export interface SlotSpan {
+export interface PaxosSlotRange {
   first: LogIndex;
   last: LogIndex;
 }
 
 export interface RecoveredSlots {
   /** Slots in which the leader re-proposed a value from an earlier ballot. */
-  again: SlotSpan[];
+  again: PaxosSlotRange[];
   /** Slots that the leader filled with no-ops because no acceptor reported a value. */
-  noOps: SlotSpan[];
+  noOps: PaxosSlotRange[];
 }
 
 export interface BallotProgress {

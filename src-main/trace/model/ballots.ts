@@ -4,7 +4,7 @@
  */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from './events.ts';
-import { eventId } from './events.ts';
+import { formatEventId } from './events.ts';
 
 /**
  * How a ballot ended. `outbid`: a higher ballot preempted it. `given-up`: another value was chosen in its
@@ -45,7 +45,7 @@ export interface ProposedValue {
 }
 
 /** The number of a node's ballots that ended in a time range, by outcome. */
-export interface BallotBucket {
+export interface BallotOutcomeBucket {
   node: NodeId;
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
@@ -54,13 +54,13 @@ export interface BallotBucket {
 }
 
 /** The number of a node's ballots over the whole run, by outcome. */
-export interface BallotCount {
+export interface BallotOutcomeCounts {
   node: NodeId;
   chosen: number;
   outbid: number;
 }
 
-export type Proposal = Extract<TraceEvent, { kind: 'ballot' }>;
+export type BallotEvent = Extract<TraceEvent, { kind: 'ballot' }>;
 
 /**
  * Builds ballot rows from events. Pass the events in trace order, starting no later than the start of the
@@ -70,14 +70,14 @@ export class BallotTracker {
   readonly rows: BallotRow[] = [];
   readonly #open = new Map<NodeId, BallotRow>();
   readonly #last = new Map<NodeId, BallotRow>();
-  readonly #valueOf: (proposal: Proposal) => Pick<ProposedValue, 'from' | 'command'>;
+  readonly #valueOf: (proposal: BallotEvent) => Pick<ProposedValue, 'from' | 'command'>;
 
   /**
    * Creates an empty tracker.
    *
    * @param valueOf Looks up the value that a `proposed` event refers to.
    */
-  constructor(valueOf: (proposal: Proposal) => Pick<ProposedValue, 'from' | 'command'>) {
+  constructor(valueOf: (proposal: BallotEvent) => Pick<ProposedValue, 'from' | 'command'>) {
     this.#valueOf = valueOf;
   }
 
@@ -92,11 +92,11 @@ export class BallotTracker {
     else if (event.kind === 'node-started' || event.kind === 'node-stopped') this.#die(event.source, event);
   }
 
-  #take(event: Proposal): void {
+  #take(event: BallotEvent): void {
     const { source: proposer, stage, slot, ballot, reason, atNs } = event;
     if (stage === 'begun') {
       const begun = { ballot, proposer, slot, begunNs: atNs, endedNs: null, end: null, by: null, pauseMs: 0 };
-      const row: BallotRow = { ...begun, value: null, reason, event: eventId(event) };
+      const row: BallotRow = { ...begun, value: null, reason, event: formatEventId(event) };
       this.#open.set(proposer, row);
       this.#last.set(proposer, row);
       this.rows.push(row);
@@ -129,6 +129,6 @@ export class BallotTracker {
 
   #end(row: BallotRow, end: BallotOutcome, event: TraceEvent, reason: string): void {
     this.#open.delete(row.proposer);
-    Object.assign(row, { end, endedNs: event.atNs, reason, event: eventId(event) });
+    Object.assign(row, { end, endedNs: event.atNs, reason, event: formatEventId(event) });
   }
 }

@@ -1,13 +1,13 @@
 /** Defines whether a leader can commit. The trace, the experiments and the UI all share this definition. */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
-import { linkName } from './faults/links.ts';
-import { blocksLink, type RecordedEffect } from './faults/blocking.ts';
+import { formatLinkName } from './faults/links.ts';
+import { blocksLink, type RecordedFaultEffect } from './faults/blocking.ts';
 import { formsQuorum } from './quorums.ts';
 
 export interface CommitConditions {
   /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
   termIfRunning(node: NodeId): Term | undefined;
-  readonly faults: readonly (RecordedEffect & { readonly targets: readonly string[] })[];
+  readonly faults: readonly (RecordedFaultEffect & { readonly targets: readonly string[] })[];
   /** The leader's own configuration, if it is known. */
   readonly configuration: Pick<Configuration, 'voters' | 'outgoing'> | null | undefined;
   /** The nodes that count as voters if the configuration is unknown. */
@@ -29,8 +29,8 @@ export function canCommit(leader: NodeId, conditions: CommitConditions): boolean
   const reaches = (node: NodeId): boolean =>
     node === leader ||
     ((conditions.termIfRunning(node) ?? Infinity) <= term &&
-      !isStopped(linkName(leader, node), ENTRIES) &&
-      !isStopped(linkName(node, leader), REPLIES));
+      !isStopped(formatLinkName(leader, node), ENTRIES) &&
+      !isStopped(formatLinkName(node, leader), REPLIES));
   if (configuration && configuration.voters.length > 0) return formsQuorum(configuration, quorum, reaches);
   return nodes.length === 0 || formsQuorum({ voters: nodes, outgoing: [] }, quorum, reaches);
 }

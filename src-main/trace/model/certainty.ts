@@ -6,7 +6,7 @@ import type { CoverageAspect, Coverage } from './coverage.ts';
 import type { RunCosts } from './run-metrics.ts';
 import type { ElectionRow } from './rows.ts';
 
-export type Certainty = 'exact' | 'at-least' | 'unknown';
+export type MeasureCertainty = 'exact' | 'at-least' | 'unknown';
 
 export interface MeasureRequirements {
   /** The value is unknown if any of these aspects is not recorded at all. */
@@ -27,7 +27,7 @@ function countNeeds(aspect: CoverageAspect): MeasureRequirements {
  * The aspects that a trace must record for each metric. For example, if faults are not recorded, the loss of
  * a leader is visible only when another node reacts, so some durations become lower bounds.
  */
-export const MEASURE_NEEDS = {
+export const MEASURE_REQUIREMENTS = {
   duration: { timed: true },
   seed: { some: ['setup'] },
   nodes: { some: ['roles'] },
@@ -52,9 +52,9 @@ export const MEASURE_NEEDS = {
   roundTrips: { all: ['messages', 'clients'] },
   recoveredEntries: { all: ['roles', 'logs'] },
 } as const satisfies Record<string, MeasureRequirements>;
-export type RunMeasure = keyof typeof MEASURE_NEEDS;
+export type RunMeasure = keyof typeof MEASURE_REQUIREMENTS;
 
-/** Maps each cost metric to the entry in `MEASURE_NEEDS` that determines whether it is exact. */
+/** Maps each cost metric to the entry in `MEASURE_REQUIREMENTS` that determines whether it is exact. */
 export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
   messages: 'messageCost',
   bytes: 'byteCost',
@@ -67,10 +67,10 @@ export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
   noOps: 'recoveredEntries',
 };
 
-export function certaintyFromNeeds(
+export function getCertaintyForRequirements(
   { some = [], all = [], exact = [], timed }: MeasureRequirements,
   coverage: Coverage,
-): Certainty {
+): MeasureCertainty {
   const isFull = (aspect: CoverageAspect): boolean => coverage[aspect] === 'full';
   if (timed === true && coverage.times === 'none') return 'unknown';
   if (some.some((aspect) => coverage[aspect] === 'none') || !all.every(isFull)) return 'unknown';
@@ -85,25 +85,25 @@ const BOUND_MIN = 1;
  *
  * @param value The measured value, if any. A lower bound of zero is reported as unknown.
  */
-export function measureCertainty(
+export function getMeasureCertainty(
   measure: RunMeasure,
   coverage: Coverage,
   value: number | null = null,
-): Certainty {
-  const certainty = certaintyFromNeeds(MEASURE_NEEDS[measure], coverage);
+): MeasureCertainty {
+  const certainty = getCertaintyForRequirements(MEASURE_REQUIREMENTS[measure], coverage);
   return certainty === 'at-least' && value !== null && value < BOUND_MIN ? 'unknown' : certainty;
 }
 
 /** True if the trace shows how long it took to detect the loss of the previous leader. */
-export function isDetectionKnown(
+export function isDetectionTimeKnown(
   { detectionMs }: Pick<ElectionRow, 'detectionMs'>,
   coverage: Coverage,
 ): boolean {
-  return measureCertainty('detection', coverage, detectionMs) !== 'unknown';
+  return getMeasureCertainty('detection', coverage, detectionMs) !== 'unknown';
 }
 
 /** Qualifies a formatted value: `12 ms`, `at least 12 ms` or `unknown`. */
-export function qualifyValue(text: string, certainty: Certainty): string {
+export function formatWithCertainty(text: string, certainty: MeasureCertainty): string {
   if (certainty === 'unknown') return 'unknown';
   return certainty === 'at-least' ? `at least ${text}` : text;
 }
@@ -118,5 +118,5 @@ export function formatMeasure(
   value: number,
   format: (value: number) => string = String,
 ): string {
-  return qualifyValue(format(value), measureCertainty(measure, coverage, value));
+  return formatWithCertainty(format(value), getMeasureCertainty(measure, coverage, value));
 }

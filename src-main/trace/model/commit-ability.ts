@@ -3,10 +3,10 @@ import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/repl
 import { canCommit } from './can-commit.ts';
 import type { EventKind, FaultId, TraceEvent } from './events.ts';
 import { parseLinkName } from './faults/links.ts';
-import { blocksMessages, type RecordedEffect } from './faults/blocking.ts';
+import { blocksMessages, type RecordedFaultEffect } from './faults/blocking.ts';
 
 /** The kinds of events that can change which leader can commit. All of them are infrequent. */
-export const COMMIT_ABILITY_KINDS = [
+export const COMMIT_ABILITY_EVENT_KINDS = [
   'run-started',
   'node-started',
   'node-stopped',
@@ -33,7 +33,7 @@ interface Member {
 }
 
 /** A fault that blocks messages. */
-interface Cut extends RecordedEffect {
+interface Cut extends RecordedFaultEffect {
   readonly links: readonly string[];
   /** The links on which the fault is active now. Each receiver applies and lifts it separately. */
   targets: readonly string[];

@@ -4,7 +4,7 @@
  */
 
 /** The aspects of a run that a trace can record, each with its display name. */
-export const ASPECT_NAMES = {
+export const COVERAGE_ASPECT_NAMES = {
   roles: 'roles',
   terms: 'terms',
   votes: 'votes',
@@ -18,8 +18,8 @@ export const ASPECT_NAMES = {
   faults: 'faults',
   setup: 'the machine and the seed',
 } as const;
-export type CoverageAspect = keyof typeof ASPECT_NAMES;
-export const COVERAGE_ASPECTS = Object.keys(ASPECT_NAMES) as readonly CoverageAspect[];
+export type CoverageAspect = keyof typeof COVERAGE_ASPECT_NAMES;
+export const COVERAGE_ASPECTS = Object.keys(COVERAGE_ASPECT_NAMES) as readonly CoverageAspect[];
 
 /**
  * How completely a trace records an aspect of the run.
@@ -38,13 +38,15 @@ export type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
  * - `approximate`: they come from several clocks that were aligned afterwards.
  * - `none`: the source has no timestamps. Event times only give the order.
  */
-export const TIME_QUALITIES = ['exact', 'approximate', 'none'] as const;
-export type TimeQuality = (typeof TIME_QUALITIES)[number];
+export const TIMESTAMP_ACCURACY_LEVELS = ['exact', 'approximate', 'none'] as const;
+export type TimestampAccuracy = (typeof TIMESTAMP_ACCURACY_LEVELS)[number];
 
-export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & { readonly times: TimeQuality };
+export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & {
+  readonly times: TimestampAccuracy;
+};
 
 /** Returns a coverage with the given entries. All other aspects are marked as not recorded. */
-export function partialCoverage(observed: Partial<Coverage>): Coverage {
+export function createPartialCoverage(observed: Partial<Coverage>): Coverage {
   return { ...everyAspect('none'), times: 'none', ...observed };
 }
 
@@ -67,7 +69,7 @@ export function readCoverage(stored: Readonly<Record<string, unknown>>): Coverag
     aspect,
     COVERAGE_LEVELS.find((one) => one === stored[aspect]) ?? 'none',
   ]);
-  const times = TIME_QUALITIES.find((one) => one === stored['times']) ?? 'none';
+  const times = TIMESTAMP_ACCURACY_LEVELS.find((one) => one === stored['times']) ?? 'none';
   return { ...(Object.fromEntries(extents) as Record<CoverageAspect, CoverageLevel>), times };
 }
 
@@ -83,22 +85,24 @@ export function isProtocolTrace({ clients, roles, terms, votes, messages, commit
 
 /** Lists aspects in a sentence: `roles, terms or votes`. */
 export function formatAspectList(aspects: readonly CoverageAspect[], conjunction: 'and' | 'or'): string {
-  const names: string[] = aspects.map((aspect) => ASPECT_NAMES[aspect]);
+  const names: string[] = aspects.map((aspect) => COVERAGE_ASPECT_NAMES[aspect]);
   const last = names.pop() ?? '';
   return names.length === 0 ? last : `${names.join(', ')} ${conjunction} ${last}`;
 }
 
-const TIME_NOTES: Readonly<Record<TimeQuality, readonly string[]>> = {
+const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {
   exact: [],
   approximate: ['Times are approximate.'],
   none: ['The source has no timestamps, so durations are unknown.'],
 };
 
 /** Returns sentences that describe what the trace is missing. The list is empty if coverage is full. */
-export function coverageNotes(coverage: Coverage): string[] {
+export function describeMissingCoverage(coverage: Coverage): string[] {
   const note = (label: string, extent: CoverageLevel): string[] => {
     const aspects = COVERAGE_ASPECTS.filter((aspect) => coverage[aspect] === extent);
-    return aspects.length === 0 ? [] : [`${label}: ${aspects.map((one) => ASPECT_NAMES[one]).join(', ')}.`];
+    return aspects.length === 0
+      ? []
+      : [`${label}: ${aspects.map((one) => COVERAGE_ASPECT_NAMES[one]).join(', ')}.`];
   };
   return [
     ...note('Not recorded', 'none'),

@@ -1,5 +1,5 @@
 /** Describes events about configurations, leases, reads, leadership transfers and snapshots. Pure. */
-import { isJoint } from '../../consensus/members.ts';
+import { isJointConfiguration } from '../../consensus/members.ts';
 import type { TraceEvent } from './events.ts';
 import { describeMembers } from './members.ts';
 import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
@@ -9,7 +9,7 @@ type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: 
 /**
  * Describes a configuration, lease, read, transfer or snapshot event. Returns undefined for any other event.
  */
-export function describeMembership(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
+export function describeMembershipEvent(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
   switch (event.kind) {
     case 'configuration':
       return describeConfiguration(event, words);
@@ -35,7 +35,7 @@ function describeConfiguration(
   { entry }: ProtocolVocabulary,
 ): string {
   const members = describeMembers(configuration);
-  const kind = isJoint(configuration) ? 'joint configuration' : 'configuration';
+  const kind = isJointConfiguration(configuration) ? 'joint configuration' : 'configuration';
   // Server logs do not record which entry holds a configuration.
   const numbered = index === 0 ? `the initial ${kind}` : `the ${kind} in ${entry} ${index}`;
   const which = via === undefined ? numbered : `a ${kind}`;
@@ -79,7 +79,7 @@ function describeTransfer({ source, stage, to, reason }: EventOfKind<'transfer'>
 
 function describeSnapshot(event: EventOfKind<'snapshot'>, { entry, entries }: ProtocolVocabulary): string {
   const { source, stage, index, peer, bytes, total, reason } = event;
-  const size = bytes === undefined ? '' : `, ${grouped(bytes)} bytes`;
+  const size = bytes === undefined ? '' : `, ${addThousandsSeparators(bytes)} bytes`;
   switch (stage) {
     case 'saved':
       return `${source} saves a snapshot up to ${entry} ${index}${size}`;
@@ -88,7 +88,7 @@ function describeSnapshot(event: EventOfKind<'snapshot'>, { entry, entries }: Pr
     case 'sent':
       return `${source} has sent ${peer ?? 'a follower'} its snapshot at ${entry} ${index}`;
     case 'receiving':
-      return `${source} has received ${grouped(bytes ?? 0)} of ${grouped(total ?? 0)} bytes of the snapshot at ${entry} ${index} from ${peer ?? 'the leader'}`;
+      return `${source} has received ${addThousandsSeparators(bytes ?? 0)} of ${addThousandsSeparators(total ?? 0)} bytes of the snapshot at ${entry} ${index} from ${peer ?? 'the leader'}`;
     case 'installed':
       return `${source} installs the snapshot at ${entry} ${index} from ${peer ?? 'the leader'}${size}: its log now starts after that ${entry}`;
     case 'abandoned':
@@ -97,6 +97,6 @@ function describeSnapshot(event: EventOfKind<'snapshot'>, { entry, entries }: Pr
 }
 
 /** Adds thousands separators to an integer: `300,000`. */
-export function grouped(value: number): string {
+export function addThousandsSeparators(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -6,7 +6,7 @@ import { formatMilliseconds } from './time-format.ts';
 type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /** Describes an event in Paxos terms. Returns undefined if the description is the same as in Raft. */
-export function describePaxos(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
+export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
   const { source } = event;
   const { number, reason } = words;
   switch (event.kind) {

@@ -1,10 +1,10 @@
 /** Turns events into one-sentence descriptions for users. Pure. */
 import { describeOperatorEvent } from './describe-command.ts';
 import { describeServerWarning } from './describe-server-warning.ts';
-import { describeMembership, grouped } from './describe-membership.ts';
-import { describePaxos } from './describe-paxos.ts';
+import { describeMembershipEvent, addThousandsSeparators } from './describe-membership.ts';
+import { describePaxosEvent } from './describe-paxos.ts';
 import { splitEventId, type TraceEvent } from './events.ts';
-import { describeMembers, NO_MEMBERS } from './members.ts';
+import { describeMembers, NO_MEMBERS_TEXT } from './members.ts';
 import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
 import { hasBallots, getVocabulary } from './protocols.ts';
 import { formatEntryTerm } from './state.ts';
@@ -20,9 +20,9 @@ import { formatDuration, formatMilliseconds, formatTimestamp } from './time-form
 export function describeEvent(event: TraceEvent, protocol: string): string {
   const words = getVocabulary(protocol);
   const text =
-    (hasBallots(protocol) ? describePaxos(event, words) : undefined) ??
+    (hasBallots(protocol) ? describePaxosEvent(event, words) : undefined) ??
     describeReplica(event) ??
-    describeMembership(event, words) ??
+    describeMembershipEvent(event, words) ??
     describeNode(event, words) ??
     describeEnvironment(event, words);
   const noted = event.termAssumed === true ? `${text} (term assumed)` : text;
@@ -127,7 +127,7 @@ function describeNode(event: TraceEvent, words: ProtocolVocabulary): string | un
     case 'apply':
       return `${source} applies ${positions(event.from, event.to, words)}${describeSkipped(event.skipped, words)}`;
     case 'restore':
-      return `${source} restores its state from the snapshot at ${words.entry} ${event.index}, ${grouped(event.bytes)} bytes`;
+      return `${source} restores its state from the snapshot at ${words.entry} ${event.index}, ${addThousandsSeparators(event.bytes)} bytes`;
     case 'request':
       return `${source} receives operation ${event.operation}${describeReadMode(event.read)}`;
     case 'answer': {
@@ -161,7 +161,7 @@ function describeStart(
       ? `${source} is already running when it first appears in the trace`
       : `${source} starts`;
   if (lastIndex === 0 && term === 0) {
-    const alone = configuration !== undefined && describeMembers(configuration) === NO_MEMBERS;
+    const alone = configuration !== undefined && describeMembers(configuration) === NO_MEMBERS_TEXT;
     return `${source} starts with an empty disk${alone ? ' and waits to be added to the cluster' : ''}`;
   }
   const applied = event.untold?.includes('applied') === true ? '' : `, applied up to ${event.applied}`;

@@ -6,16 +6,16 @@
  * The search compares digests of long ranges and bisects where they differ, so it needs only a few queries
  * per trace and transfers very little data. Pure.
  */
-import type { OutlineScope, OutlineStep } from './run-outline.ts';
+import type { RunComparisonScope, ComparedEvent } from './run-outline.ts';
 import type { EventId, Nanoseconds, SourceId } from './events.ts';
 import type { QueryResult, QueryParams } from './queries.ts';
 
 /** Queries one trace for a range of the events that are compared between runs (see `run-outline.ts`). */
-export type OutlineQuery = (params: QueryParams<'course'>) => Promise<QueryResult<'course'>>;
+export type RunOutlineQuery = (params: QueryParams<'course'>) => Promise<QueryResult<'course'>>;
 
 /** One of the two runs being compared. */
 export interface ComparedRun {
-  ask: OutlineQuery;
+  ask: RunOutlineQuery;
   /** The time in this run at which the two runs are aligned. */
   alignNs: Nanoseconds;
   /** Events before this time are not compared. Use 0 to compare the whole run. */
@@ -23,28 +23,28 @@ export interface ComparedRun {
 }
 
 /** The first step at which one source behaves differently in the two runs. */
-export interface SourceDifference {
+export interface EventSourceDivergence {
   source: SourceId;
   /** The number of identical steps before the difference. */
   same: number;
   /** The step in the first run, or null if the source has no more steps there. */
-  a: OutlineStep | null;
-  b: OutlineStep | null;
+  a: ComparedEvent | null;
+  b: ComparedEvent | null;
 }
 
-export interface Divergence {
+export interface RunDivergence {
   /**
    * The earliest difference. Each difference is timed by the earlier of its two events, relative to the time
    * at which the runs are aligned.
    */
-  first: SourceDifference;
+  first: EventSourceDivergence;
   /** For each source that behaves differently, its first difference, earliest first. */
-  partings: SourceDifference[];
+  partings: EventSourceDivergence[];
 }
 
-export interface DivergenceSearch {
+export interface DivergenceSearchOptions {
   sources: readonly SourceId[];
-  scope: OutlineScope;
+  scope: RunComparisonScope;
   /** Called after each range with the number of steps known to be identical. */
   onProgress?: (same: number) => void;
   /** Polled before each range. Return true to cancel the search. */
@@ -65,10 +65,10 @@ const RANGE_MAX = 65_536;
 export async function findDivergence(
   a: ComparedRun,
   b: ComparedRun,
-  search: DivergenceSearch,
-): Promise<Divergence | null> {
+  search: DivergenceSearchOptions,
+): Promise<RunDivergence | null> {
   let known = 0;
-  const partings: SourceDifference[] = [];
+  const partings: EventSourceDivergence[] = [];
   for (const source of search.sources) {
     const parting = await findSourceDifference(source, a, b, search, (same) =>
       search.onProgress?.(known + same),
@@ -77,7 +77,7 @@ export async function findDivergence(
     known += parting?.same ?? 0;
     if (parting !== null && (parting.a !== null || parting.b !== null)) partings.push(parting);
   }
-  const when = (parting: SourceDifference): number =>
+  const when = (parting: EventSourceDivergence): number =>
     Math.min(
       parting.a === null ? Infinity : parting.a.atNs - a.alignNs,
       parting.b === null ? Infinity : parting.b.atNs - b.alignNs,
@@ -94,9 +94,9 @@ async function findSourceDifference(
   source: SourceId,
   a: ComparedRun,
   b: ComparedRun,
-  { scope, isCancelled }: DivergenceSearch,
+  { scope, isCancelled }: DivergenceSearchOptions,
   onProgress: (same: number) => void,
-): Promise<SourceDifference | null> {
+): Promise<EventSourceDivergence | null> {
   let afterA: EventId | undefined;
   let afterB: EventId | undefined;
   let same = 0;
@@ -142,7 +142,7 @@ async function findSourceDifference(
 
 /** Describes what the source did in each run, labelled with the runs' names. */
 export function describeSourceDifference(
-  { source, a, b }: SourceDifference,
+  { source, a, b }: EventSourceDivergence,
   names: { a: string; b: string },
 ): string {
   const nothing = `${source} has no further events`;

@@ -3,16 +3,19 @@
  * with equivalent SQL, in the documentation of the trace format. Pure.
  */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
-import { Acknowledgements } from './acknowledgements.ts';
-import { eventId } from './events.ts';
-import type { EventHead, EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
-import { LEADERLESS_KINDS, LeaderlessTracker } from './leaderless.ts';
+import { AcknowledgementTracker } from './acknowledgements.ts';
+import { formatEventId } from './events.ts';
+import type { EventHeader, EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
+import { LEADERLESS_TIME_EVENT_KINDS, LeaderlessTracker } from './leaderless.ts';
 import { LeaderlessPeriods } from './leaderless-periods.ts';
-import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type Quorums } from './quorums.ts';
+import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type QuorumSizes } from './quorums.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 
 /** The kinds of events that the election detector processes. */
-export const ELECTION_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([...LEADERLESS_KINDS, 'tally']);
+export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+  ...LEADERLESS_TIME_EVENT_KINDS,
+  'tally',
+]);
 
 interface Candidacy {
   node: NodeId;
@@ -96,9 +99,9 @@ export class ElectionDetector {
   #preCandidacies: PreCandidacy[] = [];
   readonly #leaderships: Leadership[] = [];
   readonly #leaderless: LeaderlessTracker;
-  readonly #quorums: Quorums;
+  readonly #quorums: QuorumSizes;
   readonly #votes = new Map<string, NodeId[]>();
-  readonly #acknowledged = new Acknowledgements();
+  readonly #acknowledged = new AcknowledgementTracker();
   /** Finalized elections, which are not recomputed. */
   readonly #finalized: Map<Term, ElectionRow>;
   /**
@@ -120,7 +123,7 @@ export class ElectionDetector {
 
   constructor(
     { elections, leaderless, beforeNs }: StoredElectionRows = NO_STORED_ROWS,
-    quorums: Quorums = MAJORITY_QUORUMS,
+    quorums: QuorumSizes = MAJORITY_QUORUMS,
   ) {
     this.#quorums = quorums;
     this.#leaderless = new LeaderlessTracker(quorums.accept);
@@ -258,7 +261,7 @@ export class ElectionDetector {
         term,
         leader: node,
         electedNs: atNs,
-        event: eventId(event),
+        event: formatEventId(event),
         lostNs,
         isAwaited,
         step: event.step,
@@ -284,7 +287,7 @@ export class ElectionDetector {
   }
 
   /** Records that a leader created entries or, in Paxos, re-proposed values that others had accepted. */
-  #propose({ source, step }: EventHead): void {
+  #propose({ source, step }: EventHeader): void {
     const leadership = this.#leadershipOf(source);
     if (leadership === undefined || leadership.beganWithEntry !== null) return;
     leadership.beganWithEntry = step === leadership.step;

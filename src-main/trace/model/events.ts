@@ -7,18 +7,18 @@
  * the clients).
  */
 import type { ReasonCode } from '../../consensus/reasons.ts';
-import type { TermRun } from '../../consensus/status.ts';
+import type { SameTermEntryRange } from '../../consensus/status.ts';
 import type {
   ChainHash,
   Configuration,
   LogIndex,
   NodeId,
   OperationId,
-  PersistId,
+  PersistRequestId,
   ReadMode,
   StorageId,
   Term,
-  Transition,
+  ReplicaTransition,
 } from '../../consensus/replica.ts';
 
 /**
@@ -33,7 +33,7 @@ export type SourceId = string;
 export type MessageId = EventId;
 export type FaultId = string;
 
-export interface EventHead {
+export interface EventHeader {
   readonly source: SourceId;
   readonly incarnation: number;
   readonly seq: number;
@@ -49,7 +49,7 @@ export interface EventHead {
 
 /** A replica transition as recorded. Timer deadlines use the run's clock instead of the node's clock. */
 type RecordedTransition =
-  | Exclude<Transition, { kind: 'timer' }>
+  | Exclude<ReplicaTransition, { kind: 'timer' }>
   | {
       readonly kind: 'timer-armed';
       readonly timer: string;
@@ -72,7 +72,7 @@ export type ServerWarningKind =
  * How an imported event was obtained. `log`: it was parsed from the source's own log. `derived`: it was
  * inferred from other nodes' logs or from the protocol's rules.
  */
-export type EventDerivation = 'log' | 'derived';
+export type EventSourceKind = 'log' | 'derived';
 
 export type ExitReason = 'killed' | 'stopped' | 'failed' | 'crashed';
 
@@ -143,7 +143,7 @@ type NodeEvent =
       /** Chain hash of the log at `applied`. */
       readonly hash?: ChainHash;
       /** The loaded log as ranges of entries with the same term, in index order. */
-      readonly log: readonly TermRun[];
+      readonly log: readonly SameTermEntryRange[];
       /** The snapshot that precedes the log, if there is one. */
       readonly snapshot?: { readonly index: LogIndex; readonly term: Term; readonly hash: ChainHash };
       /** The active configuration at startup. */
@@ -193,10 +193,10 @@ type NodeEvent =
   | { readonly kind: 'release'; readonly message: MessageId; readonly how: 'deliver' | 'drop' | 'twice' }
   /** A copy of a message will never be delivered. Recorded by the node that dropped it. */
   | { readonly kind: 'drop'; readonly message: MessageId; readonly reason: string }
-  | { readonly kind: 'persist-begun'; readonly ids: readonly PersistId[]; readonly rows: number }
+  | { readonly kind: 'persist-begun'; readonly ids: readonly PersistRequestId[]; readonly rows: number }
   | {
       readonly kind: 'persist-completed';
-      readonly ids: readonly PersistId[];
+      readonly ids: readonly PersistRequestId[];
       readonly tookNs: Nanoseconds;
       readonly lastIndex: LogIndex;
       readonly term: Term;
@@ -303,7 +303,7 @@ type OperationEvent =
     };
 
 /** The settings needed to reproduce a simulated scenario, in addition to its text, options and seed. */
-export interface SimulatedScenario {
+export interface SimulatedScenarioSettings {
   /** The run's time limit, or the duration of a soak test. */
   readonly forMs?: number;
 }
@@ -313,7 +313,7 @@ type RunEvent =
       readonly kind: 'run-started';
       readonly nodes: readonly NodeId[];
       /** Set if the run is a simulated scenario. */
-      readonly simulated?: SimulatedScenario;
+      readonly simulated?: SimulatedScenarioSettings;
     }
   | { readonly kind: 'run-stopped'; readonly reason: string }
   /**
@@ -373,8 +373,8 @@ export type EventPayload =
 export type EventKind = EventPayload['kind'];
 
 /** How an event was obtained, if its source did not record it directly. */
-export interface Provenance {
-  readonly via?: EventDerivation;
+export interface EventProvenance {
+  readonly via?: EventSourceKind;
   /**
    * Set if no log line gives the term of this event, so the importer used the last known term. Checks must
    * not rely on such a term.
@@ -382,7 +382,7 @@ export interface Provenance {
   readonly termAssumed?: true;
 }
 
-export type TraceEvent = EventHead & EventPayload & Provenance;
+export type TraceEvent = EventHeader & EventPayload & EventProvenance;
 
 const NON_NODE_SOURCES: ReadonlySet<SourceId> = new Set(['lab', 'load', 'recorder']);
 
@@ -391,7 +391,7 @@ export function isNode(source: SourceId): boolean {
   return !NON_NODE_SOURCES.has(source);
 }
 
-export function eventId(event: Pick<EventHead, 'source' | 'incarnation' | 'seq'>): EventId {
+export function formatEventId(event: Pick<EventHeader, 'source' | 'incarnation' | 'seq'>): EventId {
   return `${event.source}/${event.incarnation}/${event.seq}`;
 }
 

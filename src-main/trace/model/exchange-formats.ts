@@ -74,7 +74,7 @@ const FILE_EXTENSIONS: Readonly<Record<ExportFormat, string>> = {
 };
 
 /** Builds an export file name from the run's title. */
-export function exportFileName(title: string, format: ExportFormat, table?: string): string {
+export function buildExportFileName(title: string, format: ExportFormat, table?: string): string {
   const stem = title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

@@ -2,7 +2,7 @@
  * Defines which aspects of a run each import format records (its coverage), and derives the coverage of older
  * traces and exports that do not store it. Pure.
  */
-import { FULL_COVERAGE, partialCoverage, type Coverage } from './coverage.ts';
+import { FULL_COVERAGE, createPartialCoverage, type Coverage } from './coverage.ts';
 import type { ImportFormat } from './exchange-formats.ts';
 import { getImportFormat } from './imported.ts';
 
@@ -13,13 +13,13 @@ import { getImportFormat } from './imported.ts';
 export type ExternalFormat = Exclude<ImportFormat, 'ndjson'>;
 
 /** What a Jepsen history records. It includes the faults that the nemesis injected, but no other failures. */
-const JEPSEN_HISTORY = partialCoverage({ clients: 'full', faults: 'partial', times: 'exact' });
+const JEPSEN_HISTORY = createPartialCoverage({ clients: 'full', faults: 'partial', times: 'exact' });
 
 /**
  * The coverage of a Raft library's trace, which records each protocol step. Only the terms of log entries are
  * known, and fsyncs are inferred from the replies that follow them.
  */
-const RAFT_LIBRARY_TRACE = partialCoverage({
+const RAFT_LIBRARY_TRACE = createPartialCoverage({
   roles: 'full',
   terms: 'full',
   votes: 'full',
@@ -37,8 +37,8 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
   jepsen: JEPSEN_HISTORY,
   'jepsen-edn': JEPSEN_HISTORY,
   'jepsen-json': JEPSEN_HISTORY,
-  'etcd-operations': partialCoverage({ clients: 'full', times: 'exact' }),
-  'server-logs': partialCoverage({
+  'etcd-operations': createPartialCoverage({ clients: 'full', times: 'exact' }),
+  'server-logs': createPartialCoverage({
     roles: 'partial',
     terms: 'partial',
     votes: 'partial',
@@ -52,7 +52,7 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
  *
  * @param hasTimestamps Whether the lines of the imported file have timestamps.
  */
-export function formatCoverage(format: ExternalFormat, hasTimestamps: boolean): Coverage {
+export function getImportFormatCoverage(format: ExternalFormat, hasTimestamps: boolean): Coverage {
   return hasTimestamps ? FORMAT_COVERAGE[format] : { ...FORMAT_COVERAGE[format], times: 'none' };
 }
 
@@ -66,9 +66,9 @@ export function deriveCoverage({ options, versions }: { options: object; version
   // Redaction hashes the format name in `options`, so fall back to the copy in `versions`, which is not
   // redacted.
   const format = [inOptions, (versions as Record<string, unknown>)['imported from']].find(isExternalFormat);
-  if (format === undefined) return partialCoverage({});
+  if (format === undefined) return createPartialCoverage({});
   const { times } = (options as { imported: { times?: unknown } }).imported;
-  const coverage = formatCoverage(format, !String(times).startsWith('none'));
+  const coverage = getImportFormatCoverage(format, !String(times).startsWith('none'));
   // In a redacted trace, the note about timestamps is hashed too, so the timestamps cannot be assumed to be
   // exact.
   return format === inOptions ? coverage : { ...coverage, times: 'approximate' };

@@ -23,7 +23,7 @@ export function countHeldMessages({ held, heldBehind }: Held, from?: NodeId): nu
   );
 }
 
-export function reduceHold(node: Held, event: Extract<TraceEvent, { kind: 'hold' }>): void {
+export function applyMessageHoldEvent(node: Held, event: Extract<TraceEvent, { kind: 'hold' }>): void {
   const { message: id, from, type, term, atNs: sinceNs } = event;
   // Once older messages have overflowed into the counts, new ones must go there too. Otherwise the list would
   // be out of order.
@@ -32,7 +32,7 @@ export function reduceHold(node: Held, event: Extract<TraceEvent, { kind: 'hold'
   else node.heldBehind[from] = (node.heldBehind[from] ?? 0) + 1;
 }
 
-export function reduceRelease(node: Held, event: Extract<TraceEvent, { kind: 'release' }>): void {
+export function applyMessageReleaseEvent(node: Held, event: Extract<TraceEvent, { kind: 'release' }>): void {
   if (event.how === 'twice') return;
   // If the message is held twice, remove only one copy.
   const at = node.held.findIndex(({ id }) => id === event.message);

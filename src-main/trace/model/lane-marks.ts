@@ -1,8 +1,8 @@
 /** Decides which events get a marker in a node's row (lane) of the timeline. Pure. */
 import type { EventKind, TraceEvent } from './events.ts';
-import type { LaneMarkKind } from './timeline-rows.ts';
+import type { TimelineMarkerKind } from './timeline-rows.ts';
 
-export const LANE_MARK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const TIMELINE_MARKER_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'configuration',
   'snapshot',
   'transfer',
@@ -10,7 +10,7 @@ export const LANE_MARK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>(
 ]);
 
 /** Maps an event's kind and stage to its timeline marker. */
-const MARKS: Readonly<Record<string, LaneMarkKind>> = {
+const MARKS: Readonly<Record<string, TimelineMarkerKind>> = {
   'configuration adopted': 'configuration-adopted',
   'configuration committed': 'configuration-committed',
   'configuration rolled-back': 'configuration-rolled-back',
@@ -25,14 +25,16 @@ const MARKS: Readonly<Record<string, LaneMarkKind>> = {
  * The markers for ballot outcomes. They are counted per time slot like other timeline markers, but are drawn
  * as part of the ballot.
  */
-export const BALLOT_MARKS = ['ballot-chosen', 'ballot-outbid'] as const;
-export type BallotMark = (typeof BALLOT_MARKS)[number];
+export const BALLOT_OUTCOME_MARKERS = ['ballot-chosen', 'ballot-outbid'] as const;
+export type BallotOutcomeMarker = (typeof BALLOT_OUTCOME_MARKERS)[number];
 
 /** Returns the timeline marker for an event, or undefined if it has none. */
-export function getLaneMark(event: TraceEvent): LaneMarkKind | BallotMark | undefined {
+export function getTimelineMarkerKind(
+  event: TraceEvent,
+): TimelineMarkerKind | BallotOutcomeMarker | undefined {
   switch (event.kind) {
     case 'ballot':
-      return BALLOT_MARKS.find((mark) => mark === `ballot-${event.stage}`);
+      return BALLOT_OUTCOME_MARKERS.find((mark) => mark === `ballot-${event.stage}`);
     case 'configuration':
     case 'snapshot':
     case 'transfer':

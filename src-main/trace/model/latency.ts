@@ -16,9 +16,9 @@ export function summarizeOperations(
     ...span,
     ...counts,
     acknowledged: latenciesNs.length,
-    p50Ms: percentileMs(latenciesNs, 0.5),
-    p99Ms: percentileMs(latenciesNs, 0.99),
-    maxMs: percentileMs(latenciesNs, 1),
+    p50Ms: getPercentileMs(latenciesNs, 0.5),
+    p99Ms: getPercentileMs(latenciesNs, 0.99),
+    maxMs: getPercentileMs(latenciesNs, 1),
   };
 }
 
@@ -26,7 +26,7 @@ export function summarizeOperations(
  * Returns the nearest-rank percentile in milliseconds, or null if there are no values. `share` is between 0
  * and 1.
  */
-export function percentileMs(ascendingNs: ArrayLike<number>, share: number): number | null {
+export function getPercentileMs(ascendingNs: ArrayLike<number>, share: number): number | null {
   const ns = ascendingNs[Math.max(0, Math.ceil(share * ascendingNs.length) - 1)];
   return ns === undefined ? null : ns / 1e6;
 }
@@ -37,7 +37,7 @@ const BUCKETS_PER_DOUBLING = 16;
 /**
  * Returns the histogram bucket of a latency. Bucket k ends at 2^(k/16) ns, and bucket 0 covers up to 1 ns.
  */
-export function latencyBucketIndex(ns: Nanoseconds): number {
+export function getLatencyBucketIndex(ns: Nanoseconds): number {
   return ns <= 1 ? 0 : Math.ceil(Math.log2(ns) * BUCKETS_PER_DOUBLING);
 }
 
@@ -45,7 +45,7 @@ export function latencyBucketIndex(ns: Nanoseconds): number {
 const CLASS_END = 54 * BUCKETS_PER_DOUBLING;
 
 /** Returns the upper bound of a histogram bucket, in milliseconds. */
-export function latencyBucketEndMs(at: number): number {
+export function getLatencyBucketEndMs(at: number): number {
   return 2 ** (at / BUCKETS_PER_DOUBLING) / 1e6;
 }
 

@@ -7,7 +7,7 @@ import type { ElectionRow, LeaderlessRow } from './rows.ts';
  * Returns the failover time: until the new leader's first commit or, if it had nothing to commit, until its
  * election.
  */
-export function leaderlessMs({
+export function getLeaderlessTimeMs({
   detectionMs,
   campaignMs,
   firstCommitMs,
@@ -82,6 +82,6 @@ export class LeaderlessPeriods {
 
 function periodEndedBy(election: ElectionRow): LeaderlessRow {
   const { number, previousLeader: leader, startedNs: fromNs, firstCommitMs } = election;
-  const toNs = fromNs + Math.round(leaderlessMs(election) * 1e6);
+  const toNs = fromNs + Math.round(getLeaderlessTimeMs(election) * 1e6);
   return { leader, fromNs, toNs, endedBy: firstCommitMs === null ? 'election' : 'commit', election: number };
 }

@@ -4,12 +4,12 @@
  * election, the period is recorded here. Pure.
  */
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import { COMMIT_ABILITY_KINDS, CommitAbilityTracker } from './commit-ability.ts';
+import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-ability.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from './events.ts';
 import type { LeaderlessRow } from './rows.ts';
 
 /** The kinds of events that occur in steady state: client operations, appends and commits. */
-export const STEADY_STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const STEADY_STATE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'append',
   'accept',
   'commit',
@@ -21,9 +21,9 @@ export const STEADY_STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
  * The kinds of events that affect leaderless time: the steady-state kinds, and all that change which leader
  * can commit.
  */
-export const LEADERLESS_KINDS: readonly EventKind[] = [
-  ...COMMIT_ABILITY_KINDS,
-  ...STEADY_STATE_KINDS,
+export const LEADERLESS_TIME_EVENT_KINDS: readonly EventKind[] = [
+  ...COMMIT_ABILITY_EVENT_KINDS,
+  ...STEADY_STATE_EVENT_KINDS,
   'release',
   'forgotten',
 ];

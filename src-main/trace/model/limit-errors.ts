@@ -25,7 +25,7 @@ export function describeLimit(issue: Issue): string | undefined {
  *
  * @param what Describes the expected value, such as "a number of times".
  */
-export function errorWithLimits(what: string): { error: (issue: z.core.$ZodRawIssue) => string } {
+export function createRangeErrorOptions(what: string): { error: (issue: z.core.$ZodRawIssue) => string } {
   return {
     error: (issue) => {
       const limit = describeLimit(issue);

@@ -8,7 +8,7 @@ import type { ClusterState } from './state.ts';
 /**
  * The current status of a rule. `unknown` means that no violation was seen, but some evidence was missing.
  */
-export interface LiveRule {
+export interface LiveRuleStatus {
   /** The id of a safety or liveness rule, or `linearizability`. */
   id: string;
   verdict: 'holds' | 'violated' | 'unknown';
@@ -21,8 +21,8 @@ export interface LiveRule {
 }
 
 /** The current results of the live checks. */
-export interface LiveChecks {
-  rules: LiveRule[];
+export interface LiveCheckResults {
+  rules: LiveRuleStatus[];
   /** The number of findings in the trace so far. Use the `findings` query to fetch them. */
   findings: number;
   /** How far the checks lag behind the cluster. */
@@ -65,11 +65,11 @@ export interface LiveSnapshot {
   /** The largest timer delay in the last 5 s. */
   timerLatenessMsMax: number | null;
   /** Null if the run has no live checks. */
-  checks: LiveChecks | null;
+  checks: LiveCheckResults | null;
 }
 
 /** The part of a {@link LiveSnapshot} that the recorder produces. */
-export interface RecordedSnapshot extends Omit<LiveSnapshot, 'checks'> {
+export interface RecorderStatusSnapshot extends Omit<LiveSnapshot, 'checks'> {
   /** The number of findings in the trace. */
   findings: number;
 }

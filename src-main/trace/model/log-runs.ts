@@ -3,7 +3,7 @@
  * truncates on a conflict and compacts from the start. Paxos can write at any position and leave gaps.
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
-import type { LogRun, NodeState } from './state.ts';
+import type { LogTermRange, NodeState } from './state.ts';
 
 /** Removes all entries from index `first` onwards. */
 export function truncateLog(node: NodeState, first: LogIndex): void {
@@ -21,21 +21,21 @@ export function truncateLog(node: NodeState, first: LogIndex): void {
 }
 
 export function extendLog(node: NodeState, first: LogIndex, last: LogIndex, term: Term): void {
-  const run: LogRun | undefined = node.log[node.log.length - 1];
+  const run: LogTermRange | undefined = node.log[node.log.length - 1];
   if (run !== undefined && run.term === term && run.last === first - 1) run.last = last;
   else node.log.push({ first, last, term });
   node.lastIndex = last;
 }
 
 /** Overwrites the entries in the given range and leaves all others unchanged. */
-export function overwriteLogRun(node: NodeState, run: LogRun): void {
+export function overwriteLogRange(node: NodeState, run: LogTermRange): void {
   const { first, last } = run;
   if (first > node.lastIndex) {
     pushRun(node.log, run);
     node.lastIndex = last;
     return;
   }
-  const rest: LogRun[] = [];
+  const rest: LogTermRange[] = [];
   for (const held of node.log) {
     if (held.first < first) rest.push({ ...held, last: Math.min(held.last, first - 1) });
     if (held.last > last) rest.push({ ...held, first: Math.max(held.first, last + 1) });
@@ -49,7 +49,7 @@ export function overwriteLogRun(node: NodeState, run: LogRun): void {
 /**
  * Appends a range, merging it with the previous one if they are adjacent and have the same term and ballot.
  */
-function pushRun(log: LogRun[], run: LogRun): void {
+function pushRun(log: LogTermRange[], run: LogTermRange): void {
   const before = log[log.length - 1];
   const isAdjacent =
     before?.last === run.first - 1 && before.term === run.term && before.ballot === run.ballot;
@@ -58,7 +58,7 @@ function pushRun(log: LogRun[], run: LogRun): void {
 }
 
 /** Removes the entries up to `to`, which a snapshot has replaced. */
-export function compactLogRuns(node: NodeState, to: LogIndex): void {
+export function compactLogRanges(node: NodeState, to: LogIndex): void {
   const { log } = node;
   for (let run = log[0]; run !== undefined && run.first <= to; run = log[0]) {
     if (run.last > to) {

@@ -11,7 +11,7 @@ export interface RemovedEntry {
   atNs: Nanoseconds;
 }
 
-export interface LogWindow {
+export interface NodeLogsSlice {
   firstIndex: LogIndex;
   lastIndex: LogIndex;
   nodes: {

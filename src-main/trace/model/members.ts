@@ -8,7 +8,7 @@ import type { Configuration, NodeId } from '../../consensus/replica.ts';
 export type MembershipStatus = 'voter' | 'joining' | 'leaving' | 'learner' | 'outsider';
 
 /** The description of an empty configuration. */
-export const NO_MEMBERS = 'no members';
+export const NO_MEMBERS_TEXT = 'no members';
 
 export function getMembershipStatus(
   { voters, outgoing, learners }: Configuration,
@@ -21,7 +21,7 @@ export function getMembershipStatus(
 
 /** Formats a configuration as `n1 n2 n3` or, while it is joint, as `n1 n2 n3 → n2 n3 n4, learner n5`. */
 export function describeMembers({ voters, outgoing, learners, learnersNext }: Configuration): string {
-  if (voters.length === 0 && outgoing.length === 0 && learners.length === 0) return NO_MEMBERS;
+  if (voters.length === 0 && outgoing.length === 0 && learners.length === 0) return NO_MEMBERS_TEXT;
   const half = voters.join(' ');
   const halves = outgoing.length === 0 ? half : `${outgoing.join(' ')} → ${half}`;
   const listening = [...learners, ...learnersNext];

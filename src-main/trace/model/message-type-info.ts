@@ -3,7 +3,7 @@ export interface MessageTypeInfo {
   /** True for election messages, which are drawn first when there are too many messages to draw. */
   readonly isElection?: true;
   /** The symbol that the message is drawn with. */
-  readonly mark: MessageMark;
+  readonly mark: MessageSymbol;
   /**
    * Returns true if the message is only a heartbeat. Heartbeats are so frequent that the views collapse them.
    */
@@ -14,7 +14,7 @@ export interface MessageTypeInfo {
   readonly answers?: readonly [granted: string, refused: string];
 }
 
-export type MessageMark =
+export type MessageSymbol =
   | 'vote'
   | 'vote-reply'
   | 'pre-vote'
@@ -27,7 +27,7 @@ export type MessageMark =
   | 'read';
 
 /** Returns the number of log entries in a message. A recorded body holds only their count and indexes. */
-export function countCarriedEntries(body: object): number {
+export function countEntriesInMessage(body: object): number {
   const { entries } = body as { readonly entries?: unknown };
   if (Array.isArray(entries)) return entries.length;
   if (typeof entries !== 'object' || entries === null) return 0;

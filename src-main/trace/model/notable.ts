@@ -4,7 +4,7 @@
 import type { OperatorInput } from '../../consensus/replica.ts';
 import type { EventKind, TraceEvent } from './events.ts';
 
-export const NOTABLE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const NOTABLE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'role',
   'ballot',
   'truncate',
@@ -60,6 +60,6 @@ export function isNotable(event: TraceEvent): boolean {
     case 'refuse':
       return OPERATOR_REQUEST_KINDS.includes(event.what);
     default:
-      return NOTABLE_KINDS.has(event.kind);
+      return NOTABLE_EVENT_KINDS.has(event.kind);
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
-import { releasedReasonForPaxos } from './released-reasons.ts';
+import { translateLegacyReasonToPaxos } from './released-reasons.ts';
 
 export interface ProtocolVocabulary {
   /** The protocol's word for a leadership epoch: `term` or `ballot`. */
@@ -231,7 +231,7 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
     atIndex: 'at slot',
     lastIndex: 'last slot',
   },
-  reason: (text) => releasedReasonForPaxos(text, formatBallot),
+  reason: (text) => translateLegacyReasonToPaxos(text, formatBallot),
 };
 
 /**
@@ -254,7 +254,7 @@ export const BASIC_PAXOS_VOCABULARY: ProtocolVocabulary = {
  * Converts a term to a table cell. A Raft term stays a number, so that it can be aligned and used in
  * calculations. A Paxos ballot becomes text, such as `5.n2`.
  */
-export function termToCell({ number }: Pick<ProtocolVocabulary, 'number'>, term: Term): Term | string {
+export function toTermTableCell({ number }: Pick<ProtocolVocabulary, 'number'>, term: Term): Term | string {
   const text = number(term);
   return text === String(term) ? term : text;
 }

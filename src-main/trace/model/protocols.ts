@@ -112,7 +112,7 @@ function findProtocol(protocol: string): ProtocolInfo | undefined {
 }
 
 /** Returns a protocol's display name, such as `Raft`. An unknown id is returned unchanged. */
-export function protocolName(protocol: string): string {
+export function getProtocolName(protocol: string): string {
   return findProtocol(protocol)?.name ?? protocol;
 }
 
@@ -125,7 +125,7 @@ export function getVocabulary(protocol: string): ProtocolVocabulary {
 }
 
 /** Returns the reason why the protocol does not support a command, or undefined if it is supported. */
-export function whyUnsupported(protocol: string, command: Command['kind']): string | undefined {
+export function getUnsupportedCommandReason(protocol: string, command: Command['kind']): string | undefined {
   return findProtocol(protocol)?.lacks[command];
 }
 
@@ -137,6 +137,6 @@ export function isLeaderlessProtocol(protocol: string): boolean {
   return findProtocol(protocol)?.nobodyLeads === true;
 }
 
-export function messageGroups(protocol: string): ProtocolInfo['groups'] {
+export function getMessageGroups(protocol: string): ProtocolInfo['groups'] {
   return findProtocol(protocol)?.groups ?? [];
 }

@@ -5,21 +5,21 @@
  */
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
 import type { BallotProgress } from './ballot-progress.ts';
-import type { BallotCount, BallotBucket, BallotRow } from './ballots.ts';
+import type { BallotOutcomeCounts, BallotOutcomeBucket, BallotRow } from './ballots.ts';
 import type { Columns } from './columns.ts';
-import type { OutlineScope, OutlineStep } from './run-outline.ts';
+import type { RunComparisonScope, ComparedEvent } from './run-outline.ts';
 import type { Coverage } from './coverage.ts';
 import type {
   EventId,
   EventKind,
   MessageId,
   Nanoseconds,
-  SimulatedScenario,
+  SimulatedScenarioSettings,
   SourceId,
   TraceEvent,
 } from './events.ts';
 import type { RunCosts, RunMetrics } from './run-metrics.ts';
-import type { LogWindow } from './log-window.ts';
+import type { NodeLogsSlice } from './log-window.ts';
 import type {
   BookmarkRow,
   ElectionRow,
@@ -28,12 +28,12 @@ import type {
   FindingRow,
   LeaderlessRow,
   MessageDetail,
-  MessageFate,
+  MessageDeliveryOutcome,
   MessageRow,
   OperationRow,
 } from './rows.ts';
 import type { ClusterState } from './state.ts';
-import type { EntryStory, OperationStory } from './stories.ts';
+import type { EntryLifecycle, OperationLifecycle } from './stories.ts';
 import type { TimeInterval } from './time-intervals.ts';
 import type {
   LaneSegment,
@@ -41,8 +41,8 @@ import type {
   MessageClass,
   LinkTrafficCounts,
   OperationBucket,
-  DensityBucket,
-  LaneMark,
+  EventDensityBucket,
+  TimelineMarker,
 } from './timeline-rows.ts';
 
 /**
@@ -87,12 +87,12 @@ export interface TraceInfo {
    */
   forgotten: TimeInterval[];
   /** The run and time that this run was forked from, or null if it is not a fork. */
-  forkedFrom: ForkedFrom | null;
+  forkedFrom: ForkSourceRun | null;
   /** Present if the run is a simulated scenario, which can be replayed. */
-  simulated?: SimulatedScenario;
+  simulated?: SimulatedScenarioSettings;
 }
 
-export interface ForkedFrom {
+export interface ForkSourceRun {
   runId: string;
   title: string;
   atNs: Nanoseconds;
@@ -114,7 +114,7 @@ export interface TimelineFilter {
    * Matches messages by delivery outcome, such as delivered or dropped. Events match only if they belong to
    * such a message.
    */
-  fates?: MessageFate[];
+  fates?: MessageDeliveryOutcome[];
   /**
    * A case-insensitive search in an event's description and details, or in a message's description and body.
    */
@@ -129,10 +129,10 @@ export interface EventFilter extends TimelineFilter {
   notable?: boolean;
 }
 
-export type StepKind = 'event' | 'message' | 'election' | 'fault' | 'finding' | 'term';
+export type TimelineStepKind = 'event' | 'message' | 'election' | 'fault' | 'finding' | 'term';
 
 /** The item that a `step` query found, with its description. */
-export interface StepResult {
+export interface TimelineStepResult {
   atNs: Nanoseconds;
   id: string;
   text: string;
@@ -147,13 +147,13 @@ export interface TraceTotals {
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
   findings: { rule: string; text: string }[];
   /** One row per proposer. Present only in basic Paxos. */
-  ballots?: BallotCount[];
+  ballots?: BallotOutcomeCounts[];
 }
 
 /**
  * The key events of a run, such as the first loss of a leader. A field is null if that event never happened.
  */
-export interface KeyMoments {
+export interface RunHighlights {
   /** The first loss of a leader, and the resulting election. Always null in basic Paxos. */
   leaderLost: { atNs: Nanoseconds; leader: NodeId | null; election: number | null } | null;
   /**
@@ -270,13 +270,13 @@ export interface TraceQueries {
       atNs: Nanoseconds;
       id?: EventId;
       direction: 'next' | 'previous';
-      kind: StepKind;
+      kind: TimelineStepKind;
       filter?: TimelineFilter;
     };
-    answer: StepResult | { goOnNs: Nanoseconds } | null;
+    answer: TimelineStepResult | { goOnNs: Nanoseconds } | null;
   };
   elections: { params: object; answer: { elections: ElectionRow[] } };
-  keyMoments: { params: object; answer: KeyMoments };
+  keyMoments: { params: object; answer: RunHighlights };
   /** Returns every period in which no leader could commit, in order. */
   leaderless: { params: object; answer: { leaderless: LeaderlessRow[] } };
   /**
@@ -285,7 +285,7 @@ export interface TraceQueries {
    */
   ballots: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; buckets?: number };
-    answer: { ballots: BallotRow[]; crowds: BallotBucket[]; total: number };
+    answer: { ballots: BallotRow[]; crowds: BallotOutcomeBucket[]; total: number };
   };
   faults: { params: object; answer: { faults: FaultRow[] } };
   /** Returns the first 1,000 findings. */
@@ -336,17 +336,17 @@ export interface TraceQueries {
    */
   marks: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
-    answer: { marks: LaneMark[] };
+    answer: { marks: TimelineMarker[] };
   };
   density: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
-    answer: { buckets: DensityBucket[]; endNs: Nanoseconds };
+    answer: { buckets: EventDensityBucket[]; endNs: Nanoseconds };
   };
   /**
    * Returns the history of a log entry, or null if no node ever held one at that index. Without `term`, it
    * selects the committed entry, or else the latest.
    */
-  entryStory: { params: { index: LogIndex; term?: Term }; answer: EntryStory | null };
+  entryStory: { params: { index: LogIndex; term?: Term }; answer: EntryLifecycle | null };
   /**
    * Returns the progress of a Paxos ballot at a point in time, or null if no node started it. Acceptances
    * refer to `slot` if the ballot proposed that slot, and otherwise to the last slot that it proposed.
@@ -355,7 +355,7 @@ export interface TraceQueries {
     params: { ballot: Term; atNs: Nanoseconds; slot?: LogIndex | 'first' };
     answer: BallotProgress | null;
   };
-  operationStory: { params: { id: OperationId }; answer: OperationStory | null };
+  operationStory: { params: { id: OperationId }; answer: OperationLifecycle | null };
   /** Returns the bookmarks in time order. */
   bookmarks: { params: object; answer: { bookmarks: BookmarkRow[] } };
   /**
@@ -367,15 +367,15 @@ export interface TraceQueries {
   course: {
     params: {
       source: SourceId;
-      scope: OutlineScope;
+      scope: RunComparisonScope;
       after?: EventId;
       fromNs: Nanoseconds;
       limit: number;
       steps: boolean;
     };
-    answer: { count: number; digest: string; last: EventId | null; more: boolean; steps: OutlineStep[] };
+    answer: { count: number; digest: string; last: EventId | null; more: boolean; steps: ComparedEvent[] };
   };
-  logs: { params: { atNs: Nanoseconds; firstIndex?: LogIndex; count: number }; answer: LogWindow };
+  logs: { params: { atNs: Nanoseconds; firstIndex?: LogIndex; count: number }; answer: NodeLogsSlice };
 }
 export type QueryName = keyof TraceQueries;
 export type QueryParams<Q extends QueryName> = TraceQueries[Q]['params'];

@@ -1,15 +1,15 @@
 /** Quorum sizes from a run's options. Paxos quorums do not have to be majorities. Pure. */
 import { isQuorum, majoritySize } from '../../consensus/members.ts';
-import type { Quorums } from '../../consensus/paxos/options.ts';
+import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 
-export type { Quorums } from '../../consensus/paxos/options.ts';
+export type { QuorumSizes } from '../../consensus/paxos/options.ts';
 
 /** Majority quorums for both phases. As in the options, 0 means a majority. */
-export const MAJORITY_QUORUMS: Quorums = { prepare: 0, accept: 0 };
+export const MAJORITY_QUORUMS: QuorumSizes = { prepare: 0, accept: 0 };
 
 /** Reads the quorum sizes from a run's options. Missing or invalid values default to a majority. */
-export function readQuorums(options: object): Quorums {
+export function readQuorums(options: object): QuorumSizes {
   const { quorums } = options as { quorums?: { prepare?: unknown; accept?: unknown } | null };
   return { prepare: countOr0(quorums?.prepare), accept: countOr0(quorums?.accept) };
 }

@@ -1,6 +1,6 @@
 /** Classifies the Raft message types. Their fields are defined in `consensus/raft/messages.ts`. */
 import type { RaftMessage } from '../../consensus/raft/messages.ts';
-import { countCarriedEntries, type MessageTypeInfo } from './message-type-info.ts';
+import { countEntriesInMessage, type MessageTypeInfo } from './message-type-info.ts';
 
 interface Body {
   readonly granted?: unknown;
@@ -29,7 +29,7 @@ export const RAFT_MESSAGES = {
     granted: ({ granted }: Body) => flag(granted),
     answers: ['pre-vote', 'no pre-vote'],
   },
-  AppendEntries: { mark: 'entries', isHeartbeat: (body) => countCarriedEntries(body) === 0 },
+  AppendEntries: { mark: 'entries', isHeartbeat: (body) => countEntriesInMessage(body) === 0 },
   AppendEntriesReply: {
     mark: 'append-reply',
     isHeartbeat: ({ success, matchIndex, prevLogIndex }: Body) =>

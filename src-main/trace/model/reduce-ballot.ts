@@ -2,7 +2,7 @@
 import type { TraceEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
-export function reduceBallot(node: NodeState, event: Extract<TraceEvent, { kind: 'ballot' }>): void {
+export function applyBallotEvent(node: NodeState, event: Extract<TraceEvent, { kind: 'ballot' }>): void {
   const { stage, slot, ballot, by, pauseMs, atNs } = event;
   if (ballot > node.term) node.term = ballot;
   const begunNs = stage === 'begun' || node.ownBallot === undefined ? atNs : node.ownBallot.begunNs;

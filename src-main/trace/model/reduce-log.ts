@@ -1,6 +1,6 @@
 /** Applies log, disk and state machine events to a node's state. Pure. */
 import type { TraceEvent } from './events.ts';
-import { truncateLog, extendLog, compactLogRuns, overwriteLogRun } from './log-runs.ts';
+import { truncateLog, extendLog, compactLogRanges, overwriteLogRange } from './log-runs.ts';
 import type { NodeState } from './state.ts';
 
 type LogEvent = Extract<
@@ -19,7 +19,7 @@ type LogEvent = Extract<
   }
 >;
 
-export function reduceLog(node: NodeState, event: LogEvent): void {
+export function applyLogEvent(node: NodeState, event: LogEvent): void {
   switch (event.kind) {
     case 'append':
       truncateLog(node, event.first);
@@ -29,7 +29,7 @@ export function reduceLog(node: NodeState, event: LogEvent): void {
     case 'accept':
     case 'choose': {
       const { first, last, term, ballot } = event;
-      overwriteLogRun(node, { first, last, term, ballot });
+      overwriteLogRange(node, { first, last, term, ballot });
       break;
     }
     case 'truncate':
@@ -46,7 +46,7 @@ export function reduceLog(node: NodeState, event: LogEvent): void {
       node.applied = event.index;
       break;
     case 'compact':
-      compactLogRuns(node, event.to);
+      compactLogRanges(node, event.to);
       break;
     case 'persist-completed':
       node.durableIndex = event.lastIndex;

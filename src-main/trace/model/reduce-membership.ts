@@ -2,12 +2,12 @@
 import { isMember } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
-import { compactLogRuns } from './log-runs.ts';
+import { compactLogRanges } from './log-runs.ts';
 import type { NodeState } from './state.ts';
 
 type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-export function reduceConfiguration(node: NodeState, event: EventOfKind<'configuration'>): void {
+export function applyConfigurationEvent(node: NodeState, event: EventOfKind<'configuration'>): void {
   const { stage, index, configuration } = event;
   if (stage === 'committed') {
     // An older configuration can be committed while a newer one is already active.
@@ -35,17 +35,20 @@ function dropRemovedPeers({ progress }: NodeState, configuration: Configuration)
   }
 }
 
-export function reduceLease(node: NodeState, { held, forMs, atNs }: EventOfKind<'lease'>): void {
+export function applyLeaseEvent(node: NodeState, { held, forMs, atNs }: EventOfKind<'lease'>): void {
   node.lease = held ? { sinceNs: atNs, forMs } : null;
 }
 
-export function reduceTransfer(node: NodeState, { stage, to, atNs }: EventOfKind<'transfer'>): void {
+export function applyLeadershipTransferEvent(
+  node: NodeState,
+  { stage, to, atNs }: EventOfKind<'transfer'>,
+): void {
   if (stage === 'ended') node.transfer = null;
   else if (stage === 'started') node.transfer = { to, sinceNs: atNs, asked: false };
   else node.transfer = { to, sinceNs: node.transfer?.sinceNs ?? atNs, asked: true };
 }
 
-export function reduceSnapshot(node: NodeState, event: EventOfKind<'snapshot'>): void {
+export function applySnapshotEvent(node: NodeState, event: EventOfKind<'snapshot'>): void {
   const { stage, index, term, peer, atNs } = event;
   const follower = peer === undefined ? undefined : node.progress[peer];
   switch (stage) {
@@ -81,7 +84,7 @@ function install(node: NodeState, { index, term, hash, keepsBehind }: EventOfKin
   node.snapshot = { index, term };
   node.commit = index;
   if (keepsBehind === true) {
-    compactLogRuns(node, index);
+    compactLogRanges(node, index);
     node.lastIndex = Math.max(node.lastIndex, index);
     return;
   }

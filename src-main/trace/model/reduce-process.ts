@@ -1,5 +1,5 @@
 /** Applies process lifecycle events (spawn, start, pause and exit) to a node's state. */
-import type { ComparedLogs } from '../../consensus/reasons.ts';
+import type { VoteLogComparison } from '../../consensus/reasons.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
 import type { ExitReason, TraceEvent } from './events.ts';
@@ -20,18 +20,18 @@ type ProcessKind =
   | 'process-resumed';
 
 /** Applies a process event. A node that is down keeps its last known term, vote and log. */
-export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind: ProcessKind }>): void {
+export function applyProcessEvent(node: NodeState, event: Extract<TraceEvent, { kind: ProcessKind }>): void {
   switch (event.kind) {
     case 'process-spawned':
       node.incarnation = event.of;
       node.pid = event.pid;
       node.port = event.port ?? node.port;
       setNodeError(node, null);
-      enterStatus(node, 'starting', event.atNs);
+      setNodeStatus(node, 'starting', event.atNs);
       break;
     case 'process-ready':
       if (event.of === node.incarnation && node.status === 'starting')
-        enterStatus(node, 'running', event.atNs);
+        setNodeStatus(node, 'running', event.atNs);
       break;
     case 'process-exited':
       if (event.of !== node.incarnation) break;
@@ -44,18 +44,18 @@ export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind
       node.heldBehind = {};
       delete node.ownBallot;
       setNodeError(node, event.error ?? null);
-      enterStatus(node, STATUS_AFTER_EXIT[event.reason], event.atNs);
+      setNodeStatus(node, STATUS_AFTER_EXIT[event.reason], event.atNs);
       break;
     case 'process-paused':
-      if (node.status === 'running' || node.status === 'starting') enterStatus(node, 'paused', event.atNs);
+      if (node.status === 'running' || node.status === 'starting') setNodeStatus(node, 'paused', event.atNs);
       break;
     case 'process-resumed':
-      if (node.status === 'paused') enterStatus(node, 'running', event.atNs);
+      if (node.status === 'paused') setNodeStatus(node, 'running', event.atNs);
       break;
   }
 }
 
-export function enterStatus(node: NodeState, status: NodeStatus, atNs: number): void {
+export function setNodeStatus(node: NodeState, status: NodeStatus, atNs: number): void {
   if (node.status === status) return;
   node.status = status;
   node.statusSinceNs = atNs;
@@ -70,10 +70,13 @@ const UNRECORDED_LOG = { lastIndex: 0, applied: 0, log: [] };
 /**
  * Loads the state that a new incarnation found on disk, and resets all volatile state (Raft paper, Figure 2).
  */
-export function reduceNodeStart(node: NodeState, event: Extract<TraceEvent, { kind: 'node-started' }>): void {
+export function applyNodeStartEvent(
+  node: NodeState,
+  event: Extract<TraceEvent, { kind: 'node-started' }>,
+): void {
   node.incarnation = event.incarnation;
   node.pid = event.untold?.includes('pid') === true ? null : event.pid;
-  enterStatus(node, 'running', event.atNs);
+  setNodeStatus(node, 'running', event.atNs);
   const { configuration } = event;
   node.role = configuration === undefined || mayVote(configuration, event) ? 'follower' : 'learner';
   node.roleSinceNs = event.atNs;
@@ -132,7 +135,7 @@ function mayVote(
 }
 
 /** Sets the node's last error or rejection. `refusedLogs` always belongs to the current `error`. */
-export function setNodeError(node: NodeState, error: string | null, refusedLogs?: ComparedLogs): void {
+export function setNodeError(node: NodeState, error: string | null, refusedLogs?: VoteLogComparison): void {
   node.error = error;
   if (refusedLogs !== undefined) node.refusedLogs = refusedLogs;
   else if (node.refusedLogs !== undefined) delete node.refusedLogs;

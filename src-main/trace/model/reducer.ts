@@ -7,15 +7,20 @@ import { isVoter } from '../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import { isNode } from './events.ts';
 import type { EventKind, TraceEvent } from './events.ts';
-import { reduceHold, reduceRelease } from './held-messages.ts';
-import { reduceBallot } from './reduce-ballot.ts';
-import { reduceLog } from './reduce-log.ts';
-import { reduceConfiguration, reduceLease, reduceSnapshot, reduceTransfer } from './reduce-membership.ts';
-import { enterStatus, reduceProcess, reduceNodeStart, setNodeError } from './reduce-process.ts';
+import { applyMessageHoldEvent, applyMessageReleaseEvent } from './held-messages.ts';
+import { applyBallotEvent } from './reduce-ballot.ts';
+import { applyLogEvent } from './reduce-log.ts';
+import {
+  applyConfigurationEvent,
+  applyLeaseEvent,
+  applySnapshotEvent,
+  applyLeadershipTransferEvent,
+} from './reduce-membership.ts';
+import { setNodeStatus, applyProcessEvent, applyNodeStartEvent, setNodeError } from './reduce-process.ts';
 import type { ClusterState, NodeState } from './state.ts';
 
 /** The kinds of events that `reduce` processes. All others only advance the state's time. */
-export const STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const STATE_CHANGING_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'run-started',
   'process-spawned',
   'process-ready',
@@ -62,11 +67,11 @@ export const STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
  * events may have changed the state.
  */
 export function isStateChange(kind: EventKind): boolean {
-  return STATE_KINDS.has(kind) || kind === 'gap';
+  return STATE_CHANGING_EVENT_KINDS.has(kind) || kind === 'gap';
 }
 
 /** Returns the state before the first event, in which every node is absent. */
-export function initialState(nodes: readonly NodeId[]): ClusterState {
+export function createInitialClusterState(nodes: readonly NodeId[]): ClusterState {
   return {
     atNs: 0,
     nodes: nodes.map(absentNode),
@@ -94,7 +99,7 @@ export function upgradeStoredState(stored: ClusterState): ClusterState {
 }
 
 /** Applies `event` to `state` in place and returns the state. Unknown nodes are added to it. */
-export function reduce(state: ClusterState, event: TraceEvent): ClusterState {
+export function reduceClusterState(state: ClusterState, event: TraceEvent): ClusterState {
   if (event.atNs > state.atNs) state.atNs = event.atNs;
   switch (event.kind) {
     case 'run-started':
@@ -105,7 +110,7 @@ export function reduce(state: ClusterState, event: TraceEvent): ClusterState {
     case 'process-exited':
     case 'process-paused':
     case 'process-resumed':
-      if (isNode(event.node)) reduceProcess(nodeOrNew(state, event.node), event);
+      if (isNode(event.node)) applyProcessEvent(nodeOrNew(state, event.node), event);
       break;
     case 'invoke':
       state.operations.invoked++;
@@ -128,7 +133,7 @@ export function reduce(state: ClusterState, event: TraceEvent): ClusterState {
       state.faults = state.faults.filter((fault) => fault.id !== event.fault);
       break;
     default: {
-      if (isNode(event.source) && STATE_KINDS.has(event.kind))
+      if (isNode(event.source) && STATE_CHANGING_EVENT_KINDS.has(event.kind))
         reduceNode(nodeOrNew(state, event.source), event);
     }
   }
@@ -207,10 +212,10 @@ function reduceOperator(state: ClusterState, event: Extract<TraceEvent, { kind: 
 function reduceNode(node: NodeState, event: TraceEvent): void {
   switch (event.kind) {
     case 'node-started':
-      reduceNodeStart(node, event);
+      applyNodeStartEvent(node, event);
       break;
     case 'node-stopped':
-      if (node.status === 'running' || node.status === 'starting') enterStatus(node, 'stopped', event.atNs);
+      if (node.status === 'running' || node.status === 'starting') setNodeStatus(node, 'stopped', event.atNs);
       break;
     case 'role':
       enterRole(node, event.to, event.term, event.atNs);
@@ -226,7 +231,7 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       node.votedFor = event.candidate;
       break;
     case 'ballot':
-      reduceBallot(node, event);
+      applyBallotEvent(node, event);
       break;
     case 'leader':
       node.leader = event.leader;
@@ -243,7 +248,7 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
     case 'restore':
     case 'compact':
     case 'persist-completed':
-      reduceLog(node, event);
+      applyLogEvent(node, event);
       break;
     case 'progress': {
       const { peer, match, next, state, inFlight } = event;
@@ -252,16 +257,16 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       break;
     }
     case 'configuration':
-      reduceConfiguration(node, event);
+      applyConfigurationEvent(node, event);
       break;
     case 'lease':
-      reduceLease(node, event);
+      applyLeaseEvent(node, event);
       break;
     case 'transfer':
-      reduceTransfer(node, event);
+      applyLeadershipTransferEvent(node, event);
       break;
     case 'snapshot':
-      reduceSnapshot(node, event);
+      applySnapshotEvent(node, event);
       break;
     case 'timer-armed':
       if (event.timer === 'election') node.electionDeadlineNs = event.deadlineNs;
@@ -270,10 +275,10 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       if (event.timer === 'election') node.electionDeadlineNs = null;
       break;
     case 'hold':
-      reduceHold(node, event);
+      applyMessageHoldEvent(node, event);
       break;
     case 'release':
-      reduceRelease(node, event);
+      applyMessageReleaseEvent(node, event);
       break;
     case 'refuse':
       setNodeError(node, event.reason, event.logs);

@@ -3,7 +3,7 @@
  * No other code reads these texts. The patterns describe stored files, so they must not change when the
  * current texts are reworded.
  */
-import type { ReasonFacts } from '../../consensus/reasons.ts';
+import type { MachineReadableReason } from '../../consensus/reasons.ts';
 import type { EventKind, EventPayload } from './events.ts';
 
 const ELECTION_TIMEOUT = /^election timeout \d+ ms$/;
@@ -13,15 +13,19 @@ const OWN_VALUE = /^its own: nobody of [\w, ]+ has accepted any$/;
 const CAS_MISMATCH = /^(?=.* holds ).*(?:nothing|"), not (?:nothing|")/s;
 const BALLOT_NUMBER = /\b(ballot|below|this is) (\d{3,})\b(?!\.n\d)/g;
 
-/** The kinds of events for which {@link releasedReasonFacts} can return a code. */
-export const CODED_KINDS: readonly EventKind[] = ['role', 'refuse', 'answer', 'ballot'];
+/** The kinds of events for which {@link parseLegacyReason} can return a code. */
+export const EVENT_KINDS_WITH_REASON_CODES: readonly EventKind[] = ['role', 'refuse', 'answer', 'ballot'];
 
 /**
  * Returns the reason code for a reason text from an old trace, or undefined if the text matches none.
  *
  * @param source The node that recorded the event.
  */
-export function releasedReasonFacts(kind: string, source: string, reason: string): ReasonFacts | undefined {
+export function parseLegacyReason(
+  kind: string,
+  source: string,
+  reason: string,
+): MachineReadableReason | undefined {
   switch (kind) {
     case 'role':
       return ELECTION_TIMEOUT.test(reason) ? { reasonCode: 'election-timeout' } : undefined;
@@ -38,7 +42,7 @@ export function releasedReasonFacts(kind: string, source: string, reason: string
   }
 }
 
-function logBehind(reason: string): ReasonFacts | undefined {
+function logBehind(reason: string): MachineReadableReason | undefined {
   const found = LOG_BEHIND.exec(reason);
   if (found === null) return undefined;
   const [, index = 0, term = 0, ownIndex = 0, ownTerm = 0] = found.map(Number);
@@ -49,7 +53,7 @@ function logBehind(reason: string): ReasonFacts | undefined {
 /** Adds the reason code to a stored event that has only the text. Returns the same object if there is nothing to add. */
 export function withReasonCode(payload: EventPayload, source: string): EventPayload {
   if (!('reason' in payload) || typeof payload.reason !== 'string' || 'reasonCode' in payload) return payload;
-  const facts = releasedReasonFacts(payload.kind, source, payload.reason);
+  const facts = parseLegacyReason(payload.kind, source, payload.reason);
   return facts === undefined ? payload : ({ ...payload, ...facts } as EventPayload);
 }
 
@@ -57,12 +61,12 @@ export function withReasonCode(payload: EventPayload, source: string): EventPayl
  * True if the error has the form `k holds "1", not "2"`, which early history exports used for a failed
  * compare-and-set.
  */
-export function isReleasedCasMismatch(error: string): boolean {
+export function isLegacyCasMismatch(error: string): boolean {
   return CAS_MISMATCH.test(error);
 }
 
 /** Converts a stored reason text to Paxos terms. Such texts contain encoded ballots (502 for `5.n2`). */
-export function releasedReasonForPaxos(reason: string, ballotText: (ballot: number) => string): string {
+export function translateLegacyReasonToPaxos(reason: string, ballotText: (ballot: number) => string): string {
   return reason
     .replace(BALLOT_NUMBER, (_, before: string, ballot: string) => `${before} ${ballotText(Number(ballot))}`)
     .replace('applied index', 'applied prefix');

@@ -13,7 +13,7 @@ export interface EventDetail {
 }
 
 /** The outcome of one copy of a message. */
-export type MessageFate = 'delivered' | 'arrived' | 'dropped' | 'lost' | 'under-way';
+export type MessageDeliveryOutcome = 'delivered' | 'arrived' | 'dropped' | 'lost' | 'under-way';
 
 export interface MessageRow {
   id: MessageId;
@@ -24,7 +24,7 @@ export interface MessageRow {
   sentNs: Nanoseconds;
   arrivedNs: Nanoseconds | null;
   deliveredNs: Nanoseconds | null;
-  fate: MessageFate;
+  fate: MessageDeliveryOutcome;
   reason: string | null;
   bytes: number;
   /** The number of log entries in the message. */

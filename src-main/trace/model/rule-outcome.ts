@@ -2,11 +2,11 @@
  * The outcome of checking a rule, as shown to users. Unlike the verdict in JSON output, it distinguishes a
  * rule that held from one that the run never exercised.
  */
-import type { LiveRule } from './live-snapshot.ts';
+import type { LiveRuleStatus } from './live-snapshot.ts';
 
-export type RuleOutcome = LiveRule['verdict'] | 'not exercised';
+export type RuleOutcome = LiveRuleStatus['verdict'] | 'not exercised';
 
-type RuleStatus = Pick<LiveRule, 'verdict' | 'checked'>;
+type RuleStatus = Pick<LiveRuleStatus, 'verdict' | 'checked'>;
 
 /**
  * Returns a rule's outcome. A rule is "not exercised" if the trace has the evidence that it needs, but the

@@ -9,9 +9,9 @@ import type { EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
  * Which events an outline includes. `elections` covers roles, terms, votes, membership and faults;
  * `everything` adds log events.
  */
-export type OutlineScope = 'elections' | 'everything';
+export type RunComparisonScope = 'elections' | 'everything';
 
-export interface OutlineStep {
+export interface ComparedEvent {
   id: EventId;
   atNs: Nanoseconds;
   /** The key by which events are compared between runs. Equivalent events have equal keys. */
@@ -45,12 +45,12 @@ const LOG_KINDS = [
 ] as const satisfies readonly EventKind[];
 
 /** Returns the kinds of events that are compared between two runs. */
-export function outlineEventKinds(scope: OutlineScope): readonly EventKind[] {
+export function listComparedEventKinds(scope: RunComparisonScope): readonly EventKind[] {
   return scope === 'elections' ? ELECTION_KINDS : [...ELECTION_KINDS, ...LOG_KINDS];
 }
 
 /** Returns the key by which an event is compared between two runs, or undefined if the event is ignored. */
-export function outlineKey(event: TraceEvent, scope: OutlineScope): string | undefined {
+export function getEventComparisonKey(event: TraceEvent, scope: RunComparisonScope): string | undefined {
   return electionKey(event) ?? (scope === 'everything' ? logKey(event) : undefined);
 }
 
@@ -120,7 +120,7 @@ function canonicalJson(value: unknown): string {
  * Hashes a sequence of keys into 16 hex digits. Different sequences collide with a probability of about 1 in
  * 2^64.
  */
-export class OutlineDigest {
+export class EventSequenceDigest {
   #low = 0x811c9dc5;
   #high = 0x9e3779b9;
 

@@ -2,13 +2,13 @@
  * The state of a cluster at one point in time, as computed by the reducer. It is plain JSON, so it can be
  * stored in a trace directly, as a keyframe.
  */
-import type { ComparedLogs } from '../../consensus/reasons.ts';
+import type { VoteLogComparison } from '../../consensus/reasons.ts';
 import type {
   ChainHash,
   Configuration,
   LogIndex,
   NodeId,
-  ProgressState,
+  FollowerProgressState,
   Role,
   StorageId,
   Term,
@@ -18,7 +18,7 @@ import type { FaultId, MessageId, Nanoseconds } from './events.ts';
 export type NodeStatus = 'absent' | 'starting' | 'running' | 'paused' | 'killed' | 'stopped' | 'failed';
 
 /** A range of entries, `first..last`, that have the same term. */
-export interface LogRun {
+export interface LogTermRange {
   first: LogIndex;
   last: LogIndex;
   term: Term;
@@ -29,7 +29,7 @@ export interface LogRun {
 export interface FollowerProgress {
   match: LogIndex;
   next: LogIndex;
-  state: ProgressState;
+  state: FollowerProgressState;
   /** The number of in-flight messages that carry entries. */
   inFlight: number;
   /** The snapshot that is being sent to the follower, if any. */
@@ -101,7 +101,7 @@ export interface NodeState {
   /** The last index known to be on disk. */
   durableIndex: LogIndex;
   /** The entries in the log, excluding those up to `compacted`. */
-  log: LogRun[];
+  log: LogTermRange[];
   /** The last index that a snapshot has replaced, or 0 if nothing has been compacted. */
   compacted: LogIndex;
   /** The node's latest snapshot, whether it saved it or received it from the leader. */
@@ -131,7 +131,7 @@ export interface NodeState {
   /** The reason for the node's last failure or rejection. */
   error: string | null;
   /** Set while `error` is about a vote that this node denied because the candidate's log was behind. */
-  refusedLogs?: ComparedLogs;
+  refusedLogs?: VoteLogComparison;
   /** Set if the trace is external and does not record the applied index. */
   appliedUntold?: true;
   /**

@@ -17,7 +17,7 @@ import type { MessageRow, OperationRow } from './rows.ts';
  * An operation is `invoked` by its client, `requested` at a node, `read` (if it bypasses the log), `answered`
  * by a node, and `completed` at its client.
  */
-export type StoryStage =
+export type LifecycleStage =
   | 'created'
   | 'adopted'
   | 'appended'
@@ -37,10 +37,10 @@ export type StoryStage =
   | 'answered'
   | 'completed';
 
-export interface StoryStep {
+export interface LifecycleStep {
   /** The node, or `load` for a client. */
   where: SourceId;
-  stage: StoryStage;
+  stage: LifecycleStage;
   atNs: Nanoseconds;
   event: EventId;
   /**
@@ -61,13 +61,13 @@ export interface StoryStep {
 }
 
 /** An expected stage of an entry or operation that never happened, with the reason if the trace shows one. */
-export interface MissingStep {
+export interface MissingLifecycleStep {
   /** The node that did not reach the stage, or null if no node reached it. */
   node: NodeId | null;
   text: string;
 }
 
-export interface EntryStory {
+export interface EntryLifecycle {
   index: LogIndex;
   term: Term;
   /** The terms of other entries that any node ever held at this index. */
@@ -76,22 +76,22 @@ export interface EntryStory {
   command: string | null;
   operation: OperationId | null;
   /** The entry's stages, in time order. */
-  moments: StoryStep[];
+  moments: LifecycleStep[];
   /** The messages that carried the entry, in the order in which they were sent. */
   messages: MessageRow[];
   /** The replies in which followers acknowledged the entry. */
   replies: MessageRow[];
-  missing: MissingStep[];
+  missing: MissingLifecycleStep[];
 }
 
-export interface OperationStory {
+export interface OperationLifecycle {
   operation: OperationRow & { expected: string | null; attempts: number | null };
   /** The operation's stages, in time order. The stages of its entries are in `entries`. */
-  moments: StoryStep[];
+  moments: LifecycleStep[];
   /**
    * The log entries for this operation: none for most reads, and several if a retry reached a different
    * leader.
    */
-  entries: EntryStory[];
-  missing: MissingStep[];
+  entries: EntryLifecycle[];
+  missing: MissingLifecycleStep[];
 }

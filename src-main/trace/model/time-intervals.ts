@@ -36,6 +36,6 @@ export function findUncoveredIntervals(
 }
 
 /** Returns the total duration of the ranges. */
-export function totalDurationNs(intervals: readonly TimeInterval[]): Nanoseconds {
+export function getTotalDurationNs(intervals: readonly TimeInterval[]): Nanoseconds {
   return intervals.reduce((all, { fromNs, toNs }) => all + toNs - fromNs, 0);
 }

@@ -57,7 +57,7 @@ export interface OperationBucket {
   maxMs: number | null;
 }
 
-export interface DensityBucket {
+export interface EventDensityBucket {
   fromNs: Nanoseconds;
   events: number;
   messages: number;
@@ -65,7 +65,7 @@ export interface DensityBucket {
 }
 
 /** The kinds of event markers in a node's row of the timeline. Roles and messages are drawn separately. */
-export type LaneMarkKind =
+export type TimelineMarkerKind =
   | 'configuration-adopted'
   | 'configuration-committed'
   | 'configuration-rolled-back'
@@ -76,9 +76,9 @@ export type LaneMarkKind =
   | 'transfer-ended'
   | 'lease-lost';
 
-export interface LaneMark {
+export interface TimelineMarker {
   node: NodeId;
-  kind: LaneMarkKind;
+  kind: TimelineMarkerKind;
   /** The time of the first event, if the marker represents several. */
   atNs: Nanoseconds;
   id: EventId;

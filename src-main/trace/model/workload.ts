@@ -1,6 +1,6 @@
 /** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
-import { errorWithLimits } from './limit-errors.ts';
+import { createRangeErrorOptions } from './limit-errors.ts';
 
 // This must run before any schema is created. Zod's probe for `eval` would violate the content security
 // policy of the UI, which also imports this module.
@@ -14,7 +14,7 @@ export const WORKLOAD_FIELDS = {
    * reply.
    */
   perSecond: z
-    .number(errorWithLimits('a number of operations per second'))
+    .number(createRangeErrorOptions('a number of operations per second'))
     .min(0.1, 'the rate must be at least 0.1 operations per second')
     .max(100_000),
   keys: z.number().int().min(1).max(1_000_000),

@@ -4,7 +4,7 @@
  */
 import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { damagedTraceError } from './check-trace-file.ts';
+import { createDamagedTraceError } from './check-trace-file.ts';
 
 /**
  * The maximum size of a column value. The largest legitimate values are the stored states of large clusters
@@ -37,7 +37,7 @@ export function checkExternalTrace(database: SqliteDatabase, file: string): void
     const flaw =
       ignoreReadErrors(() => findExcessRows(database, table, bytes)) ??
       ignoreReadErrors(() => findOversizedValue(database, table));
-    if (flaw !== undefined) throw damagedTraceError(file, flaw);
+    if (flaw !== undefined) throw createDamagedTraceError(file, flaw);
   }
 }
 
@@ -92,7 +92,7 @@ export function findOversizedValue(
   const row = database
     .prepare(
       `SELECT ${columns.map((column) => `octet_length("${column}") AS "${column}"`).join(', ')}
-      FROM "${name}" NOT INDEXED WHERE (${columns.map(tooLongCondition).join(' OR ')}) ${where} LIMIT 1`,
+      FROM "${name}" NOT INDEXED WHERE (${columns.map(buildOversizedValueCondition).join(' OR ')}) ${where} LIMIT 1`,
     )
     .get() as Record<string, number | null> | undefined;
   for (const [column, length] of Object.entries(row ?? {})) {
@@ -103,7 +103,7 @@ export function findOversizedValue(
 }
 
 /** Returns an SQL condition that is true if the column's value is too large. */
-export function tooLongCondition(column: string): string {
+export function buildOversizedValueCondition(column: string): string {
   return `octet_length("${column}") > ${VALUE_BYTES_MAX}`;
 }
 
@@ -115,7 +115,7 @@ function checkRun(database: SqliteDatabase, file: string): void {
     .get() as Record<string, number | null>;
   for (const [column, length] of Object.entries(lengths)) {
     if ((length ?? 0) > RUN_VALUE_BYTES_MAX)
-      throw damagedTraceError(
+      throw createDamagedTraceError(
         file,
         `the value in run.${column} is too large (${Math.round((length ?? 0) / 2 ** 20)} MiB)`,
       );
@@ -124,14 +124,14 @@ function checkRun(database: SqliteDatabase, file: string): void {
   for (const column of ['title', 'protocol', 'profile', 'started_at']) {
     const value = run[column];
     if (typeof value !== 'string' || value.length > 1_000)
-      throw damagedTraceError(file, `run.${column} is not a valid string`);
+      throw createDamagedTraceError(file, `run.${column} is not a valid string`);
   }
   if (Number.isNaN(Date.parse(String(run['started_at']))))
-    throw damagedTraceError(file, 'run.started_at is not a valid time');
+    throw createDamagedTraceError(file, 'run.started_at is not a valid time');
   for (const column of ['seed', 'duration_ns', 'events', 'messages', 'operations', 'gaps']) {
     const value = run[column];
     if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
-      throw damagedTraceError(file, `run.${column} is not a non-negative integer`);
+      throw createDamagedTraceError(file, `run.${column} is not a non-negative integer`);
   }
   checkJson(file, run);
 }
@@ -140,14 +140,14 @@ function checkJson(file: string, run: Record<string, unknown>): void {
   for (const column of ['options', 'versions', 'machine']) {
     const value = parsed(run[column]);
     if (typeof value !== 'object' || value === null || Array.isArray(value) || depthOf(value) > 8)
-      throw damagedTraceError(file, `run.${column} is not a valid JSON object`);
+      throw createDamagedTraceError(file, `run.${column} is not a valid JSON object`);
   }
   const nodes = parsed(run['nodes']);
   const areNodes =
     Array.isArray(nodes) &&
     nodes.length <= 1_000 &&
     nodes.every((node) => typeof node === 'string' && node.length <= 64);
-  if (!areNodes) throw damagedTraceError(file, 'run.nodes is not a list of nodes');
+  if (!areNodes) throw createDamagedTraceError(file, 'run.nodes is not a list of nodes');
 }
 
 /** Returns the nesting depth of a value, up to a maximum of ten. */

@@ -1,8 +1,8 @@
 /** Checks that an open SQLite file has exactly the schema of a trace. */
-import { schemaForVersion } from '../migrate/migrate.ts';
+import { getSchemaForVersion } from '../migrate/migrate.ts';
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { CHOOSE_TRACE_HINT, damagedTraceError } from './check-trace-file.ts';
+import { CHOOSE_TRACE_HINT, createDamagedTraceError } from './check-trace-file.ts';
 import { TraceOpenError } from './trace-open-error.ts';
 
 const RUN_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
@@ -31,15 +31,15 @@ export function checkTraceSchema(database: SqliteDatabase, file: string): void {
       `${file} was recorded by a later version of Quorum Lab (trace version ${version}; this one reads up to ${SCHEMA_VERSION}). Update Quorum Lab to open it.`,
     );
   }
-  const schema = schemaForVersion(version);
+  const schema = getSchemaForVersion(version);
   if (schema === undefined || !matchesSchema(schema, database))
-    throw damagedTraceError(file, 'its tables do not match the trace schema');
+    throw createDamagedTraceError(file, 'its tables do not match the trace schema');
   const runs = database.prepare('SELECT count(*) FROM (SELECT 1 FROM run LIMIT 2)').pluck().get();
-  if (runs !== 1) throw damagedTraceError(file, 'it does not describe exactly one run');
+  if (runs !== 1) throw createDamagedTraceError(file, 'it does not describe exactly one run');
   // The run id is used in folder names and links, so it must be validated.
   const runId: unknown = database.prepare('SELECT substr(run_id, 1, 40) FROM run').pluck().get();
   if (typeof runId !== 'string' || !RUN_ID.test(runId))
-    throw damagedTraceError(file, 'its run id is invalid');
+    throw createDamagedTraceError(file, 'its run id is invalid');
 }
 
 /**

@@ -90,13 +90,13 @@ export function fileNeedsMigration(file: string): boolean {
   }
 }
 
-export function damagedTraceError(file: string, what: string): TraceOpenError {
+export function createDamagedTraceError(file: string, what: string): TraceOpenError {
   return new TraceOpenError(
     `${file} is damaged: ${shortened(what)}. Copy it again from its source, or record the run again.`,
   );
 }
 
-export function olderRecorderError(file: string): TraceOpenError {
+export function createOlderRecorderError(file: string): TraceOpenError {
   return new TraceOpenError(
     `${file} is being recorded by an earlier version of Quorum Lab. Open it after the run has ended.`,
   );
@@ -123,7 +123,8 @@ export function toTraceOpenError(error: unknown, file: string): TraceOpenError {
       `${file} is locked by another program. Close that program and open the trace again.`,
     );
   }
-  if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') return damagedTraceError(file, message);
+  if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB')
+    return createDamagedTraceError(file, message);
   return new TraceOpenError(
     `Cannot open ${file}: ${shortened(message)}. Copy it to one of your own folders and open it there.`,
   );

@@ -6,7 +6,7 @@ import { chmodSync, constants, copyFileSync, existsSync, statSync } from 'node:f
 import { basename, join } from 'node:path';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
 import { needsMigration, migrateTraceFile } from '../migrate/migrate-file.ts';
-import { migrate } from '../migrate/migrate.ts';
+import { migrateTraceDatabase } from '../migrate/migrate.ts';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
 import { readCoverageTable } from '../coverage-rows.ts';
 import type { Coverage } from '../model/coverage.ts';
@@ -14,7 +14,7 @@ import { readRunProtocol } from '../run-row.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { checkExternalTrace } from './check-external-trace.ts';
-import { checkTraceHeader, olderRecorderError, toTraceOpenError } from './check-trace-file.ts';
+import { checkTraceHeader, createOlderRecorderError, toTraceOpenError } from './check-trace-file.ts';
 import { checkTraceSchema } from './check-schema.ts';
 
 export interface ConnectionOptions {
@@ -108,19 +108,19 @@ function openMigrated(file: string, foreign: boolean): Opened {
   try {
     checkTraceSchema(opened.database, file);
     if (foreign) checkExternalTrace(opened.database, file);
-    else if (isBeingRecorded(opened.database)) throw olderRecorderError(file);
+    else if (isBeingRecorded(opened.database)) throw createOlderRecorderError(file);
   } finally {
     opened.database.close();
     opened.temporary?.remove();
   }
-  if (foreign) return openCopy(file, migrate);
+  if (foreign) return openCopy(file, migrateTraceDatabase);
   try {
     migrateTraceFile(file);
     return openOrCopy(file);
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     if (!/^SQLITE_(CANTOPEN|READONLY|PERM|IOERR|BUSY|FULL)/.test(code)) throw error;
-    return openCopy(file, migrate);
+    return openCopy(file, migrateTraceDatabase);
   }
 }
 

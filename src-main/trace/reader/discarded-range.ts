@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /** Returns the end of the latest discarded time range, or 0 if nothing was discarded. */
-export function discardedUntilNs(database: SqliteDatabase): Nanoseconds {
+export function getDiscardedRangeEndNs(database: SqliteDatabase): Nanoseconds {
   const newest = database.prepare(
     `SELECT body ->> '$.toNs' FROM event WHERE kind = 'forgotten' ORDER BY at_ns DESC LIMIT 1`,
   );

@@ -1,8 +1,8 @@
 /** The entry point of the reader process, which runs queries on one trace. It may be killed at any time. */
-import { connectToLab } from '../../runtime/forked.ts';
+import { connectToSupervisor } from '../../runtime/forked.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { QueryName, QueryParams } from '../model/queries.ts';
-import type { FromReader, ToReader } from '../trace-messages.ts';
+import type { MessageFromReader, MessageToReader } from '../trace-messages.ts';
 import { openTrace } from './open.ts';
 import type { OpenTrace } from './open.ts';
 import { queryHandlers } from './queries/index.ts';
@@ -14,7 +14,7 @@ import { verifyTrace } from './verify.ts';
  */
 const IDLE_MS = 1;
 
-const { say, leave } = connectToLab<FromReader>();
+const { say, leave } = connectToSupervisor<MessageFromReader>();
 let trace: OpenTrace | undefined;
 let idle: NodeJS.Timeout | undefined;
 
@@ -27,7 +27,10 @@ function collectGarbage(): void {
   void globalThis.gc?.({ type: 'minor' });
 }
 
-function answer(trace: OpenTrace | undefined, message: Extract<ToReader, { kind: 'query' }>): FromReader {
+function answer(
+  trace: OpenTrace | undefined,
+  message: Extract<MessageToReader, { kind: 'query' }>,
+): MessageFromReader {
   const { id, query, params } = message;
   try {
     if (trace === undefined) throw new Error('the reader has no trace open');
@@ -39,7 +42,7 @@ function answer(trace: OpenTrace | undefined, message: Extract<ToReader, { kind:
   }
 }
 
-process.on('message', (message: ToReader) => {
+process.on('message', (message: MessageToReader) => {
   if (message.kind === 'start') {
     try {
       trace = openTrace(message.traceFile, { foreign: message.foreign ?? false });

@@ -4,7 +4,7 @@ import type { QueryResult, QueryName, QueryParams } from '../model/queries.ts';
 import { TraceConnection } from './connection.ts';
 import { queryHandlers } from './queries/index.ts';
 import { validateQueryResult } from './validate-result.ts';
-import { damagedTraceError, toTraceOpenError } from './check-trace-file.ts';
+import { createDamagedTraceError, toTraceOpenError } from './check-trace-file.ts';
 import { readTraceStatus } from './status.ts';
 
 /** How long an idle connection to a truncated trace stays open. */
@@ -58,9 +58,12 @@ class TraceReader implements OpenTrace {
         throw toTraceOpenError(error, this.file);
       // Malformed data causes these errors deep inside a query, where the message would not help the user.
       if (error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)
-        throw Object.assign(damagedTraceError(this.file, `the data for the query "${name}" is malformed`), {
-          cause: error,
-        });
+        throw Object.assign(
+          createDamagedTraceError(this.file, `the data for the query "${name}" is malformed`),
+          {
+            cause: error,
+          },
+        );
       const why = getErrorMessage(error).replace(/\.$/, '');
       throw new Error(`The query "${name}" failed on ${this.file}: ${why}.`, { cause: error });
     } finally {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
-import { STATE_KINDS, upgradeStoredState } from '../model/reducer.ts';
+import { STATE_CHANGING_EVENT_KINDS, upgradeStoredState } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
@@ -56,7 +56,7 @@ function parsed(text: string): unknown {
   }
 }
 
-const STATE_KIND_LIST = [...STATE_KINDS].map((kind) => `'${kind}'`).join(', ');
+const STATE_KIND_LIST = [...STATE_CHANGING_EVENT_KINDS].map((kind) => `'${kind}'`).join(', ');
 
 /**
  * Yields the state-changing events in order, from just past the given position (`after`) up to and including
@@ -121,7 +121,7 @@ export function readElections(database: SqliteDatabase, limit: number): Election
 }
 
 /** Reads up to `limit` leaderless periods, in order. */
-export function readLeaderless(database: SqliteDatabase, limit: number): LeaderlessRow[] {
+export function readLeaderlessPeriods(database: SqliteDatabase, limit: number): LeaderlessRow[] {
   return database
     .prepare(
       `SELECT leader, from_ns AS fromNs, to_ns AS toNs, ended_by AS endedBy, election

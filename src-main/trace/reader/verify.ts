@@ -1,9 +1,9 @@
 /** Verifies a whole trace: its SQLite pages and the shape of its rows. */
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import type { VerifiedPart } from '../trace-messages.ts';
+import type { VerificationScope } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { TraceConnection } from './connection.ts';
-import { tooLongCondition, findOversizedValue, listTables } from './check-external-trace.ts';
+import { buildOversizedValueCondition, findOversizedValue, listTables } from './check-external-trace.ts';
 
 const PROBLEMS_MAX = 8;
 /** Each large table's share of the progress bar. The other tables take almost no time. */
@@ -46,7 +46,11 @@ const NUMBERS: Readonly<Record<string, readonly string[]>> = {
  * Returns the problems found, as sentence fragments with the most serious first. The list is empty if the
  * trace is valid. `onProgress` receives the progress of the row check, from 0 to 1.
  */
-export function verifyTrace(file: string, part: VerifiedPart, onProgress: (done: number) => void): string[] {
+export function verifyTrace(
+  file: string,
+  part: VerificationScope,
+  onProgress: (done: number) => void,
+): string[] {
   let connection: TraceConnection | undefined;
   try {
     connection = new TraceConnection(file, { foreign: true, anyVersion: true });
@@ -114,7 +118,7 @@ function isSuspicious(
   where: string,
 ): boolean {
   const bounded = NUMBERS[name] ?? [];
-  const flaws = columns.filter((column) => !bounded.includes(column)).map(tooLongCondition);
+  const flaws = columns.filter((column) => !bounded.includes(column)).map(buildOversizedValueCondition);
   const query = `SELECT 1 FROM "${name}" NOT INDEXED WHERE (${[form ?? 'FALSE', ...flaws].join(' OR ')}) ${where} LIMIT 1`;
   return database.prepare(query).get() !== undefined;
 }

@@ -1,14 +1,14 @@
 /** Counts events per time slot, so that a zoomed-out timeline does not have to read them individually. */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { describeEvent } from '../model/describe.ts';
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import { latencyBucketIndex } from '../model/latency.ts';
-import { getLaneMark } from '../model/lane-marks.ts';
+import { getLatencyBucketIndex } from '../model/latency.ts';
+import { getTimelineMarkerKind } from '../model/lane-marks.ts';
 import { readRunProtocol } from '../run-row.ts';
-import { COARSE_SLOTS_NS, DENSITY_SLOTS_NS } from '../schema.ts';
+import { COARSE_SLOT_WIDTHS_NS, DENSITY_SLOT_WIDTHS_NS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { MarkTableWriter } from './marks.ts';
+import { TimelineMarkerWriter } from './marks.ts';
 import { TimeSlotAggregator } from './time-slot-aggregator.ts';
 
 interface Counts {
@@ -31,7 +31,7 @@ interface OperationCounts {
  * Maps each link (`n1>n2`) to its message counts by rank (elections, entries, heartbeats), followed by the
  * number never delivered.
  */
-export type LinkCounts = Record<string, [number, number, number, number]>;
+export type LinkMessageCounts = Record<string, [number, number, number, number]>;
 
 /** Each node's last appended index and its commit index. */
 interface LogProgress {
@@ -39,12 +39,12 @@ interface LogProgress {
   committed: Record<NodeId, LogIndex>;
 }
 
-export class DensityWriter {
+export class EventDensityWriter {
   readonly #counts: TimeSlotAggregator<Counts>;
   readonly #operations: TimeSlotAggregator<OperationCounts>;
   readonly #logs: TimeSlotAggregator<LogProgress>;
-  readonly #links: TimeSlotAggregator<LinkCounts>;
-  readonly #marks: MarkTableWriter;
+  readonly #links: TimeSlotAggregator<LinkMessageCounts>;
+  readonly #marks: TimelineMarkerWriter;
   /** The protocol whose vocabulary is used to describe timeline markers. */
   readonly #protocol: string;
 
@@ -53,7 +53,7 @@ export class DensityWriter {
     this.#operations = operationSlots(database);
     this.#logs = logSlots(database);
     this.#links = linkSlots(database);
-    this.#marks = new MarkTableWriter(database);
+    this.#marks = new TimelineMarkerWriter(database);
     this.#protocol = readRunProtocol(database);
   }
 
@@ -75,9 +75,9 @@ export class DensityWriter {
 
   /** Records a timeline marker for the event, if its kind has one. */
   mark(event: TraceEvent): void {
-    const kind = getLaneMark(event);
+    const kind = getTimelineMarkerKind(event);
     if (kind !== undefined)
-      this.#marks.add(kind, event, eventId(event), describeEvent(event, this.#protocol));
+      this.#marks.add(kind, event, formatEventId(event), describeEvent(event, this.#protocol));
   }
 
   invoked(atNs: Nanoseconds): void {
@@ -91,7 +91,7 @@ export class DensityWriter {
     else {
       counts.acknowledged++;
       if (tookNs > counts.maxNs) counts.maxNs = tookNs;
-      const at = latencyBucketIndex(tookNs);
+      const at = getLatencyBucketIndex(tookNs);
       counts.latencies[at] = (counts.latencies[at] ?? 0) + 1;
     }
   }
@@ -128,7 +128,7 @@ function countSlots(database: SqliteDatabase): TimeSlotAggregator<Counts> {
   return new TimeSlotAggregator<Counts>(database, {
     table: 'density',
     columns: ['events', 'messages', 'operations'],
-    widthsNs: DENSITY_SLOTS_NS,
+    widthsNs: DENSITY_SLOT_WIDTHS_NS,
     empty: () => ({ events: 0, messages: 0, operations: 0 }),
     add: (into, part) => {
       into.events += part.events;
@@ -147,7 +147,7 @@ function operationSlots(database: SqliteDatabase): TimeSlotAggregator<OperationC
   return new TimeSlotAggregator<OperationCounts>(database, {
     table: 'operation_density',
     columns: ['invoked', 'acknowledged', 'failed', 'unknown', 'max_ns', 'latencies'],
-    widthsNs: COARSE_SLOTS_NS,
+    widthsNs: COARSE_SLOT_WIDTHS_NS,
     empty: () => ({ invoked: 0, acknowledged: 0, failed: 0, unknown: 0, maxNs: 0, latencies: {} }),
     add: (into, part) => {
       into.invoked += part.invoked;
@@ -185,7 +185,7 @@ function logSlots(database: SqliteDatabase): TimeSlotAggregator<LogProgress> {
   return new TimeSlotAggregator<LogProgress>(database, {
     table: 'log_density',
     columns: ['appended', 'committed'],
-    widthsNs: DENSITY_SLOTS_NS,
+    widthsNs: DENSITY_SLOT_WIDTHS_NS,
     empty: () => ({ appended: {}, committed: {} }),
     add: (into, part) => {
       for (const node in part.appended) rise(into.appended, node, part.appended[node] ?? 0);
@@ -205,11 +205,11 @@ function rise(indexes: Record<NodeId, LogIndex>, node: NodeId, index: LogIndex):
   if (index > (indexes[node] ?? 0)) indexes[node] = index;
 }
 
-function linkSlots(database: SqliteDatabase): TimeSlotAggregator<LinkCounts> {
-  return new TimeSlotAggregator<LinkCounts>(database, {
+function linkSlots(database: SqliteDatabase): TimeSlotAggregator<LinkMessageCounts> {
+  return new TimeSlotAggregator<LinkMessageCounts>(database, {
     table: 'link_density',
     columns: ['links'],
-    widthsNs: COARSE_SLOTS_NS,
+    widthsNs: COARSE_SLOT_WIDTHS_NS,
     empty: () => ({}),
     add: (into, part) => {
       for (const link in part) {
@@ -218,7 +218,7 @@ function linkSlots(database: SqliteDatabase): TimeSlotAggregator<LinkCounts> {
       }
     },
     store: (links) => [sortedJson(links)],
-    load: (row) => JSON.parse(row[0] as string) as LinkCounts,
+    load: (row) => JSON.parse(row[0] as string) as LinkMessageCounts,
   });
 }
 

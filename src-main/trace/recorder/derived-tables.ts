@@ -2,20 +2,20 @@
  * Maintains the tables whose rows combine several events: messages, operations, log entries, faults and
  * counts per time slot.
  */
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { DensityWriter } from './density.ts';
+import { EventDensityWriter } from './density.ts';
 import { FaultTableWriter } from './fault-rows.ts';
 import { EntryTableWriter } from './log-entries.ts';
-import type { MessageCopy } from './message-copy.ts';
+import type { TrackedMessage } from './message-copy.ts';
 import { MessageTableWriter } from './messages.ts';
 import { OperationTableWriter } from './operations.ts';
 
 export class DerivedTables {
   readonly messages: MessageTableWriter;
   readonly operations: OperationTableWriter;
-  readonly #density: DensityWriter;
+  readonly #density: EventDensityWriter;
   readonly #entries: EntryTableWriter;
   readonly #faults: FaultTableWriter;
 
@@ -25,7 +25,7 @@ export class DerivedTables {
    * @param counted The number of messages and operations already in the trace.
    */
   constructor(database: SqliteDatabase, counted: { messages: number; operations: number }) {
-    this.#density = new DensityWriter(database);
+    this.#density = new EventDensityWriter(database);
     this.messages = new MessageTableWriter(database, this.#density);
     this.messages.sent = counted.messages;
     this.operations = new OperationTableWriter(database, this.#density);
@@ -35,11 +35,11 @@ export class DerivedTables {
   }
 
   /** Processes an event. For a `send` event, returns the message's row. */
-  feed(event: TraceEvent): MessageCopy | undefined {
+  feed(event: TraceEvent): TrackedMessage | undefined {
     this.#density.count(event.kind, event.atNs);
     switch (event.kind) {
       case 'send':
-        return this.messages.send(eventId(event), event);
+        return this.messages.send(formatEventId(event), event);
       case 'arrive':
       case 'deliver':
         this.messages.receipt(event);

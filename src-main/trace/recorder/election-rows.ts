@@ -1,13 +1,13 @@
 /** Maintains the `election` and `leaderless` tables from the election detector's results. */
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
-import { ELECTION_KINDS, ElectionDetector } from '../model/elections.ts';
-import { STEADY_STATE_KINDS } from '../model/leaderless.ts';
+import { ELECTION_EVENT_KINDS, ElectionDetector } from '../model/elections.ts';
+import { STEADY_STATE_EVENT_KINDS } from '../model/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections.ts';
-import type { Quorums } from '../model/quorums.ts';
+import type { QuorumSizes } from '../model/quorums.ts';
 import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
-import { readElections, readEventsOfKinds, readLeaderless } from '../reader/rows.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
+import { readElections, readEventsOfKinds, readLeaderlessPeriods } from '../reader/rows.ts';
 import { readRunQuorums } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
@@ -20,7 +20,7 @@ const COLUMNS =
 const CHANGING_ROWS = 8;
 
 export class ElectionTableWriter {
-  readonly #quorums: Quorums;
+  readonly #quorums: QuorumSizes;
   #detector: ElectionDetector;
   #last: TraceEvent | undefined;
   /** The time of the earliest event that arrived out of order. */
@@ -64,11 +64,11 @@ export class ElectionTableWriter {
   }
 
   feed(event: TraceEvent): void {
-    if (!ELECTION_KINDS.has(event.kind)) return;
+    if (!ELECTION_EVENT_KINDS.has(event.kind)) return;
     if (this.#last !== undefined && compareEvents(event, this.#last) < 0)
       this.#lateNs = Math.min(this.#lateNs, event.atNs);
     else this.#last = event;
-    if (!STEADY_STATE_KINDS.has(event.kind)) this.#turnNs = Math.max(this.#turnNs, event.atNs);
+    if (!STEADY_STATE_EVENT_KINDS.has(event.kind)) this.#turnNs = Math.max(this.#turnNs, event.atNs);
     this.#detector.feed(event);
   }
 
@@ -82,7 +82,7 @@ export class ElectionTableWriter {
 
   /** Writes the final rows before the trace is closed, recomputing them if any event arrived out of order. */
   finish(): void {
-    const repaired = repairOlderEvents(this.#database, ELECTION_KINDS);
+    const repaired = repairOlderEvents(this.#database, ELECTION_EVENT_KINDS);
     if (repaired !== undefined) this.#recompute(repaired);
     else if (this.#lateNs < Infinity) this.#detecting.run();
     this.#writeRows(this.#detector.elections(), 0);
@@ -99,12 +99,12 @@ export class ElectionTableWriter {
 
   /** Reads the stored rows for discarded time ranges, which cannot be recomputed from events. */
   #readStoredRows(): StoredElectionRows {
-    const beforeNs = discardedUntilNs(this.#database);
+    const beforeNs = getDiscardedRangeEndNs(this.#database);
     if (beforeNs === 0) return { elections: [], leaderless: [], beforeNs };
     const elections = readElections(this.#database, Number.MAX_SAFE_INTEGER);
     return {
       elections: elections.filter(({ electedNs }) => electedNs < beforeNs),
-      leaderless: readLeaderless(this.#database, Number.MAX_SAFE_INTEGER),
+      leaderless: readLeaderlessPeriods(this.#database, Number.MAX_SAFE_INTEGER),
       beforeNs,
     };
   }
@@ -152,7 +152,7 @@ export class ElectionTableWriter {
     this.#detector.forget(beforeNs);
   }
 
-  #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_KINDS)): void {
+  #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_EVENT_KINDS)): void {
     this.#detector = new ElectionDetector(this.#readStoredRows(), this.#quorums);
     for (const event of events) {
       this.#detector.feed(event);

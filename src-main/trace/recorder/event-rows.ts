@@ -1,5 +1,5 @@
 /** Converts spooled events to rows of the `event` table. */
-import type { EventHead, EventId, EventPayload, TraceEvent } from '../model/events.ts';
+import type { EventHeader, EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import type { PayloadColumns } from './payload-facts.ts';
@@ -46,7 +46,7 @@ export class EventTableWriter {
    * @param recordedCause The cause that the event's source recorded.
    */
   insert(
-    { source, incarnation, seq, atNs, step }: Omit<EventHead, 'cause'>,
+    { source, incarnation, seq, atNs, step }: Omit<EventHeader, 'cause'>,
     recordedCause: EventId | null,
     { kind, term, cause }: PayloadColumns,
     json: string,

@@ -5,11 +5,11 @@
 import { workerData } from 'node:worker_threads';
 import { createDeferredIndexes, createTables, dropDeferredIndexes } from '../schema.ts';
 import { EventTableWriter } from './event-rows.ts';
-import { GapTracker, gapJson } from './gaps.ts';
+import { GapTracker, serializeGapEvent } from './gaps.ts';
 import type { GapEvent } from './gaps.ts';
 import { openForBuild } from './trace-builder.ts';
 import type { EventWriterTask } from './trace-builder.ts';
-import { columnsFromJson, columnsFromEvent } from './payload-facts.ts';
+import { extractColumnsFromJson, extractColumnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
 
 writeEvents(workerData as EventWriterTask);
@@ -34,7 +34,7 @@ function insertEvents(rows: EventTableWriter, spoolFolder: string, gapsSpooled: 
     for (const spooled of round.events) {
       const gap = gaps.before(spooled, round.events);
       if (gap !== undefined) insertGap(rows, gap);
-      rows.insert(spooled, spooled.cause, columnsFromJson(spooled.json), spooled.json);
+      rows.insert(spooled, spooled.cause, extractColumnsFromJson(spooled.json), spooled.json);
     }
     for (const progress of round.progress) gaps.passed(progress);
     caughtUp = round.caughtUp;
@@ -45,5 +45,5 @@ function insertEvents(rows: EventTableWriter, spoolFolder: string, gapsSpooled: 
 }
 
 function insertGap(rows: EventTableWriter, gap: GapEvent): void {
-  rows.insert(gap, null, columnsFromEvent(gap), gapJson(gap));
+  rows.insert(gap, null, extractColumnsFromEvent(gap), serializeGapEvent(gap));
 }

@@ -1,5 +1,5 @@
 /** Maintains the `fault` table. */
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import type { TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
@@ -34,6 +34,13 @@ export class FaultTableWriter {
       return;
     }
     const { fault, type, targets, parameters, atNs } = event;
-    this.#started.run(fault, type, JSON.stringify(targets), JSON.stringify(parameters), atNs, eventId(event));
+    this.#started.run(
+      fault,
+      type,
+      JSON.stringify(targets),
+      JSON.stringify(parameters),
+      atNs,
+      formatEventId(event),
+    );
   }
 }

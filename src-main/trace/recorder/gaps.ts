@@ -96,6 +96,6 @@ export class GapTracker {
 }
 
 /** Serializes a gap's payload for the `event` table. */
-export function gapJson({ kind, of, ofIncarnation, fromSeq, toSeq }: GapEvent): string {
+export function serializeGapEvent({ kind, of, ofIncarnation, fromSeq, toSeq }: GapEvent): string {
   return JSON.stringify({ kind, of, ofIncarnation, fromSeq, toSeq });
 }

@@ -4,9 +4,13 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
-import { STATE_KINDS, initialState, reduce } from '../model/reducer.ts';
+import {
+  STATE_CHANGING_EVENT_KINDS,
+  createInitialClusterState,
+  reduceClusterState,
+} from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { readKeyframe, readStateEvents } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
@@ -59,7 +63,7 @@ export class KeyframeWriter {
     this.#removeFrom = database.prepare(
       'DELETE FROM keyframe WHERE (at_ns, source, incarnation, seq) > (?, ?, ?, ?)',
     );
-    this.#state = initialState(this.#nodes);
+    this.#state = createInitialClusterState(this.#nodes);
     this.#last = START;
     this.#folding.run();
   }
@@ -72,14 +76,14 @@ export class KeyframeWriter {
 
   feed(event: TraceEvent): void {
     if (compareEvents(event, this.#last) < 0) {
-      if (STATE_KINDS.has(event.kind)) this.#late(event);
+      if (STATE_CHANGING_EVENT_KINDS.has(event.kind)) this.#late(event);
       return;
     }
     const { atNs, source, incarnation, seq } = event;
     this.#last = { atNs, source, incarnation, seq };
     this.#events++;
-    if (STATE_KINDS.has(event.kind)) {
-      reduce(this.#state, event);
+    if (STATE_CHANGING_EVENT_KINDS.has(event.kind)) {
+      reduceClusterState(this.#state, event);
       this.#stateEvents++;
     } else this.#state.atNs = atNs;
     if (this.#stateEvents < STATE_EVENTS_MAX && this.#events < EVENTS_MAX) return;
@@ -97,9 +101,9 @@ export class KeyframeWriter {
 
   #late(event: TraceEvent): void {
     const { atNs, source, incarnation, seq } = event;
-    reduce(this.#state, event);
+    reduceClusterState(this.#state, event);
     // Ignore the late event if the events needed to recompute the state have been discarded.
-    if (!this.#isMade && atNs < discardedUntilNs(this.#database)) return;
+    if (!this.#isMade && atNs < getDiscardedRangeEndNs(this.#database)) return;
     this.#removeFrom.run(atNs, source, incarnation, seq);
     this.#stale = true;
   }
@@ -108,7 +112,7 @@ export class KeyframeWriter {
   #fold(): void {
     this.#beforeReading();
     const keyframe = readKeyframe(this.#database, Number.MAX_SAFE_INTEGER);
-    this.#state = keyframe?.state ?? initialState(this.#nodes);
+    this.#state = keyframe?.state ?? createInitialClusterState(this.#nodes);
     this.#last = keyframe ?? START;
     this.#stateEvents = 0;
     this.#events = 0;
@@ -116,7 +120,7 @@ export class KeyframeWriter {
     for (const event of readStateEvents(this.#database, this.#last, Number.MAX_SAFE_INTEGER)) {
       const { atNs, source, incarnation, seq } = event;
       this.#last = { atNs, source, incarnation, seq };
-      reduce(this.#state, event);
+      reduceClusterState(this.#state, event);
       if (++this.#stateEvents < STATE_EVENTS_MAX) continue;
       keyframes.push([atNs, source, incarnation, seq, JSON.stringify(this.#state)]);
       this.#stateEvents = 0;

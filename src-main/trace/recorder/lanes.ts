@@ -2,7 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { isLeaderlessProtocol } from '../model/protocols.ts';
-import { initialState, reduce } from '../model/reducer.ts';
+import { createInitialClusterState, reduceClusterState } from '../model/reducer.ts';
 import type { ClusterState, NodeState } from '../model/state.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import { readRunProtocol } from '../run-row.ts';
@@ -35,7 +35,7 @@ interface Segment {
   lease: number;
 }
 
-export class LaneTableWriter {
+export class TimelineLaneWriter {
   readonly #database: SqliteDatabase;
   readonly #nodes: NodeId[];
   /**
@@ -61,7 +61,7 @@ export class LaneTableWriter {
     this.#write = database.prepare(
       'INSERT OR REPLACE INTO lane (node, from_ns, to_ns, status, role, term, lease) VALUES (?, ?, ?, ?, ?, ?, ?)',
     );
-    this.#state = initialState(this.#nodes);
+    this.#state = createInitialClusterState(this.#nodes);
     for (const event of readEventsOfKinds(database, LANE_KINDS)) this.#take(event);
     this.#forgetChanges();
   }
@@ -92,7 +92,7 @@ export class LaneTableWriter {
 
   #take(event: TraceEvent): void {
     this.#last = event;
-    reduce(this.#state, event);
+    reduceClusterState(this.#state, event);
     for (const node of this.#state.nodes) this.#follow(node, event.atNs);
   }
 
@@ -134,7 +134,7 @@ export class LaneTableWriter {
 
   #rebuild(): void {
     this.#database.exec('DELETE FROM lane');
-    this.#state = initialState(this.#nodes);
+    this.#state = createInitialClusterState(this.#nodes);
     this.#current.clear();
     this.#forgetChanges();
     for (const event of [...readEventsOfKinds(this.#database, LANE_KINDS)]) this.#take(event);

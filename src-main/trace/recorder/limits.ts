@@ -48,7 +48,7 @@ export class TraceLimitChecker {
   }
 
   #check(): string | undefined {
-    const bytes = traceBytes(this.#file);
+    const bytes = getTraceSizeBytes(this.#file);
     if (bytes >= this.#traceBytesMax)
       return `the trace has reached its size limit (${formatShortSize(this.#traceBytesMax)}); raise the limit or record a shorter run`;
     const free = this.#freeBytes(dirname(this.#file));
@@ -59,7 +59,7 @@ export class TraceLimitChecker {
 }
 
 /** Returns the size of the trace, including its write-ahead log. */
-export function traceBytes(file: string): number {
+export function getTraceSizeBytes(file: string): number {
   let bytes = 0;
   for (const name of [file, `${file}-wal`]) bytes += statSync(name, { throwIfNoEntry: false })?.size ?? 0;
   return bytes;

@@ -4,16 +4,16 @@
  */
 import { parseRecordedCommand } from '../model/parse-recorded-command.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
-import { eventId } from '../model/events.ts';
+import { formatEventId } from '../model/events.ts';
 import { describeEvent } from '../model/describe.ts';
 import { summarizeOperations } from '../model/latency.ts';
-import { NOTABLE_KINDS, isNotable } from '../model/notable.ts';
+import { NOTABLE_EVENT_KINDS, isNotable } from '../model/notable.ts';
 import type { LiveSnapshot } from '../model/live-snapshot.ts';
 import type { OperationBucket } from '../model/timeline-rows.ts';
 import type { EventDetail, MessageRow } from '../model/rows.ts';
-import { RANK_ELECTION } from './message-facts.ts';
-import { copyToMessageRow } from './message-copy.ts';
-import type { MessageCopy } from './message-copy.ts';
+import { MESSAGE_PRIORITY_ELECTION } from './message-facts.ts';
+import { convertToMessageRow } from './message-copy.ts';
+import type { TrackedMessage } from './message-copy.ts';
 import type { RecordingListener } from './recording.ts';
 
 const RATE_SLOT_NS = 100_000_000;
@@ -47,7 +47,7 @@ export class LiveView implements RecordingListener {
   readonly #protocol: string;
   /** The number of deliveries on each directed link, per 100 ms slot. */
   readonly #links = new Map<string, { from: string; to: string; slots: Map<number, number> }>();
-  #votes: MessageCopy[] = [];
+  #votes: TrackedMessage[] = [];
   #notable: EventDetail[] = [];
   #acknowledged = 0;
   /** Recent `wait` events, each with the number of operations acknowledged before it. */
@@ -81,16 +81,16 @@ export class LiveView implements RecordingListener {
         this.#fired(event.atNs, event.lateNs);
         return;
       case 'operator':
-        if (parseRecordedCommand(event.command)?.kind === 'wait') this.#waited(eventId(event));
+        if (parseRecordedCommand(event.command)?.kind === 'wait') this.#waited(formatEventId(event));
         this.#note(event);
         return;
       default:
-        if (NOTABLE_KINDS.has(event.kind)) this.#note(event);
+        if (NOTABLE_EVENT_KINDS.has(event.kind)) this.#note(event);
     }
   }
 
-  message(copy: MessageCopy): void {
-    if (copy.rank !== RANK_ELECTION) return;
+  message(copy: TrackedMessage): void {
+    if (copy.rank !== MESSAGE_PRIORITY_ELECTION) return;
     this.#votes.push(copy);
     if (this.#votes.length > 2 * VOTES_MAX) this.#votes = this.#votes.slice(-VOTES_MAX);
   }
@@ -113,7 +113,7 @@ export class LiveView implements RecordingListener {
     for (const { lateNs } of this.#lateness) latestNs = Math.max(latestNs ?? 0, lateNs);
     return {
       links: this.#rates(nowNs),
-      votes: this.#votes.map(copyToMessageRow).filter((row): row is MessageRow => row !== undefined),
+      votes: this.#votes.map(convertToMessageRow).filter((row): row is MessageRow => row !== undefined),
       notable: [...this.#notable],
       waits: this.#waits.map(({ event, acknowledged }) => ({
         event,
@@ -204,7 +204,7 @@ export class LiveView implements RecordingListener {
 
   #note(event: TraceEvent): void {
     if (!isNotable(event) || isEcho(event, this.#notable)) return;
-    this.#notable.push({ id: eventId(event), event, text: describeEvent(event, this.#protocol) });
+    this.#notable.push({ id: formatEventId(event), event, text: describeEvent(event, this.#protocol) });
     const ballots = event.kind === 'ballot' ? this.#notable.filter((one) => one.event.kind === 'ballot') : [];
     if (ballots.length > BALLOTS_MAX) this.#notable = this.#notable.filter((one) => one !== ballots[0]);
     if (this.#notable.length > NOTABLE_MAX) this.#notable.shift();

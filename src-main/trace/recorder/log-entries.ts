@@ -1,8 +1,8 @@
 /** Maintains the `entry` table: which entries were in each node's log, and for how long. */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import type { LogRun } from '../model/state.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
+import type { LogTermRange } from '../model/state.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
@@ -132,7 +132,7 @@ export class EntryTableWriter {
    * discarded.
    */
   finish(): void {
-    if (this.#stale && discardedUntilNs(this.#database) === 0) this.rewrite();
+    if (this.#stale && getDiscardedRangeEndNs(this.#database) === 0) this.rewrite();
   }
 
   /** Rebuilds all rows from the recorded events. */
@@ -197,7 +197,7 @@ export class EntryTableWriter {
   /** Overwrites the entries in the given range and leaves all others unchanged. */
   #write(
     node: NodeId,
-    { first, last, term, ballot }: Required<LogRun>,
+    { first, last, term, ballot }: Required<LogTermRange>,
     atNs: Nanoseconds,
     entries?: readonly { readonly data: string }[],
   ): void {

@@ -3,16 +3,21 @@
  * the run ends. If the supervisor dies, the trace is left open, and a later recorder can resume it.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
-import { connectToLab } from '../../runtime/forked.ts';
+import { connectToSupervisor } from '../../runtime/forked.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { Nanoseconds } from '../model/events.ts';
-import type { RecordedSnapshot } from '../model/live-snapshot.ts';
+import type { RecorderStatusSnapshot } from '../model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../model/rows.ts';
-import type { FromRecorder, RecorderRecover, RecorderStart, ToRecorder } from '../trace-messages.ts';
+import type {
+  MessageFromRecorder,
+  RecorderRecoverMessage,
+  RecorderStartMessage,
+  MessageToRecorder,
+} from '../trace-messages.ts';
 import { recoverFromSpools } from '../repair.ts';
-import { TraceLimitChecker, traceBytes } from './limits.ts';
+import { TraceLimitChecker, getTraceSizeBytes } from './limits.ts';
 import { LiveView } from './live-view.ts';
-import { nextPollDelayMs, UNWATCHED_POLLING, WATCHED_POLLING } from './polling.ts';
+import { getNextPollDelayMs, BACKGROUND_POLLING_POLICY, LIVE_VIEW_POLLING_POLICY } from './polling.ts';
 import { TraceRecording } from './recording.ts';
 import { StarvationDetector } from './starvation.ts';
 
@@ -24,10 +29,10 @@ const ELECTIONS_MAX = 20;
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 const CLOSING_REPORT_MS = 1_000;
 
-const { say, leave } = connectToLab<FromRecorder>();
+const { say, leave } = connectToSupervisor<MessageFromRecorder>();
 let recorder: Recorder | undefined;
 
-async function recover({ traceFile, spoolFolder, reason }: RecorderRecover): Promise<void> {
+async function recover({ traceFile, spoolFolder, reason }: RecorderRecoverMessage): Promise<void> {
   const folded = await recoverFromSpools(traceFile, spoolFolder, reason, (backlogBytes) =>
     say({ kind: 'closing', backlogBytes }),
   );
@@ -35,7 +40,7 @@ async function recover({ traceFile, spoolFolder, reason }: RecorderRecover): Pro
 }
 
 /** Edits a bookmark. A failure is reported to the caller and does not stop the recorder. */
-function bookmark({ id, change }: Extract<ToRecorder, { kind: 'bookmark' }>): FromRecorder {
+function bookmark({ id, change }: Extract<MessageToRecorder, { kind: 'bookmark' }>): MessageFromRecorder {
   try {
     if (recorder === undefined) throw new Error('Recording has not started yet. Try again in a moment.');
     recorder.bookmark(change);
@@ -58,14 +63,21 @@ class Recorder {
   readonly #limits: TraceLimitChecker;
   #hasReportedLimit = false;
   #timer: NodeJS.Timeout | undefined;
-  #pace = UNWATCHED_POLLING;
-  #waitMs = UNWATCHED_POLLING.busyMs;
+  #pace = BACKGROUND_POLLING_POLICY;
+  #waitMs = BACKGROUND_POLLING_POLICY.busyMs;
   #closing = false;
   #hz = 0;
   #snapshotMs = 0;
   #snapshotOut = false;
 
-  constructor({ traceFile, spoolFolder, header, givesWay = false, limits = {}, windows }: RecorderStart) {
+  constructor({
+    traceFile,
+    spoolFolder,
+    header,
+    givesWay = false,
+    limits = {},
+    windows,
+  }: RecorderStartMessage) {
     this.#runId = header.runId;
     this.#view = new LiveView(header.protocol);
     this.#starvation = givesWay ? new StarvationDetector() : undefined;
@@ -79,8 +91,8 @@ class Recorder {
   watch(hz: number): void {
     this.#hz = Math.min(30, Math.max(0, hz));
     this.#snapshotOut = false;
-    this.#pace = this.#hz > 0 ? WATCHED_POLLING : UNWATCHED_POLLING;
-    if (this.#pace === UNWATCHED_POLLING || this.#closing) return;
+    this.#pace = this.#hz > 0 ? LIVE_VIEW_POLLING_POLICY : BACKGROUND_POLLING_POLICY;
+    if (this.#pace === BACKGROUND_POLLING_POLICY || this.#closing) return;
     clearTimeout(this.#timer);
     this.#round();
   }
@@ -145,7 +157,7 @@ class Recorder {
       this.#reportLimit();
       // A low-priority recorder does not speed up to clear its backlog, so report none.
       const backlogBytes = this.#starvation === undefined ? this.#recording.backlogBytes : 0;
-      this.#waitMs = nextPollDelayMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
+      this.#waitMs = getNextPollDelayMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
       this.#starvation?.rest(this.#waitMs);
       this.#timer = setTimeout(this.#round, this.#waitMs);
     } catch (error) {
@@ -169,7 +181,7 @@ class Recorder {
     say({ kind: 'snapshot', snapshot: this.#snapshot() });
   }
 
-  #snapshot(): RecordedSnapshot {
+  #snapshot(): RecorderStatusSnapshot {
     const recording = this.#recording;
     return {
       runId: this.#runId,
@@ -182,13 +194,13 @@ class Recorder {
       messages: recording.messages,
       reachedNs: recording.reachedNs,
       backlogBytes: recording.backlogBytes,
-      fileBytes: traceBytes(recording.file),
+      fileBytes: getTraceSizeBytes(recording.file),
       findings: recording.findings,
     };
   }
 }
 
-process.on('message', (message: ToRecorder) => {
+process.on('message', (message: MessageToRecorder) => {
   try {
     if (message.kind === 'start') recorder = new Recorder(message);
     else if (message.kind === 'fold') recover(message).catch(fail);

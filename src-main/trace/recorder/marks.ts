@@ -4,20 +4,20 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
-import type { BallotMark } from '../model/lane-marks.ts';
-import type { LaneMarkKind } from '../model/timeline-rows.ts';
-import { COARSE_SLOTS_NS } from '../schema.ts';
+import type { BallotOutcomeMarker } from '../model/lane-marks.ts';
+import type { TimelineMarkerKind } from '../model/timeline-rows.ts';
+import { COARSE_SLOT_WIDTHS_NS } from '../schema.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
 interface Mark {
   node: NodeId;
-  kind: LaneMarkKind | BallotMark;
+  kind: TimelineMarkerKind | BallotOutcomeMarker;
   atNs: Nanoseconds;
   event: EventId;
   text: string;
 }
 
-export class MarkTableWriter {
+export class TimelineMarkerWriter {
   #waiting: Mark[] = [];
   readonly #write: SqliteStatement;
 
@@ -37,7 +37,7 @@ export class MarkTableWriter {
 
   flush(): void {
     for (const { node, kind, atNs, event, text } of this.#waiting) {
-      for (const widthNs of COARSE_SLOTS_NS)
+      for (const widthNs of COARSE_SLOT_WIDTHS_NS)
         this.#write.run(widthNs, Math.floor(atNs / widthNs), node, kind, atNs, event, text);
     }
     this.#waiting = [];

@@ -1,10 +1,10 @@
 /** The recorder's in-memory state for one copy of a message. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { MessageId, Nanoseconds } from '../model/events.ts';
-import type { MessageFate, MessageRow } from '../model/rows.ts';
+import type { MessageDeliveryOutcome, MessageRow } from '../model/rows.ts';
 
 /** What is known about a message so far. Its receipt may be read before its `send` event. */
-export interface MessageCopy {
+export interface TrackedMessage {
   id: MessageId;
   sender: NodeId | null;
   receiver: NodeId | null;
@@ -26,7 +26,7 @@ export interface MessageCopy {
 }
 
 /** Converts a message to its row. Returns undefined if its `send` event has not been read. */
-export function copyToMessageRow(copy: MessageCopy): MessageRow | undefined {
+export function convertToMessageRow(copy: TrackedMessage): MessageRow | undefined {
   const { id, sender, receiver, sentNs } = copy;
   if (sender === null || receiver === null || sentNs === null) return undefined;
   return {
@@ -38,7 +38,7 @@ export function copyToMessageRow(copy: MessageCopy): MessageRow | undefined {
     sentNs,
     arrivedNs: copy.arrivedNs,
     deliveredNs: copy.deliveredNs,
-    fate: getMessageFate(copy),
+    fate: getMessageDeliveryOutcome(copy),
     reason: copy.reason,
     bytes: copy.bytes ?? 0,
     entries: copy.entries ?? 0,
@@ -46,7 +46,7 @@ export function copyToMessageRow(copy: MessageCopy): MessageRow | undefined {
   };
 }
 
-export function createMessageCopy(id: MessageId): MessageCopy {
+export function createTrackedMessage(id: MessageId): TrackedMessage {
   return {
     id,
     sender: null,
@@ -68,7 +68,7 @@ export function createMessageCopy(id: MessageId): MessageCopy {
   };
 }
 
-export function getMessageFate(copy: MessageCopy): MessageFate {
+export function getMessageDeliveryOutcome(copy: TrackedMessage): MessageDeliveryOutcome {
   if (copy.deliveredNs !== null) return 'delivered';
   if (copy.droppedNs !== null) return 'dropped';
   if (copy.lost) return 'lost';
@@ -76,13 +76,13 @@ export function getMessageFate(copy: MessageCopy): MessageFate {
 }
 
 /** Returns the last time the message is known to have been in flight, or null if it still is. */
-export function getMessageEndNs(copy: MessageCopy, fate: MessageFate): Nanoseconds | null {
+export function getMessageEndNs(copy: TrackedMessage, fate: MessageDeliveryOutcome): Nanoseconds | null {
   if (fate === 'delivered') return copy.deliveredNs;
   if (fate === 'dropped') return copy.droppedNs;
   return fate === 'lost' ? (copy.arrivedNs ?? copy.sentNs) : null;
 }
 
-export interface StoredMessageCopy {
+export interface TrackedMessageRow {
   id: string;
   sender: string | null;
   receiver: string | null;
@@ -92,7 +92,7 @@ export interface StoredMessageCopy {
   arrived_ns: number | null;
   delivered_ns: number | null;
   ended_ns: number | null;
-  fate: MessageFate;
+  fate: MessageDeliveryOutcome;
   reason: string | null;
   bytes: number | null;
   entries: number | null;
@@ -100,7 +100,7 @@ export interface StoredMessageCopy {
   rank: number | null;
 }
 
-export function messageCopyFromRow(row: StoredMessageCopy): MessageCopy {
+export function restoreMessageFromRow(row: TrackedMessageRow): TrackedMessage {
   const { id, sender, receiver, type, term, reason, bytes, entries, granted, rank } = row;
   return {
     id,

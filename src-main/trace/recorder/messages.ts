@@ -1,14 +1,19 @@
 /** Combines the sender's and the receiver's events for each message into one row. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../model/events.ts';
-import type { MessageFate } from '../model/rows.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
+import type { MessageDeliveryOutcome } from '../model/rows.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import type { DensityWriter } from './density.ts';
-import { messageCopyFromRow, createMessageCopy, getMessageEndNs, getMessageFate } from './message-copy.ts';
-import type { MessageCopy, StoredMessageCopy } from './message-copy.ts';
-import { countCarriedEntries } from '../model/message-type-info.ts';
-import { grantedColumn, messageRank, flightTimeClass } from './message-facts.ts';
+import type { EventDensityWriter } from './density.ts';
+import {
+  restoreMessageFromRow,
+  createTrackedMessage,
+  getMessageEndNs,
+  getMessageDeliveryOutcome,
+} from './message-copy.ts';
+import type { TrackedMessage, TrackedMessageRow } from './message-copy.ts';
+import { countEntriesInMessage } from '../model/message-type-info.ts';
+import { getGrantedColumnValue, getMessagePriority, classifyTimeInFlight } from './message-facts.ts';
 
 type SendEvent = Extract<TraceEvent, { kind: 'send' }>;
 type ReceiptEvent = Extract<TraceEvent, { kind: 'arrive' | 'deliver' }>;
@@ -40,8 +45,8 @@ const COLUMNS =
 export class MessageTableWriter {
   /** The total number of `send` events in the trace. */
   sent = 0;
-  readonly #open = new Map<MessageId, MessageCopy>();
-  #dirty: MessageCopy[] = [];
+  readonly #open = new Map<MessageId, TrackedMessage>();
+  #dirty: TrackedMessage[] = [];
   #absences: Absence[] = [];
   /** Events before this time have been discarded, so messages sent earlier keep their stored loss reason. */
   #forgottenNs: Nanoseconds;
@@ -55,10 +60,10 @@ export class MessageTableWriter {
   readonly #remove: SqliteStatement;
   readonly #lost: SqliteStatement;
 
-  readonly #density: DensityWriter;
+  readonly #density: EventDensityWriter;
 
   /** Resumes from the open messages that an earlier recorder left in the same file. */
-  constructor(database: SqliteDatabase, density: DensityWriter) {
+  constructor(database: SqliteDatabase, density: EventDensityWriter) {
     this.#density = density;
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
     const updates = COLUMNS.split(', ')
@@ -74,17 +79,17 @@ export class MessageTableWriter {
       `SELECT ${COLUMNS} FROM message WHERE fate IN ('under-way', 'arrived') OR sent_ns IS NULL`,
     );
     for (const row of open.iterate()) {
-      const copy = messageCopyFromRow(row as StoredMessageCopy);
+      const copy = restoreMessageFromRow(row as TrackedMessageRow);
       this.#open.set(copy.id, copy);
     }
     this.#lost = database.prepare(
       `SELECT key, ${COLUMNS} FROM message WHERE fate = 'lost' AND sent_ns >= ? AND key > ? ORDER BY key LIMIT ?`,
     );
-    this.#forgottenNs = discardedUntilNs(database);
+    this.#forgottenNs = getDiscardedRangeEndNs(database);
     this.#remember(database);
   }
 
-  send(id: MessageId, event: SendEvent): MessageCopy {
+  send(id: MessageId, event: SendEvent): TrackedMessage {
     const copy = this.#copy(id);
     copy.sender = event.source;
     copy.receiver = event.to;
@@ -92,15 +97,15 @@ export class MessageTableWriter {
     copy.term = event.term;
     copy.sentNs = event.atNs;
     copy.bytes = event.bytes;
-    copy.entries = countCarriedEntries(event.body);
-    copy.granted = grantedColumn(event.type, event.body);
-    copy.rank = messageRank(event.type, event.body);
+    copy.entries = countEntriesInMessage(event.body);
+    copy.granted = getGrantedColumnValue(event.type, event.body);
+    copy.rank = getMessagePriority(event.type, event.body);
     this.sent++;
     this.#density.sent(event.source, event.to, copy.rank, event.atNs);
     return copy;
   }
 
-  receipt(event: ReceiptEvent): MessageCopy {
+  receipt(event: ReceiptEvent): TrackedMessage {
     const copy = this.#copy(event.message);
     copy.sender ??= event.from;
     copy.receiver ??= event.source;
@@ -111,7 +116,7 @@ export class MessageTableWriter {
     return copy;
   }
 
-  drop(event: Extract<TraceEvent, { kind: 'drop' }>): MessageCopy {
+  drop(event: Extract<TraceEvent, { kind: 'drop' }>): TrackedMessage {
     const copy = this.#copy(event.message);
     copy.droppedNs = event.atNs;
     copy.reason = event.reason;
@@ -177,39 +182,39 @@ export class MessageTableWriter {
     this.flush(Infinity);
     let after = 0;
     for (let rows = this.#lostAfter(after); rows.length > 0; rows = this.#lostAfter(after)) {
-      for (const row of rows) this.#lose(messageCopyFromRow(row));
+      for (const row of rows) this.#lose(restoreMessageFromRow(row));
       this.flush(Infinity);
       after = rows.at(-1)?.key ?? Infinity;
     }
   }
 
-  #lostAfter(key: number): (StoredMessageCopy & { key: number })[] {
-    return this.#lost.all(this.#forgottenNs, key, LOST_AT_ONCE) as (StoredMessageCopy & { key: number })[];
+  #lostAfter(key: number): (TrackedMessageRow & { key: number })[] {
+    return this.#lost.all(this.#forgottenNs, key, LOST_AT_ONCE) as (TrackedMessageRow & { key: number })[];
   }
 
-  #copy(id: MessageId): MessageCopy {
+  #copy(id: MessageId): TrackedMessage {
     let copy = this.#open.get(id);
     if (copy === undefined) {
-      copy = createMessageCopy(id);
+      copy = createTrackedMessage(id);
       this.#open.set(id, copy);
     }
     this.#touch(copy);
     return copy;
   }
 
-  #touch(copy: MessageCopy): void {
+  #touch(copy: TrackedMessage): void {
     if (copy.dirty) return;
     copy.dirty = true;
     this.#dirty.push(copy);
   }
 
-  #flushCopy(copy: MessageCopy): void {
+  #flushCopy(copy: TrackedMessage): void {
     copy.dirty = false;
     if (copy.sentNs === null) this.#recall(copy);
     const { sentNs } = copy;
-    const fate = getMessageFate(copy);
+    const fate = getMessageDeliveryOutcome(copy);
     const endedNs = getMessageEndNs(copy, fate);
-    const span = flightTimeClass(sentNs, endedNs);
+    const span = classifyTimeInFlight(sentNs, endedNs);
     this.#countLoss(copy, fate);
     this.#write.run(
       copy.id,
@@ -232,7 +237,7 @@ export class MessageTableWriter {
     if (sentNs !== null && fate !== 'under-way' && fate !== 'arrived') this.#open.delete(copy.id);
   }
 
-  #countLoss(copy: MessageCopy, fate: MessageFate): void {
+  #countLoss(copy: TrackedMessage, fate: MessageDeliveryOutcome): void {
     const isLost = fate === 'dropped' || fate === 'lost';
     const { sender, receiver, sentNs } = copy;
     if (isLost === copy.countedLost || sender === null || receiver === null || sentNs === null) return;
@@ -241,10 +246,10 @@ export class MessageTableWriter {
   }
 
   /** Reloads a message's stored row when a receipt arrives after the message was marked as lost. */
-  #recall(copy: MessageCopy): void {
-    const row = this.#read.get(copy.id) as StoredMessageCopy | undefined;
+  #recall(copy: TrackedMessage): void {
+    const row = this.#read.get(copy.id) as TrackedMessageRow | undefined;
     if (row === undefined) return;
-    const stored = messageCopyFromRow(row);
+    const stored = restoreMessageFromRow(row);
     const { arrivedNs, deliveredNs, droppedNs, reason } = copy;
     Object.assign(copy, stored, {
       arrivedNs: stored.arrivedNs ?? arrivedNs,
@@ -272,14 +277,14 @@ export class MessageTableWriter {
     }
   }
 
-  #lose(copy: MessageCopy): void {
+  #lose(copy: TrackedMessage): void {
     if (copy.sentNs === null) return;
     copy.lost = true;
     copy.reason = this.#reasonOfLoss(copy, copy.sentNs);
     this.#touch(copy);
   }
 
-  #reasonOfLoss({ sender, receiver, arrivedNs }: MessageCopy, sentNs: Nanoseconds): string {
+  #reasonOfLoss({ sender, receiver, arrivedNs }: TrackedMessage, sentNs: Nanoseconds): string {
     const gone = this.#absences.some(({ node, atNs }) => node === receiver && atNs >= (arrivedNs ?? sentNs));
     if (arrivedNs !== null)
       return gone ? `${receiver} went down before processing it` : 'the run ended before it was processed';

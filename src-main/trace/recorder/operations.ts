@@ -2,7 +2,7 @@
 import type { OperationId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import type { DensityWriter } from './density.ts';
+import type { EventDensityWriter } from './density.ts';
 
 type InvokeEvent = Extract<TraceEvent, { kind: 'invoke' }>;
 type CompleteEvent = Extract<TraceEvent, { kind: 'complete' }>;
@@ -21,13 +21,13 @@ export class OperationTableWriter {
   invoked = 0;
   /** The invocation time of each operation that has not completed. */
   readonly #invokedNs = new Map<OperationId, Nanoseconds>();
-  readonly #density: DensityWriter;
+  readonly #density: EventDensityWriter;
   #changed = new Map<OperationId, Operation>();
   readonly #write: SqliteStatement;
   readonly #complete: SqliteStatement;
 
   /** Resumes from the open operations that an earlier recorder left in the same file. */
-  constructor(database: SqliteDatabase, density: DensityWriter) {
+  constructor(database: SqliteDatabase, density: EventDensityWriter) {
     this.#density = density;
     const open = database.prepare(
       'SELECT id, invoked_ns FROM operation WHERE completed_ns IS NULL AND invoked_ns IS NOT NULL',

@@ -16,7 +16,7 @@ export interface PayloadColumns {
 
 const KIND = '{"kind":"';
 
-export function columnsFromJson(json: string): PayloadColumns {
+export function extractColumnsFromJson(json: string): PayloadColumns {
   const kindEnd = json.indexOf('"', KIND.length);
   if (!json.startsWith(KIND) || kindEnd === -1) return parsedFacts(json);
   const kind = json.slice(KIND.length, kindEnd);
@@ -25,7 +25,7 @@ export function columnsFromJson(json: string): PayloadColumns {
   return term === undefined || cause === undefined ? parsedFacts(json) : { kind, term, cause };
 }
 
-export function columnsFromEvent(event: TraceEvent | EventPayload): PayloadColumns {
+export function extractColumnsFromEvent(event: TraceEvent | EventPayload): PayloadColumns {
   const { kind } = event;
   const cause = kind === 'arrive' || kind === 'deliver' || kind === 'drop' ? event.message : null;
   const term = kind === 'term' ? event.to : 'term' in event ? event.term : null;
@@ -33,7 +33,7 @@ export function columnsFromEvent(event: TraceEvent | EventPayload): PayloadColum
 }
 
 function parsedFacts(json: string): PayloadColumns {
-  return columnsFromEvent(JSON.parse(json) as EventPayload);
+  return extractColumnsFromEvent(JSON.parse(json) as EventPayload);
 }
 
 function isReceipt(kind: string): boolean {

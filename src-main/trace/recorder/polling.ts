@@ -15,8 +15,12 @@ export interface PollingPolicy {
   readonly backlogEvents: number;
 }
 
-export const WATCHED_POLLING: PollingPolicy = { busyMs: 40, idleMsMax: 160, backlogEvents: 5_000 };
-export const UNWATCHED_POLLING: PollingPolicy = { busyMs: 250, idleMsMax: 500, backlogEvents: 25_000 };
+export const LIVE_VIEW_POLLING_POLICY: PollingPolicy = { busyMs: 40, idleMsMax: 160, backlogEvents: 5_000 };
+export const BACKGROUND_POLLING_POLICY: PollingPolicy = {
+  busyMs: 250,
+  idleMsMax: 500,
+  backlogEvents: 25_000,
+};
 
 /**
  * A backlog larger than this also means that the recorder is lagging. The event count alone does not show
@@ -24,7 +28,7 @@ export const UNWATCHED_POLLING: PollingPolicy = { busyMs: 250, idleMsMax: 500, b
  */
 const BACKLOG_BYTES_MAX = 2 * 1024 * 1024;
 
-export interface RecordedRound {
+export interface SpoolPollResult {
   readonly recorded: number;
   readonly caughtUp: boolean;
   /** The number of unread spool bytes that should be recorded promptly. */
@@ -36,9 +40,9 @@ export interface RecordedRound {
  *
  * @param previousDelayMs The previous delay.
  */
-export function nextPollDelayMs(
+export function getNextPollDelayMs(
   { busyMs, idleMsMax, backlogEvents }: PollingPolicy,
-  { recorded, caughtUp, backlogBytes }: RecordedRound,
+  { recorded, caughtUp, backlogBytes }: SpoolPollResult,
   previousDelayMs: number,
 ): number {
   if (recorded > backlogEvents || (recorded > 0 && backlogBytes > BACKLOG_BYTES_MAX)) return 0;

@@ -15,15 +15,15 @@ import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ElectionTableWriter } from './election-rows.ts';
 import { EventTableWriter, toTraceEvent } from './event-rows.ts';
-import { Retention } from './retention.ts';
+import { RetentionEnforcer } from './retention.ts';
 import { DerivedTables } from './derived-tables.ts';
-import { GapTracker, gapJson } from './gaps.ts';
+import { GapTracker, serializeGapEvent } from './gaps.ts';
 import { KeyframeWriter } from './keyframes.ts';
-import { LaneTableWriter } from './lanes.ts';
+import { TimelineLaneWriter } from './lanes.ts';
 import { TraceBuilder } from './trace-builder.ts';
 import type { TraceBuildOptions } from './trace-builder.ts';
-import type { MessageCopy } from './message-copy.ts';
-import { columnsFromEvent } from './payload-facts.ts';
+import type { TrackedMessage } from './message-copy.ts';
+import { extractColumnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
 import type { SpoolProgress } from './spool-folder.ts';
 import { keepWalBounded } from './wal.ts';
@@ -52,7 +52,7 @@ export interface RecordingOptions {
 export interface RecordingListener {
   event(event: TraceEvent): void;
   /** Called when a message is sent. The object is updated as later events arrive. */
-  message(copy: MessageCopy): void;
+  message(copy: TrackedMessage): void;
 }
 
 export class TraceRecording {
@@ -68,14 +68,14 @@ export class TraceRecording {
   readonly #events: EventTableWriter | undefined;
   readonly #gaps: GapTracker;
   readonly #gathered: DerivedTables;
-  readonly #lanes: LaneTableWriter;
+  readonly #lanes: TimelineLaneWriter;
   readonly #begin: SqliteStatement;
   readonly #commit: SqliteStatement;
   readonly #setProgress: SqliteStatement;
   readonly #setCounts: SqliteStatement;
   /** Set only if the trace is built after its run has ended. */
   readonly #making: TraceBuilder | undefined;
-  readonly #forgetting: Retention | undefined;
+  readonly #forgetting: RetentionEnforcer | undefined;
   readonly #walBytesMax: number;
   #closed: boolean;
   #newestNs: Nanoseconds;
@@ -100,7 +100,7 @@ export class TraceRecording {
     this.#findingCount = database.prepare('SELECT count(*) FROM finding').pluck().get() as number;
     if (making?.eventsApart !== true) this.#events = new EventTableWriter(database);
     this.#gathered = new DerivedTables(database, run);
-    this.#lanes = new LaneTableWriter(database);
+    this.#lanes = new TimelineLaneWriter(database);
     this.keyframes = new KeyframeWriter(database, {
       isMade: making !== undefined,
       beforeReading: () => this.#events?.flush(),
@@ -119,7 +119,9 @@ export class TraceRecording {
     this.#gaps = new GapTracker({ count: run.gaps, seq: run.recorder_seq, lastNs, spooled: gapsSpooled });
     this.#spools = new SpoolFolder(spoolFolder, positions);
     this.#forgetting =
-      windows === undefined ? undefined : new Retention(database, windows, () => this.#gaps.nextSeq());
+      windows === undefined
+        ? undefined
+        : new RetentionEnforcer(database, windows, () => this.#gaps.nextSeq());
     if (making !== undefined) dropDeferredIndexes(database);
   }
 
@@ -288,7 +290,7 @@ export class TraceRecording {
   #record(events: readonly SpooledEvent[], progress: readonly SpoolProgress[]): void {
     for (const spooled of events) {
       const gap = this.#gaps.before(spooled, events);
-      if (gap !== undefined) this.#recordEvent(gap, null, gapJson(gap));
+      if (gap !== undefined) this.#recordEvent(gap, null, serializeGapEvent(gap));
       const event = toTraceEvent(spooled);
       this.#gaps.read(event);
       this.#recordEvent(event, spooled.cause, spooled.json);
@@ -307,7 +309,7 @@ export class TraceRecording {
   }
 
   #recordEvent(event: TraceEvent, cause: string | null, json: string): void {
-    this.#events?.insert(event, cause, columnsFromEvent(event), json);
+    this.#events?.insert(event, cause, extractColumnsFromEvent(event), json);
     this.#eventCount++;
     if (event.atNs > this.#newestNs) this.#newestNs = event.atNs;
     const copy = this.#gathered.feed(event);
@@ -318,7 +320,7 @@ export class TraceRecording {
     this.listener?.event(event);
   }
 
-  #forget(forgetting: Retention): void {
+  #forget(forgetting: RetentionEnforcer): void {
     const untilNs = forgetting.due(Math.min(this.#newestNs, this.checkedNs));
     if (untilNs === undefined) return;
     this.#transaction(() => {
@@ -333,7 +335,7 @@ export class TraceRecording {
 
   #finish(status: 'complete' | 'truncated', reason: string | null): void {
     for (const gap of this.#gaps.atEnds(this.#spools.damagedEnds()))
-      this.#recordEvent(gap, null, gapJson(gap));
+      this.#recordEvent(gap, null, serializeGapEvent(gap));
     this.#events?.flush();
     this.#gathered.finish();
     this.keyframes.finish();

@@ -7,13 +7,13 @@ import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { NewFinding } from '../model/rows.ts';
 import {
   findUncoveredIntervals,
-  totalDurationNs,
+  getTotalDurationNs,
   addInterval,
   type TimeInterval,
 } from '../model/time-intervals.ts';
 import type { RetentionPolicy } from '../trace-messages.ts';
-import { discardedUntilNs } from '../reader/discarded-range.ts';
-import { DENSITY_SLOTS_NS, retainedSlotWidthNs, MESSAGE_SPANS_NS } from '../schema.ts';
+import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
+import { DENSITY_SLOT_WIDTHS_NS, getRetainedSlotWidthNs, MESSAGE_DELAY_THRESHOLDS_NS } from '../schema.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
 /**
@@ -36,7 +36,7 @@ const RETAINED_KEYFRAME_NS = 10_000_000_000;
  */
 const STEPS_PER_PERIOD = 16;
 
-export class Retention {
+export class RetentionEnforcer {
   readonly #database: SqliteDatabase;
   readonly #kept: RetentionPolicy;
   readonly #nextSeq: () => number;
@@ -73,7 +73,7 @@ export class Retention {
     this.#slotErasures = SLOT_TABLES.map((table) =>
       database.prepare(`DELETE FROM ${table} WHERE slot_ns = ? AND slot >= ? AND slot < ?`),
     );
-    this.#doneNs = discardedUntilNs(database);
+    this.#doneNs = getDiscardedRangeEndNs(database);
     const found = database.prepare('SELECT at_ns AS atNs, detail FROM finding ORDER BY key').all();
     for (const { atNs, detail } of found as { atNs: number; detail: string }[])
       this.#keepAround(atNs, (JSON.parse(detail) as { events: string[] }).events);
@@ -121,7 +121,7 @@ export class Retention {
     }
     const window = { fromNs: Math.max(0, firstNs - beforeMs * 1e6), toNs: atNs + afterMs * 1e6 };
     const windows = addInterval(this.#windows, window);
-    if (totalDurationNs(windows) <= windowsMsMax * 1e6) this.#windows = windows;
+    if (getTotalDurationNs(windows) <= windowsMsMax * 1e6) this.#windows = windows;
   }
 
   #erase({ fromNs, toNs }: TimeInterval): void {
@@ -152,14 +152,14 @@ export class Retention {
    * slots.
    */
   #widenSlots(runNs: Nanoseconds): void {
-    const slotNs = retainedSlotWidthNs(runNs);
+    const slotNs = getRetainedSlotWidthNs(runNs);
     if (slotNs <= this.#slotNs) return;
     this.#slotNs = slotNs;
     for (const range of this.#forgotten()) this.#eraseSlots(range);
   }
 
   #eraseSlots({ fromNs, toNs }: TimeInterval): void {
-    for (const widthNs of DENSITY_SLOTS_NS) {
+    for (const widthNs of DENSITY_SLOT_WIDTHS_NS) {
       if (widthNs >= this.#slotNs) return;
       for (const erasure of this.#slotErasures)
         erasure.run(widthNs, Math.ceil(fromNs / widthNs), Math.floor(toNs / widthNs));
@@ -192,7 +192,7 @@ export class Retention {
  */
 function erasures(): string[] {
   const lasting = RETAINED_KINDS.map((kind) => `'${kind}'`).join(', ');
-  const spans = Array.from({ length: MESSAGE_SPANS_NS.length + 1 }, (_, span) => span).join(', ');
+  const spans = Array.from({ length: MESSAGE_DELAY_THRESHOLDS_NS.length + 1 }, (_, span) => span).join(', ');
   return [
     `DELETE FROM event INDEXED BY event_by_time
     WHERE at_ns >= @fromNs AND at_ns < @toNs AND kind NOT IN (${lasting})`,

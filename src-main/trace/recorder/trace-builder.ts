@@ -9,13 +9,13 @@ import { readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { claimFiles } from '../../runtime/scratch.ts';
+import { registerFilesForCleanup } from '../../runtime/scratch.ts';
 import type { RunHeader } from '../trace-messages.ts';
-import { createDeferredIndexes, tableNames } from '../schema.ts';
+import { createDeferredIndexes, listTableNames } from '../schema.ts';
 import { removeSideFiles } from '../side-files.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { initializeTrace, syncFile, claimTrace, addFileNameToError } from './trace-file.ts';
+import { initializeTrace, syncFile, claimTraceForRecording, addFileNameToError } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
 /** Below this total spool size, the build finishes before a second thread could start, so none is used. */
@@ -81,12 +81,12 @@ export class TraceBuilder {
     this.#whole = `${file}.making`;
     this.#gathered = eventsApart ? `${this.#whole}.gathered` : this.#whole;
     for (const name of [this.#whole, this.#gathered]) removeWithJournal(name);
-    this.#claim = claimFiles(this.#whole);
+    this.#claim = registerFilesForCleanup(this.#whole);
     let database: SqliteDatabase | undefined;
     try {
       database = openForBuild(this.#gathered);
       initializeTrace(database, header);
-      this.run = claimTrace(database, this.#gathered, header.runId);
+      this.run = claimTraceForRecording(database, this.#gathered, header.runId);
     } catch (error) {
       database?.close();
       this.#claim.release();
@@ -127,7 +127,7 @@ export class TraceBuilder {
   finish(): void {
     if (this.eventsApart) {
       this.database.transaction(() => {
-        for (const table of tableNames())
+        for (const table of listTableNames())
           if (table !== 'event') this.database.exec(`INSERT INTO whole.${table} SELECT * FROM main.${table}`);
       })();
     }

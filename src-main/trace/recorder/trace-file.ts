@@ -2,11 +2,11 @@
 import { closeSync, existsSync, fsyncSync, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunHeader } from '../trace-messages.ts';
-import { migrate, schemaForVersion } from '../migrate/migrate.ts';
+import { migrateTraceDatabase, getSchemaForVersion } from '../migrate/migrate.ts';
 import { APPLICATION_ID, SCHEMA_VERSION, createTables } from '../schema.ts';
 import { openDatabase, enableFullSync } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { isRecorderAlive, recorderToken } from '../../runtime/liveness.ts';
+import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { insertCoverage } from '../coverage-rows.ts';
 
 /** The size to which the write-ahead log is truncated after a reader has made it grow. */
@@ -42,7 +42,7 @@ export function openForRecording(
     if (id === 0 && database.prepare('SELECT count(*) FROM sqlite_schema').pluck().get() === 0) {
       initializeTrace(database, header);
     }
-    return { database, run: claimTrace(database, file, header.runId) };
+    return { database, run: claimTraceForRecording(database, file, header.runId) };
   } catch (error) {
     database?.close();
     throw addFileNameToError(error, file);
@@ -72,7 +72,7 @@ export function openForRecovery(file: string): { database: SqliteDatabase; run: 
     // Enable fsync during recovery. With a retention policy, some spools have been deleted, so the trace is
     // the only copy of their events. The run is over, so the fsyncs cannot slow down any node.
     prepareConnection(database, 'NORMAL');
-    return { database, run: claimTrace(database, file) };
+    return { database, run: claimTraceForRecording(database, file) };
   } catch (error) {
     database.close();
     throw error;
@@ -93,12 +93,12 @@ function prepareConnection(database: SqliteDatabase, synchronous: 'OFF' | 'NORMA
   database.pragma('cache_size = -65536');
 }
 
-export function claimTrace(database: SqliteDatabase, file: string, runId?: string): StoredRun {
+export function claimTraceForRecording(database: SqliteDatabase, file: string, runId?: string): StoredRun {
   const id: unknown = database.pragma('application_id', { simple: true });
   const version = Number(database.pragma('user_version', { simple: true }));
   if (id !== APPLICATION_ID)
     throw new Error(`${file} is not a trace; choose another name for the recording.`);
-  if (schemaForVersion(version) === undefined)
+  if (getSchemaForVersion(version) === undefined)
     throw new Error(
       `${file} has trace version ${version}, but this version of Quorum Lab writes version ${SCHEMA_VERSION}.`,
     );
@@ -118,7 +118,7 @@ export function claimTrace(database: SqliteDatabase, file: string, runId?: strin
   if (row.recorder_pid !== process.pid && isRecorderAlive(row.recorder_pid, row.recorder_token)) {
     throw new Error(`${file} is being recorded by process ${row.recorder_pid}; wait for it to end.`);
   }
-  migrate(database);
+  migrateTraceDatabase(database);
   if (row.status !== 'complete') {
     claim(database);
   }
@@ -127,7 +127,9 @@ export function claimTrace(database: SqliteDatabase, file: string, runId?: strin
 
 /** Marks this process as the trace's recorder. */
 function claim(database: SqliteDatabase): void {
-  database.prepare('UPDATE run SET recorder_pid = ?, recorder_token = ?').run(process.pid, recorderToken());
+  database
+    .prepare('UPDATE run SET recorder_pid = ?, recorder_token = ?')
+    .run(process.pid, getProcessIdentityToken());
 }
 
 export function initializeTrace(database: SqliteDatabase, header: RunHeader): void {

@@ -6,7 +6,7 @@
 import { crc32 } from 'node:zlib';
 import type { SourceId } from '../model/events.ts';
 
-export const FRAME_HEAD_BYTES = 8;
+export const FRAME_HEADER_BYTES = 8;
 /** A longer frame is treated as corrupt, before any memory is allocated for it. */
 export const FRAME_BODY_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -21,7 +21,7 @@ export interface SpoolHeader {
   originNs: bigint;
 }
 
-export type FrameCheck =
+export type FrameCheckResult =
   /** A complete frame. `next` is the offset after it. */
   | { state: 'whole'; bodyFrom: number; next: number }
   /** The data ends inside the frame: it is still being written, or its writer died. */
@@ -30,11 +30,11 @@ export type FrameCheck =
   | { state: 'damaged' };
 
 /** Checks the frame that starts at `offset`. `end` is the end of the valid data in `bytes`. */
-export function checkFrame(bytes: Buffer, offset: number, end: number): FrameCheck {
-  if (end - offset < FRAME_HEAD_BYTES) return { state: 'torn' };
+export function checkFrame(bytes: Buffer, offset: number, end: number): FrameCheckResult {
+  if (end - offset < FRAME_HEADER_BYTES) return { state: 'torn' };
   const length = bytes.readUInt32LE(offset);
   if (length === 0 || length > FRAME_BODY_BYTES_MAX) return { state: 'damaged' };
-  const bodyFrom = offset + FRAME_HEAD_BYTES;
+  const bodyFrom = offset + FRAME_HEADER_BYTES;
   const next = bodyFrom + length;
   if (next > end) return { state: 'torn' };
   if (crc32(bytes.subarray(bodyFrom, next)) !== bytes.readUInt32LE(offset + 4)) return { state: 'damaged' };
@@ -42,9 +42,9 @@ export function checkFrame(bytes: Buffer, offset: number, end: number): FrameChe
 }
 
 /** Writes the length and checksum of the frame whose body is in `bytes[8 … end)`. */
-export function sealFrame(bytes: Buffer, end: number): void {
-  bytes.writeUInt32LE(end - FRAME_HEAD_BYTES, 0);
-  bytes.writeUInt32LE(crc32(bytes.subarray(FRAME_HEAD_BYTES, end)), 4);
+export function writeSpoolFrameHeader(bytes: Buffer, end: number): void {
+  bytes.writeUInt32LE(end - FRAME_HEADER_BYTES, 0);
+  bytes.writeUInt32LE(crc32(bytes.subarray(FRAME_HEADER_BYTES, end)), 4);
 }
 
 export function serializeSpoolHeader(header: SpoolHeader): string {
@@ -59,10 +59,10 @@ export function serializeSpoolHeader(header: SpoolHeader): string {
 }
 
 /** Builds the first frame of a spool. */
-export function headerFrame(header: SpoolHeader): Buffer {
+export function createHeaderFrame(header: SpoolHeader): Buffer {
   const body = Buffer.from(serializeSpoolHeader(header));
-  const frame = Buffer.concat([Buffer.alloc(FRAME_HEAD_BYTES), body]);
-  sealFrame(frame, frame.length);
+  const frame = Buffer.concat([Buffer.alloc(FRAME_HEADER_BYTES), body]);
+  writeSpoolFrameHeader(frame, frame.length);
   return frame;
 }
 

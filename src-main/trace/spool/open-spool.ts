@@ -2,8 +2,8 @@
  * Opens the spool to which a process writes its events. An untraced run uses a no-op spool, as the baseline
  * for measuring the overhead of recording.
  */
-import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
-import { eventHead, SpoolWriter } from './writer.ts';
+import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
+import { createEventHeader, SpoolWriter } from './writer.ts';
 import type { SpoolOptions } from './writer.ts';
 
 /** The interface through which a process records its events. */
@@ -46,8 +46,8 @@ export class NullSpool implements Spool {
    * Discards the event and returns its header. The clock is not read, so the timestamp is 0 unless one is
    * given.
    */
-  record(_payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = 0): EventHead {
-    return eventHead(this, ++this.#seq, atNs, step, cause);
+  record(_payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = 0): EventHeader {
+    return createEventHeader(this, ++this.#seq, atNs, step, cause);
   }
 
   flush(): void {

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { EventId, Nanoseconds, SourceId } from '../model/events.ts';
-import { FRAME_HEAD_BYTES, checkFrame, parseSpoolHeader } from './frame.ts';
+import { FRAME_HEADER_BYTES, checkFrame, parseSpoolHeader } from './frame.ts';
 import type { SpoolHeader } from './frame.ts';
 
 /** An event as stored in a spool. `json` is its unparsed payload. */
@@ -33,7 +33,7 @@ export interface SpoolPosition {
 }
 
 /** What follows the last complete frame: nothing, an incomplete frame, or corrupt data. */
-export type SpoolTail = 'clean' | 'torn' | 'damaged';
+export type SpoolTailStatus = 'clean' | 'torn' | 'damaged';
 
 /** One buffer shared by all readers in the process, because a long run has thousands of spools. */
 const CHUNK = Buffer.allocUnsafe(1024 * 1024);
@@ -55,7 +55,7 @@ export class SpoolReader {
   readonly part: number;
   /** Set once the first frame has been read. */
   header: SpoolHeader | undefined;
-  tail: SpoolTail = 'clean';
+  tail: SpoolTailStatus = 'clean';
   readonly #fd: number;
   #offset: number;
   #seq: number;
@@ -149,7 +149,7 @@ export class SpoolReader {
   #nextWhole(from: number, size: number): number | undefined {
     const rest = Buffer.allocUnsafe(size - from);
     const filled = readSync(this.#fd, rest, 0, rest.length, from);
-    for (let offset = 1; offset + FRAME_HEAD_BYTES < filled; offset++) {
+    for (let offset = 1; offset + FRAME_HEADER_BYTES < filled; offset++) {
       const frame = checkFrame(rest, offset, filled);
       if (frame.state !== 'whole') continue;
       const first = Number.parseInt(rest.toString('latin1', frame.bodyFrom, frame.bodyFrom + 16), 10);

@@ -6,13 +6,13 @@ import { closeSync, ftruncateSync, openSync, renameSync, writeSync } from 'node:
 import { join } from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { spoolFileName } from '../trace-messages.ts';
-import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
+import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
 import {
   FRAME_BODY_BYTES_MAX,
-  FRAME_HEAD_BYTES,
-  headerFrame,
+  FRAME_HEADER_BYTES,
+  createHeaderFrame,
   serializeSpoolHeader,
-  sealFrame,
+  writeSpoolFrameHeader,
 } from './frame.ts';
 
 export interface SpoolOptions {
@@ -33,13 +33,13 @@ export interface SpoolOptions {
  * Builds an event header. The object literal is repeated with and without `cause`, because a conditional
  * spread would cost more than the rest of the function.
  */
-export function eventHead(
-  { source, incarnation }: Pick<EventHead, 'source' | 'incarnation'>,
+export function createEventHeader(
+  { source, incarnation }: Pick<EventHeader, 'source' | 'incarnation'>,
   seq: number,
   atNs: Nanoseconds,
   step: number,
   cause: EventId | undefined,
-): EventHead {
+): EventHeader {
   return cause === undefined
     ? { source, incarnation, seq, atNs, step }
     : { source, incarnation, seq, atNs, step, cause };
@@ -114,10 +114,10 @@ export class SpoolWriter {
   }
 
   /** Assigns the event a sequence number and buffers it. Use `eventId(head)` to get its id. */
-  record(payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = this.now()): EventHead {
+  record(payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = this.now()): EventHeader {
     const seq = ++this.#seq;
     this.#pending += `${atNs}\t${step}\t${cause ?? ''}\t${JSON.stringify(payload)}\n`;
-    return eventHead(this, seq, atNs, step, cause);
+    return createEventHeader(this, seq, atNs, step, cause);
   }
 
   /**
@@ -158,7 +158,7 @@ export class SpoolWriter {
   #beginPart(): void {
     const { folder, source, incarnation } = this.#options;
     const file = join(folder, spoolFileName(source, incarnation, this.#part + 1));
-    const header = headerFrame(this.#options);
+    const header = createHeaderFrame(this.#options);
     let next: number | undefined;
     try {
       next = openSync(`${file}.new`, 'w');
@@ -177,12 +177,12 @@ export class SpoolWriter {
 
   #write(body: string): void {
     if (this.#fd === undefined) throw new Error(`cannot record events: ${this.file} is closed`);
-    const room = FRAME_HEAD_BYTES + body.length * 3;
+    const room = FRAME_HEADER_BYTES + body.length * 3;
     if (room > this.#bytes.length) this.#bytes = Buffer.allocUnsafe(room);
-    const end = FRAME_HEAD_BYTES + this.#bytes.write(body, FRAME_HEAD_BYTES, 'utf8');
+    const end = FRAME_HEADER_BYTES + this.#bytes.write(body, FRAME_HEADER_BYTES, 'utf8');
     if (end > FRAME_BODY_BYTES_MAX)
       throw new Error(`${this.file}: the events of one turn are too large (${end} bytes)`);
-    sealFrame(this.#bytes, end);
+    writeSpoolFrameHeader(this.#bytes, end);
     try {
       let written = 0;
       while (written < end) {

@@ -4,12 +4,12 @@
  */
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { writeFindings } from '../findings.ts';
-import type { FromWriter, ToWriter } from '../trace-messages.ts';
+import type { MessageFromWriter, MessageToWriter } from '../trace-messages.ts';
 import { migrateExternalTrace } from './migrate-external.ts';
 import { writeBookmark } from './write-bookmark.ts';
 import { updateSavedTrace } from './write-trace.ts';
 
-handleSingleRequest<ToWriter, FromWriter>(
+handleSingleRequest<MessageToWriter, MessageFromWriter>(
   (message) => {
     write(message);
     return { kind: 'done' };
@@ -17,7 +17,7 @@ handleSingleRequest<ToWriter, FromWriter>(
   (error) => ({ kind: 'refused', error }),
 );
 
-function write(message: ToWriter): void {
+function write(message: MessageToWriter): void {
   if (message.kind === 'migrate') {
     migrateExternalTrace(message.traceFile);
     return;

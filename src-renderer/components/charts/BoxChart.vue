@@ -3,10 +3,10 @@ import type { Chart, ChartConfiguration, Plugin, Scale } from 'chart.js';
 import { ref } from 'vue';
 import { formatMeasurement } from '../../wording/format.ts';
 import type { BoxPlotStats } from './box-plot.ts';
-import { tooltipStyle, useChartStyle } from './chart-style.ts';
+import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import type { ChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
-import { logAxisRange } from './curves.ts';
+import { computeLogAxisRange } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
@@ -98,7 +98,7 @@ function configuration(): ChartConfiguration<'bar'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipStyle(look.value),
+          ...getTooltipStyle(look.value),
           callbacks: {
             label: (item) => {
               const row = props.rows[item.dataIndex];
@@ -188,7 +188,7 @@ function whiskers({ colour, scale }: ChartStyle): Plugin<'bar'> {
 function update(chart: Chart<'bar'>): void {
   const { scale } = look.value;
   const { rows } = props;
-  const ends = logAxisRange(
+  const ends = computeLogAxisRange(
     rows.map(({ box, least, outliers }) =>
       [box.low, box.high, least.low, least.high, ...outliers]
         .filter(Number.isFinite)

@@ -2,11 +2,17 @@
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { ref } from 'vue';
 import { formatMeasurement } from '../../wording/format.ts';
-import { tooltipStyle, useChartStyle } from './chart-style.ts';
+import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
-import { curveLabelsPlugin } from './curve-labels.ts';
-import type { HistogramBin, Curve } from './curves.ts';
-import { confidenceBandEdge, curveToBins, logBinEdges, logAxisRange, downsampleCurve } from './curves.ts';
+import { createCurveLabelsPlugin } from './curve-labels.ts';
+import type { HistogramBin, CdfCurve } from './curves.ts';
+import {
+  computeConfidenceBandEdge,
+  cdfToHistogramBins,
+  computeLogBinEdges,
+  computeLogAxisRange,
+  downsampleCurve,
+} from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
@@ -16,7 +22,7 @@ import { logarithmicTicks } from './logarithmic.ts';
 export interface DistributionSeries {
   readonly name: string;
   readonly colour: string;
-  readonly curve: Curve;
+  readonly curve: CdfCurve;
   /** The sample size. If set, a confidence band is drawn. */
   readonly values?: number | null;
   /** The label drawn on the curve, if any. */
@@ -48,7 +54,7 @@ function configuration(): ChartConfiguration<'line'> {
   return {
     type: 'line',
     data: { datasets: [] },
-    plugins: [curveLabelsPlugin(() => props.series.map(({ label }) => label ?? null), look.value)],
+    plugins: [createCurveLabelsPlugin(() => props.series.map(({ label }) => label ?? null), look.value)],
     options: {
       animation: false,
       responsive: true,
@@ -106,7 +112,7 @@ function configuration(): ChartConfiguration<'line'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipStyle(look.value),
+          ...getTooltipStyle(look.value),
           filter: ({ datasetIndex }) => datasetIndex < props.series.length,
           callbacks: {
             title: ([item]) => item?.dataset.label ?? '',
@@ -127,7 +133,7 @@ interface Place {
   y: number;
 }
 /** Converts a CDF to chart points. A logarithmic axis cannot show 0, so values are clamped to `least`. */
-function rising(curve: Curve, least: number): Place[] {
+function rising(curve: CdfCurve, least: number): Place[] {
   const [first] = curve;
   const places = curve.map(({ value, share }) => ({ x: Math.max(value, least), y: share * 100 }));
   return first ? [{ x: Math.max(first.value, least), y: 0 }, ...places] : places;
@@ -144,7 +150,7 @@ type Datasets = Chart<'line'>['data']['datasets'];
 function bandsOf({ curve, colour, values }: DistributionSeries, least: number): Datasets {
   if (values === undefined || values === null) return [];
   const edge = (side: -1 | 1): Datasets[number] => ({
-    data: rising(confidenceBandEdge(downsampleCurve(curve), values, side), least),
+    data: rising(computeConfidenceBandEdge(downsampleCurve(curve), values, side), least),
     borderWidth: 0,
     pointRadius: 0,
     pointHitRadius: 0,
@@ -159,15 +165,15 @@ function bandsOf({ curve, colour, values }: DistributionSeries, least: number): 
 function update(chart: Chart<'line'>): void {
   const { scale } = look.value;
   const isFunction = props.form === 'cdf';
-  const ends = logAxisRange(props.series.map(({ curve }) => curve));
-  const edges = logBinEdges(ends, BINS);
+  const ends = computeLogAxisRange(props.series.map(({ curve }) => curve));
+  const edges = computeLogBinEdges(ends, BINS);
   const curves: Datasets = props.series.map(({ name, colour, curve, published }) => ({
     label: name,
     data: isFunction
       ? rising(downsampleCurve(curve), ends.min)
       : published
         ? []
-        : steps(curveToBins(curve, edges)),
+        : steps(cdfToHistogramBins(curve, edges)),
     borderColor: colour,
     backgroundColor: `${colour}${isFunction ? '' : '26'}`,
     fill: !isFunction,

@@ -3,7 +3,7 @@ import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { tooltipStyle, useChartStyle } from './chart-style.ts';
+import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 
 /**
@@ -82,7 +82,7 @@ function configuration(): ChartConfiguration<'bar'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipStyle(look.value),
+          ...getTooltipStyle(look.value),
           callbacks: {
             title: (items) => props.bars[items[0]?.dataIndex ?? -1]?.title ?? '',
             label: (item) => `${item.dataset.label ?? ''} ${formatMillisecondsValue(Number(item.raw))} ms`,

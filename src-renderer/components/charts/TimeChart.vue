@@ -4,14 +4,14 @@ import { computed, ref, shallowRef } from 'vue';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { chooseTicks } from '../../drawing/ticks.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { tooltipStyle, useChartStyle } from './chart-style.ts';
+import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
-import { curveLabelsPlugin } from './curve-labels.ts';
-import type { ChartMarks } from './marks.ts';
-import { marksPlugin } from './marks.ts';
-import { isIsolatedPoint } from './operation-series.ts';
-import type { TimePoint } from './operation-series.ts';
-import { decadeRange } from './statistics.ts';
+import { createCurveLabelsPlugin } from './curve-labels.ts';
+import type { ChartAnnotations } from './marks.ts';
+import { createAnnotationsPlugin } from './marks.ts';
+import { isIsolatedDataPoint } from './operation-series.ts';
+import type { TimeSeriesPoint } from './operation-series.ts';
+import { computePowerOfTenRange } from './statistics.ts';
 
 /**
  * A time-series chart of a run, with faults and elections in the background and the playback cursor on top.
@@ -19,8 +19,8 @@ import { decadeRange } from './statistics.ts';
  */
 const props = defineProps<{
   label: string;
-  lines: readonly { name: string; colour: string; points: readonly TimePoint[] }[];
-  marks: ChartMarks;
+  lines: readonly { name: string; colour: string; points: readonly TimeSeriesPoint[] }[];
+  marks: ChartAnnotations;
   logarithmic?: boolean;
   format: (value: number) => string;
   /** The title of the y axis, including the unit. */
@@ -46,11 +46,11 @@ function configuration(): ChartConfiguration<'line'> {
       datasets: [],
     },
     plugins: [
-      curveLabelsPlugin(
+      createCurveLabelsPlugin(
         () => (props.lines.length > 1 ? props.lines.map(({ name }) => name) : []),
         look.value,
       ),
-      marksPlugin<'line'>(() => props.marks, look.value, true),
+      createAnnotationsPlugin<'line'>(() => props.marks, look.value, true),
       {
         id: 'plot-place',
         afterLayout: ({ chartArea, scales, canvas: drawnOn }) => {
@@ -126,7 +126,7 @@ function configuration(): ChartConfiguration<'line'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipStyle(look.value),
+          ...getTooltipStyle(look.value),
           callbacks: {
             title: (items) => formatTimestamp((items[0]?.parsed.x ?? 0) * 1e9),
             label: (item) =>
@@ -148,14 +148,17 @@ function update(chart: Chart<'line'>): void {
     borderColor: colour,
     backgroundColor: colour,
     borderWidth: 1.5 * scale,
-    pointRadius: points.map((_, at) => (isIsolatedPoint(points, at) ? 1.5 * scale : 0)),
+    pointRadius: points.map((_, at) => (isIsolatedDataPoint(points, at) ? 1.5 * scale : 0)),
     pointHitRadius: 0,
     spanGaps: false,
   }));
   const scales = chart.options.scales;
   if (scales?.['x']) scales['x'].max = Math.max(props.marks.endNs / 1e9, 0.001);
   if (props.logarithmic && scales?.['y']) {
-    Object.assign(scales['y'], decadeRange(props.lines.flatMap(({ points }) => points.map(({ y }) => y))));
+    Object.assign(
+      scales['y'],
+      computePowerOfTenRange(props.lines.flatMap(({ points }) => points.map(({ y }) => y))),
+    );
   }
 }
 

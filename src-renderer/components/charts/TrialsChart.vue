@@ -2,11 +2,11 @@
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref, shallowRef } from 'vue';
 import { formatMeasurement } from '../../wording/format.ts';
-import type { Brush, PlotBounds } from './brush.ts';
-import { brushToRect, brushFromCorners, isInBrush } from './brush.ts';
-import { tooltipStyle, useChartStyle } from './chart-style.ts';
+import type { ChartSelection, PlotBounds } from './brush.ts';
+import { selectionToPixelRect, createSelectionFromCorners, isInChartSelection } from './brush.ts';
+import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
-import { logAxisRange } from './curves.ts';
+import { computeLogAxisRange } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
@@ -24,9 +24,9 @@ const props = defineProps<{
   dots: readonly TrialDot[];
   colour: string;
   unit: string;
-  brush: Brush | null;
+  brush: ChartSelection | null;
 }>();
-const emit = defineEmits<{ brush: [brush: Brush | null]; choose: [trial: number] }>();
+const emit = defineEmits<{ brush: [brush: ChartSelection | null]; choose: [trial: number] }>();
 
 const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
@@ -83,7 +83,7 @@ function configuration(): ChartConfiguration<'scatter'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipStyle(look.value),
+          ...getTooltipStyle(look.value),
           callbacks: {
             title: ([item]) => `trial ${item?.parsed.x ?? ''}`,
             label: (item) => {
@@ -101,9 +101,10 @@ function configuration(): ChartConfiguration<'scatter'> {
 function update(chart: Chart<'scatter'>): void {
   const { colour, scale } = look.value;
   const { dots, brush } = props;
-  const isIn = ({ trial, value }: TrialDot): boolean => brush === null || isInBrush(brush, trial, value);
+  const isIn = ({ trial, value }: TrialDot): boolean =>
+    brush === null || isInChartSelection(brush, trial, value);
   const rising = dots.map(({ value }) => ({ value, share: 1 })).sort((one, other) => one.value - other.value);
-  const ends = logAxisRange([rising]);
+  const ends = computeLogAxisRange([rising]);
   const hues = dots.map((dot) => (isIn(dot) ? props.colour : colour.down));
   chart.data.datasets = [
     {
@@ -126,8 +127,10 @@ defineExpose({ drawn });
 
 const shown = computed(() => {
   if (!plot.value) return null;
-  const brush = drag.value ? brushFromCorners(drag.value.from, drag.value.to, plot.value) : props.brush;
-  return brush && brushToRect(brush, plot.value);
+  const brush = drag.value
+    ? createSelectionFromCorners(drag.value.from, drag.value.to, plot.value)
+    : props.brush;
+  return brush && selectionToPixelRect(brush, plot.value);
 });
 
 function placeOf(event: PointerEvent): [number, number] {
@@ -148,7 +151,7 @@ function onUp(): void {
   if (!ended || !plot.value) return;
   const [[fromX, fromY], [toX, toY]] = [ended.from, ended.to];
   if (Math.hypot(toX - fromX, toY - fromY) >= DRAG_PX_MIN) {
-    emit('brush', brushFromCorners(ended.from, ended.to, plot.value));
+    emit('brush', createSelectionFromCorners(ended.from, ended.to, plot.value));
     return;
   }
   const nearest = dotNear(ended.from);
@@ -161,7 +164,7 @@ function dotNear([x, y]: readonly [number, number]): TrialDot | undefined {
   const place = plot.value;
   if (!place) return undefined;
   const distance = ({ trial, value }: TrialDot): number => {
-    const { left, top } = brushToRect({ trials: [trial, trial], values: [value, value] }, place);
+    const { left, top } = selectionToPixelRect({ trials: [trial, trial], values: [value, value] }, place);
     return Math.hypot(left - x, top - y);
   };
   const [first, ...others] = props.dots;

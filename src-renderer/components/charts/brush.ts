@@ -1,7 +1,7 @@
 /** Converts a rectangular selection (a brush) on the trials chart between data ranges and pixels. */
 
 /** The selected ranges of trial numbers and values. Both ends are inclusive. */
-export interface Brush {
+export interface ChartSelection {
   readonly trials: readonly [number, number];
   readonly values: readonly [number, number];
 }
@@ -17,11 +17,11 @@ export interface PlotBounds {
 }
 
 /** Returns the selection between two corners given in pixels, clamped to the plot. */
-export function brushFromCorners(
+export function createSelectionFromCorners(
   [oneX, oneY]: readonly [number, number],
   [otherX, otherY]: readonly [number, number],
   { left, top, width, height, trials, values }: PlotBounds,
-): Brush {
+): ChartSelection {
   const trialAt = (x: number): number =>
     trials[0] + clampFraction((x - left) / width) * (trials[1] - trials[0]);
   const valueAt = (y: number): number =>
@@ -32,8 +32,8 @@ export function brushFromCorners(
   };
 }
 
-export function brushToRect(
-  brush: Brush,
+export function selectionToPixelRect(
+  brush: ChartSelection,
   { left, top, width, height, trials, values }: PlotBounds,
 ): { left: number; top: number; width: number; height: number } {
   const x = (trial: number): number =>
@@ -46,7 +46,11 @@ export function brushToRect(
   return { left: from, top: above, width: to - from, height: below - above };
 }
 
-export function isInBrush({ trials, values }: Brush, trial: number, value: number): boolean {
+export function isInChartSelection(
+  { trials, values }: ChartSelection,
+  trial: number,
+  value: number,
+): boolean {
   return trial >= trials[0] && trial <= trials[1] && value >= values[0] && value <= values[1];
 }
 

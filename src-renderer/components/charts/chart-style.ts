@@ -28,7 +28,7 @@ export function useChartStyle(): ComputedRef<ChartStyle> {
 }
 
 /** Returns the tooltip style that all charts share. */
-export function tooltipStyle(look: ChartStyle): object {
+export function getTooltipStyle(look: ChartStyle): object {
   return {
     animation: false,
     backgroundColor: look.colour.s1,

@@ -54,7 +54,7 @@ function overlaps(one: Box, other: Box): boolean {
  * Returns the first label position that is inside the plot and overlaps no other label or curve, or null if
  * there is none. At each point, it tries beside the curve first, then above and below it.
  */
-export function placeLabel(
+export function findLabelPosition(
   points: readonly { readonly x: number; readonly y: number }[],
   size: { readonly width: number; readonly height: number },
   plot: Box,
@@ -88,7 +88,7 @@ export function placeLabel(
  * A Chart.js plugin that labels curves.
  * @param names Returns the label of each dataset, in order, or null for a dataset without one.
  */
-export function curveLabelsPlugin(
+export function createCurveLabelsPlugin(
   names: () => readonly (string | null)[],
   { colour, sans, scale }: ChartStyle,
 ): Plugin<'line'> {
@@ -109,7 +109,9 @@ export function curveLabelsPlugin(
         const points = pointsOf(at);
         const size = { width: ctx.measureText(name).width, height: sans.size + 4 * scale };
         const plot = { left, top, width, height };
-        const box = placeLabel(points, size, plot, placed, drawn) ?? placeLabel(points, size, plot, placed);
+        const box =
+          findLabelPosition(points, size, plot, placed, drawn) ??
+          findLabelPosition(points, size, plot, placed);
         if (box === null) continue;
         placed.push(box);
         ctx.globalAlpha = 0.8;

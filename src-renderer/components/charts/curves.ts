@@ -8,14 +8,14 @@ export interface CurvePoint {
   readonly share: number;
 }
 /** The points of a CDF, in ascending order. */
-export type Curve = readonly CurvePoint[];
+export type CdfCurve = readonly CurvePoint[];
 
 /**
  * Builds the empirical CDF of `values`.
  *
  * @param open The number of additional samples that timed out. They rank above all of `values`.
  */
-export function cdfFromValues(values: readonly number[], open = 0): Curve {
+export function cdfFromValues(values: readonly number[], open = 0): CdfCurve {
   const sorted = Float64Array.from(values).sort();
   const all = sorted.length + open;
   return Array.from(sorted, (value, at) => ({ value, share: (at + 1) / all }));
@@ -28,7 +28,7 @@ const DRAWN_MAX = 400;
  * Downsamples a curve evenly for drawing, keeping both ends. Compute bins and quantiles from the full curve
  * instead.
  */
-export function downsampleCurve(curve: Curve): Curve {
+export function downsampleCurve(curve: CdfCurve): CdfCurve {
   if (curve.length <= DRAWN_MAX) return curve;
   const step = (curve.length - 1) / (DRAWN_MAX - 1);
   return Array.from({ length: DRAWN_MAX }, (_, at) => curve[Math.round(at * step)]).filter(
@@ -37,7 +37,7 @@ export function downsampleCurve(curve: Curve): Curve {
 }
 
 /** Builds a CDF from histogram buckets, each with the upper bound `toMs`. */
-export function cdfFromBuckets(classes: readonly { toMs: number; count: number }[]): Curve {
+export function cdfFromBuckets(classes: readonly { toMs: number; count: number }[]): CdfCurve {
   const all = classes.reduce((sum, { count }) => sum + count, 0);
   let upTo = 0;
   return classes.map(({ toMs, count }) => {
@@ -55,13 +55,13 @@ const DKW_COEFFICIENT = Math.sqrt(Math.log(2 / 0.05) / 2);
  * Returns the lower or upper edge of the 95% confidence band of a CDF (Dvoretzky, Kiefer, Wolfowitz;
  * Massart).
  */
-export function confidenceBandEdge(curve: Curve, values: number, side: -1 | 1): Curve {
+export function computeConfidenceBandEdge(curve: CdfCurve, values: number, side: -1 | 1): CdfCurve {
   const by = (side * DKW_COEFFICIENT) / Math.sqrt(Math.max(1, values));
   return curve.map(({ value, share }) => ({ value, share: Math.min(1, Math.max(0, share + by)) }));
 }
 
 /** Returns the fraction of samples that are at most `value`. */
-export function cumulativeFractionAt(curve: Curve, value: number): number {
+export function evaluateCdf(curve: CdfCurve, value: number): number {
   let low = 0;
   let high = curve.length;
   while (low < high) {
@@ -73,12 +73,12 @@ export function cumulativeFractionAt(curve: Curve, value: number): number {
 }
 
 /** Returns the quantile for the fraction `share`, or null if too many samples timed out to determine it. */
-export function curveQuantile(curve: Curve, share: number): number | null {
+export function getQuantileFromCdf(curve: CdfCurve, share: number): number | null {
   return curve.find((point) => point.share >= share - 1e-9)?.value ?? null;
 }
 
 /** Returns a logarithmic axis range that contains all curves. Each end is 1, 2 or 5 times a power of ten. */
-export function logAxisRange(curves: readonly Curve[]): { min: number; max: number } {
+export function computeLogAxisRange(curves: readonly CdfCurve[]): { min: number; max: number } {
   let [low, high] = [Infinity, 0];
   for (const curve of curves) {
     const first = curve.find(({ value }) => value > 0)?.value;
@@ -105,7 +105,7 @@ function roundAbove(value: number): number {
 }
 
 /** Returns the edges of bins that are equally wide on a logarithmic axis, including both ends. */
-export function logBinEdges({ min, max }: { min: number; max: number }, bins: number): number[] {
+export function computeLogBinEdges({ min, max }: { min: number; max: number }, bins: number): number[] {
   return Array.from({ length: bins + 1 }, (_, at) => min * (max / min) ** (at / bins));
 }
 
@@ -117,10 +117,10 @@ export interface HistogramBin {
 }
 
 /** Converts a CDF to histogram bins. Values below the first edge are counted in the first bin. */
-export function curveToBins(curve: Curve, edges: readonly number[]): HistogramBin[] {
+export function cdfToHistogramBins(curve: CdfCurve, edges: readonly number[]): HistogramBin[] {
   let before = 0;
   return edges.slice(1).map((to, at) => {
-    const upTo = cumulativeFractionAt(curve, to * (1 + 1e-9));
+    const upTo = evaluateCdf(curve, to * (1 + 1e-9));
     const bin = { from: edges[at] ?? 0, to, share: upTo - before };
     before = upTo;
     return bin;
@@ -145,10 +145,10 @@ export function findNearestIndex(values: readonly (number | null)[], value: numb
  * Returns the Kolmogorov–Smirnov distance between two empirical CDFs. Both are step functions, so it is
  * enough to compare them at each step.
  */
-export function ksDistance(one: Curve, other: Curve): number | null {
+export function computeKsDistance(one: CdfCurve, other: CdfCurve): number | null {
   if (one.length === 0 || other.length === 0) return null;
   const distanceAt = ({ value }: CurvePoint): number =>
-    Math.abs(cumulativeFractionAt(one, value) - cumulativeFractionAt(other, value));
+    Math.abs(evaluateCdf(one, value) - evaluateCdf(other, value));
   return [one, other].flat().reduce((most, point) => Math.max(most, distanceAt(point)), 0);
 }
 
@@ -156,10 +156,10 @@ export function ksDistance(one: Curve, other: Curve): number | null {
  * Returns the largest distance to a CDF of which only some points are known, such as a published curve. The
  * distance is evaluated only at those points.
  */
-export function ksDistanceAtPoints(curve: Curve, other: Curve): number | null {
+export function computeKsDistanceToSparseCdf(curve: CdfCurve, other: CdfCurve): number | null {
   if (curve.length === 0 || other.length === 0) return null;
   return other.reduce(
-    (most, { value, share }) => Math.max(most, Math.abs(cumulativeFractionAt(curve, value) - share)),
+    (most, { value, share }) => Math.max(most, Math.abs(evaluateCdf(curve, value) - share)),
     0,
   );
 }

@@ -16,7 +16,7 @@ export type DistributionMetric = (typeof DISTRIBUTION_METRICS)[number]['value'];
 export type ElectionMetric = Exclude<DistributionMetric, 'operation' | 'leaderless'>;
 
 /** Returns the label of a metric in the protocol's terminology. */
-export function metricLabel(
+export function getMetricLabel(
   subject: DistributionMetric,
   { firstCommit }: Pick<ProtocolVocabulary, 'firstCommit'>,
 ): string {
@@ -28,7 +28,7 @@ export function metricLabel(
  * Returns the length in milliseconds of each completed period without a leader, whether it ended with an
  * election or with the old leader recovering.
  */
-export function leaderlessTimes(periods: readonly LeaderlessRow[]): number[] {
+export function listLeaderlessDurationsMs(periods: readonly LeaderlessRow[]): number[] {
   return periods.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : [(toNs - fromNs) / 1e6]));
 }
 

@@ -4,10 +4,10 @@
 import type { Chart, Plugin } from 'chart.js';
 import type { ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { isInstantFault } from '../../drawing/spans.ts';
-import { faultTitle } from '../../wording/faults.ts';
+import { formatFaultTitle } from '../../wording/faults.ts';
 import type { ChartStyle } from './chart-style.ts';
 
-export interface ChartMarks {
+export interface ChartAnnotations {
   readonly faults: readonly FaultRow[];
   readonly elections: readonly ElectionRow[];
   readonly endNs: number;
@@ -17,8 +17,8 @@ export interface ChartMarks {
  * Creates a Chart.js plugin that draws faults and elections behind a chart whose x axis is in seconds. The
  * `marks` callback supplies them and is called on every draw.
  */
-export function marksPlugin<T extends 'line' | 'bar'>(
-  marks: () => ChartMarks,
+export function createAnnotationsPlugin<T extends 'line' | 'bar'>(
+  marks: () => ChartAnnotations,
   look: ChartStyle,
   labelled: boolean,
 ): Plugin<T> {
@@ -43,7 +43,7 @@ export function marksPlugin<T extends 'line' | 'bar'>(
         ctx.globalAlpha = isInstantFault(fault) ? 0.6 : 0.1;
         ctx.fillRect(left, chartArea.top, width, chartArea.bottom - chartArea.top);
         ctx.globalAlpha = 1;
-        const title = faultTitle(fault);
+        const title = formatFaultTitle(fault);
         if (!labelled || left < labelEnd || ctx.measureText(title).width + 8 > chartArea.right - left)
           continue;
         ctx.fillText(title, left + 2, chartArea.top - look.sans.size - 3);

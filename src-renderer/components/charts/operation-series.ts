@@ -6,7 +6,7 @@ import type { OperationBucket } from '../../../src-main/api/index.ts';
 import { TICK_INTERVALS_NS } from '../../drawing/ticks.ts';
 import { median } from './statistics.ts';
 
-export interface TimePoint {
+export interface TimeSeriesPoint {
   /** Seconds since the start of the run. */
   readonly x: number;
   /** The value, or null for a gap in the line. */
@@ -21,13 +21,13 @@ export interface ThroughputInterval {
 }
 
 export interface OperationSeries {
-  readonly p50: TimePoint[];
-  readonly p99: TimePoint[];
+  readonly p50: TimeSeriesPoint[];
+  readonly p99: TimeSeriesPoint[];
   /**
    * Acknowledged operations per second, with one data point per time bucket. The rate is averaged over
    * intervals of several buckets, so the line looks like a staircase.
    */
-  readonly perSecond: TimePoint[];
+  readonly perSecond: TimeSeriesPoint[];
   readonly intervals: ThroughputInterval[];
   /** The width of a full interval: a multiple of the width of a bucket. */
   readonly intervalNs: number;
@@ -83,7 +83,7 @@ export function buildOperationSeries(buckets: readonly OperationBucket[], endNs:
 }
 
 /** Returns true if no line segment touches this point, so that it must be drawn as a dot. */
-export function isIsolatedPoint(points: readonly TimePoint[], at: number): boolean {
+export function isIsolatedDataPoint(points: readonly TimeSeriesPoint[], at: number): boolean {
   const hasValue = (position: number): boolean => typeof points[position]?.y === 'number';
   return hasValue(at) && !hasValue(at - 1) && !hasValue(at + 1);
 }
@@ -102,7 +102,7 @@ function latencyLine(
   percentile: 'p50Ms' | 'p99Ms',
   breakNs: number,
   endNs: number,
-): TimePoint[] {
+): TimeSeriesPoint[] {
   return served.flatMap((bucket, at) => {
     const point = { x: middleOf(bucket, endNs), y: bucket[percentile] };
     const before = served[at - 1];

@@ -1,7 +1,7 @@
 /** Summary statistics and axis ranges for the charts of a run. */
 import { sortAscending, quantile } from '../../../src-main/api/index.ts';
 import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
-import { leaderlessTimes } from './distribution-metrics.ts';
+import { listLeaderlessDurationsMs } from './distribution-metrics.ts';
 
 export interface ElectionSummary {
   readonly elections: number;
@@ -21,7 +21,7 @@ export function summarizeElections(
   const downtimes = elections.flatMap((row) => (row.downtimeMs === null ? [] : [row.downtimeMs]));
   return {
     elections: elections.length,
-    medianLeaderlessMs: median(leaderlessTimes(leaderless)),
+    medianLeaderlessMs: median(listLeaderlessDurationsMs(leaderless)),
     downtimeMaxMs: downtimes.length > 0 ? Math.max(...downtimes) : null,
     splitVotes: elections.reduce((sum, row) => sum + row.splitVotes, 0),
   };
@@ -33,7 +33,7 @@ export function median(values: readonly number[]): number | null {
 }
 
 /** Returns a logarithmic axis range that contains the values and ends at powers of ten. */
-export function decadeRange(values: readonly (number | null)[]): { min: number; max: number } {
+export function computePowerOfTenRange(values: readonly (number | null)[]): { min: number; max: number } {
   let low = Infinity;
   let high = 0;
   for (const value of values) {

@@ -2,8 +2,8 @@
 import { Pencil, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
-import { keyLabel } from '../../commands/keys.ts';
-import { commandKey, runCommand } from '../../commands/registry.ts';
+import { formatShortcut } from '../../commands/keys.ts';
+import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
@@ -11,7 +11,7 @@ import { useBookmarksStore } from './bookmarks-store.ts';
 /** Lists the bookmarks of the trace with their times and notes, and buttons to edit or remove them. */
 const bookmarks = useBookmarksStore();
 const cursor = useCursorStore();
-const addKey = computed(() => commandKey('bookmark.add'));
+const addKey = computed(() => getCommandShortcut('bookmark.add'));
 </script>
 
 <template>
@@ -63,7 +63,7 @@ const addKey = computed(() => commandKey('bookmark.add'));
       No bookmarks yet. A bookmark saves a point in time and your note in the trace file.
     </p>
     <button type="button" class="button mt-1" @click="runCommand('bookmark.add')">
-      Add bookmark <kbd v-if="addKey" class="key" aria-hidden="true">{{ keyLabel(addKey) }}</kbd>
+      Add bookmark <kbd v-if="addKey" class="key" aria-hidden="true">{{ formatShortcut(addKey) }}</kbd>
     </button>
   </InspectorSection>
 </template>

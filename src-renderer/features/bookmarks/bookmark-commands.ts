@@ -3,7 +3,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** Returns the commands that add bookmarks to the open run and navigate between them. */
-export function bookmarkCommands(): CommandDefinition[] {
+export function createBookmarkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const bookmarks = useBookmarksStore();
   const open = (): boolean => run.runId !== null && run.info !== null;

@@ -8,7 +8,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useAttempt } from '../../stores/attempt.ts';
+import { useActionWithError } from '../../stores/attempt.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 
 /** A new or edited bookmark that has not been saved to the trace yet. */
@@ -31,7 +31,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   const bookmarks = shallowRef<BookmarkRow[]>([]);
   const draft = ref<BookmarkDraft | null>(null);
   /** `error` also reports a failure to load the bookmarks. */
-  const { error, attempt } = useAttempt();
+  const { error, attempt } = useActionWithError();
   const busy = ref(false);
 
   async function load(): Promise<void> {

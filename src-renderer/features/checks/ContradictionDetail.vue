@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
+import type { ExplainedOperation, ViolationExplanation } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import ContradictionDiagram from './ContradictionDiagram.vue';
 import ContradictionTable from './ContradictionTable.vue';
 
@@ -11,10 +11,10 @@ import ContradictionTable from './ContradictionTable.vue';
  * Shows a linearizability violation as a diagram or a table. Clicking an operation shows its path through the
  * cluster in the Timeline.
  */
-defineProps<{ explanation: Explanation; asTable: boolean }>();
+defineProps<{ explanation: ViolationExplanation; asTable: boolean }>();
 
 const cursor = useCursorStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const selection = useSelectionStore();
 const view = useViewStore();
 

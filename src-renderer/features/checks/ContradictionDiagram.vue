@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core';
 import { computed, useTemplateRef } from 'vue';
-import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
+import type { ExplainedOperation, ViolationExplanation } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { OperationBar } from './contradiction-layout.ts';
-import { BAR_PX, layoutContradiction } from './contradiction-layout.ts';
+import { OPERATION_BAR_HEIGHT_PX, layoutViolationDiagram } from './contradiction-layout.ts';
 
 /**
  * Draws the operations of a linearizability violation as intervals, and marks the time at which no valid
  * ordering remains.
  */
-const props = defineProps<{ explanation: Explanation }>();
+const props = defineProps<{ explanation: ViolationExplanation }>();
 const emit = defineEmits<{ follow: [operation: ExplainedOperation] }>();
 
 const WIDTH_PX_MIN = 560;
@@ -20,7 +20,7 @@ const { width } = useElementSize(box);
 const appearance = useAppearanceStore();
 const scale = computed(() => appearance.tokens.rem / 16);
 const layout = computed(() =>
-  layoutContradiction(props.explanation, Math.max(WIDTH_PX_MIN, Math.floor(width.value / scale.value))),
+  layoutViolationDiagram(props.explanation, Math.max(WIDTH_PX_MIN, Math.floor(width.value / scale.value))),
 );
 const object = computed(() => props.explanation.key ?? 'object');
 
@@ -118,7 +118,7 @@ function follow({ operation }: OperationBar): void {
           :x="bar.x"
           :y="bar.y"
           :width="bar.open ? bar.width + 4 : bar.width"
-          :height="BAR_PX"
+          :height="OPERATION_BAR_HEIGHT_PX"
           rx="2"
           :fill="LOOKS[bar.role].fill"
           :stroke="LOOKS[bar.role].stroke"

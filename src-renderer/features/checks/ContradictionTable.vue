@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
+import type { ExplainedOperation, ViolationExplanation } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 
 /**
  * Shows a linearizability violation as a table: each operation, its position in the longest valid ordering,
  * and the resulting value.
  */
-const props = defineProps<{ explanation: Explanation }>();
+const props = defineProps<{ explanation: ViolationExplanation }>();
 defineEmits<{ follow: [operation: ExplainedOperation] }>();
 
 const rows = computed(() => {

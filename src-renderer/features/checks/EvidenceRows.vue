@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { EventId, Evidence } from '../../../src-main/api/index.ts';
+import type { EventId, EvidenceEvent } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -10,7 +10,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
  * Lists the events that prove a rule violation, in time order. Clicking one moves the cursor to it and
  * selects it.
  */
-const props = defineProps<{ events: readonly EventId[]; evidence?: readonly Evidence[] | undefined }>();
+const props = defineProps<{ events: readonly EventId[]; evidence?: readonly EvidenceEvent[] | undefined }>();
 
 const cursor = useCursorStore();
 const selection = useSelectionStore();
@@ -25,7 +25,7 @@ const rows = computed(() => {
   return [...(props.evidence ?? queried)].sort((a, b) => a.atNs - b.atNs);
 });
 
-function go({ id, atNs }: Evidence): void {
+function go({ id, atNs }: EvidenceEvent): void {
   cursor.pause();
   cursor.seek(atNs);
   selection.select('event', id);

@@ -1,27 +1,27 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatTimestamp, LINEARIZABILITY } from '../../../src-main/api/index.ts';
-import type { Explanation } from '../../../src-main/api/index.ts';
-import { ruleName } from '../../wording/verdicts.ts';
+import { formatTimestamp, LINEARIZABILITY_CHECK_ID } from '../../../src-main/api/index.ts';
+import type { ViolationExplanation } from '../../../src-main/api/index.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
 import ContradictionDetail from './ContradictionDetail.vue';
 import EvidenceRows from './EvidenceRows.vue';
-import { useFindingOnTimeline } from './finding-on-timeline.ts';
-import type { ListedFinding } from './check-rows.ts';
+import { useShowFindingOnTimeline } from './finding-on-timeline.ts';
+import type { FindingListItem } from './check-rows.ts';
 
 /** Shows one rule violation and the events that prove it. */
 const props = defineProps<{
-  finding: ListedFinding;
-  explanation: Explanation | null;
+  finding: FindingListItem;
+  explanation: ViolationExplanation | null;
   asTable: boolean;
   selected: boolean;
 }>();
 
-const showOnTimeline = useFindingOnTimeline();
+const showOnTimeline = useShowFindingOnTimeline();
 const checks = useChecksStore();
 /** True for the linearizability finding that `explanation` describes. */
 const isExplained = computed(
-  () => props.finding.rule === LINEARIZABILITY && props.explanation?.failsAt === props.finding.atNs,
+  () => props.finding.rule === LINEARIZABILITY_CHECK_ID && props.explanation?.failsAt === props.finding.atNs,
 );
 </script>
 
@@ -35,7 +35,7 @@ const isExplained = computed(
   >
     <div class="mb-1 flex flex-wrap items-baseline gap-x-3 gap-y-1">
       <span class="mono text-t2">{{ formatTimestamp(finding.atNs) }}</span>
-      <h3 class="text-title font-semibold">{{ ruleName(finding.rule) }}</h3>
+      <h3 class="text-title font-semibold">{{ getRuleName(finding.rule) }}</h3>
       <button type="button" class="button ml-auto !min-h-6" @click="showOnTimeline(finding)">
         Show on the Timeline
       </button>

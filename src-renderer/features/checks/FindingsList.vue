@@ -1,18 +1,22 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, useTemplateRef, watch } from 'vue';
-import { describeRepeats, groupFindings, RELATED_FINDINGS } from '../../../src-main/api/index.ts';
-import type { Explanation, RuleFindings } from '../../../src-main/api/index.ts';
+import {
+  describeOmittedFindings,
+  groupFindings,
+  RELATED_FINDINGS_HEADING,
+} from '../../../src-main/api/index.ts';
+import type { ViolationExplanation, RuleFindings } from '../../../src-main/api/index.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import FindingItem from './FindingItem.vue';
-import type { ListedFinding } from './check-rows.ts';
+import type { FindingListItem } from './check-rows.ts';
 
 /**
  * Lists the rule violations in time order, grouped by their probable cause. Further violations of the same
  * rule are collapsed at first.
  */
 const props = defineProps<{
-  findings: readonly ListedFinding[];
-  explanation: Explanation | null;
+  findings: readonly FindingListItem[];
+  explanation: ViolationExplanation | null;
   asTable: boolean;
 }>();
 
@@ -22,9 +26,9 @@ const groups = computed(() => groupFindings(props.findings));
 /** The keys of the findings whose further violations of the same rule have been expanded. */
 const expanded = reactive(new Set<string>());
 
-const keyOf = ({ rule, atNs, event }: ListedFinding): string => `${rule}-${atNs}-${event ?? ''}`;
+const keyOf = ({ rule, atNs, event }: FindingListItem): string => `${rule}-${atNs}-${event ?? ''}`;
 
-function isSelected({ event, operation }: ListedFinding): boolean {
+function isSelected({ event, operation }: FindingListItem): boolean {
   const id = selection.item?.id;
   return id !== undefined && (id === event || id === operation);
 }
@@ -33,12 +37,12 @@ function isSelected({ event, operation }: ListedFinding): boolean {
  * Returns the violations of one rule to show. While the group is collapsed, these are the first one, the
  * selected one, and the one that has a linearizability diagram.
  */
-function visible({ first, repeats }: RuleFindings<ListedFinding>): ListedFinding[] {
+function visible({ first, repeats }: RuleFindings<FindingListItem>): FindingListItem[] {
   const isExpanded = expanded.has(keyOf(first));
   return [first, ...repeats.filter((one) => isExpanded || isSelected(one) || one.operation !== undefined)];
 }
 
-function toggle(first: ListedFinding): void {
+function toggle(first: FindingListItem): void {
   if (!expanded.delete(keyOf(first))) expanded.add(keyOf(first));
 }
 
@@ -55,7 +59,7 @@ watch(
   <div ref="list">
     <div v-for="(group, at) in groups" :key="at" class="border-b border-line last:border-b-0">
       <template v-for="(ofRule, place) in group" :key="keyOf(ofRule.first)">
-        <p v-if="place === 1" class="px-4 pt-1 pb-2 text-t2">{{ RELATED_FINDINGS }}</p>
+        <p v-if="place === 1" class="px-4 pt-1 pb-2 text-t2">{{ RELATED_FINDINGS_HEADING }}</p>
         <div :class="place > 0 && 'ml-4 border-l border-line'">
           <FindingItem
             v-for="finding in visible(ofRule)"
@@ -73,7 +77,7 @@ watch(
               @click="toggle(ofRule.first)"
             >
               {{ expanded.has(keyOf(ofRule.first)) ? 'Hide' : 'Show' }}
-              {{ describeRepeats(ofRule.repeats.length) }}
+              {{ describeOmittedFindings(ofRule.repeats.length) }}
             </button>
           </div>
         </div>

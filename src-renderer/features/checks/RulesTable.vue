@@ -4,7 +4,7 @@ import { getRuleOutcome } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatCount } from '../../wording/format.ts';
-import { ruleIdsForProtocol, ruleHelpAnchor, ruleText } from '../../wording/verdicts.ts';
+import { listRuleIdsForProtocol, getRuleHelpAnchor, getRuleDescription } from '../../wording/verdicts.ts';
 import type { RuleRow } from './check-rows.ts';
 import VerdictMark from './VerdictMark.vue';
 
@@ -23,16 +23,16 @@ const rows = computed(() => {
     return known.map((rule) => ({
       ...rule,
       outcome: getRuleOutcome(rule),
-      ...ruleText(rule.id, run.protocol),
+      ...getRuleDescription(rule.id, run.protocol),
     }));
-  return ruleIdsForProtocol(run.protocol).map((id) => ({
+  return listRuleIdsForProtocol(run.protocol).map((id) => ({
     id,
     outcome: null,
     checked: null,
     violations: 0,
     reason: null,
     measured: undefined,
-    ...ruleText(id, run.protocol),
+    ...getRuleDescription(id, run.protocol),
   }));
 });
 </script>
@@ -54,7 +54,7 @@ const rows = computed(() => {
             type="button"
             class="mr-2 cursor-pointer font-semibold hover:underline"
             :title="`${row.name}: see how it is checked, in Help`"
-            @click="view.showHelp('checks', ruleHelpAnchor(row.id))"
+            @click="view.showHelp('checks', getRuleHelpAnchor(row.id))"
           >
             {{ row.name }}
           </button>

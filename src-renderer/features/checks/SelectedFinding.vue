@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { ruleName } from '../../wording/verdicts.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
 import EvidenceRows from './EvidenceRows.vue';
 
@@ -34,7 +34,7 @@ const finding = computed(() => {
       </button>
     </template>
     <div class="border-l-2 border-violation pl-2.5">
-      <h3 class="text-title font-semibold">{{ ruleName(finding.rule) }}</h3>
+      <h3 class="text-title font-semibold">{{ getRuleName(finding.rule) }}</h3>
       <p class="mb-1 wrap-anywhere">{{ finding.text }}</p>
       <EvidenceRows
         v-if="finding.events.length > 0"

@@ -3,16 +3,16 @@
  * during a live run, and the violations recorded in the trace.
  */
 import type {
-  Evidence,
+  EvidenceEvent,
   FindingRow,
-  LiveChecks,
-  LiveRule,
+  LiveCheckResults,
+  LiveRuleStatus,
   OperationId,
   FindingWithEvidence,
-  TraceCheck,
+  TraceCheckResult,
 } from '../../../src-main/api/index.ts';
 import {
-  LINEARIZABILITY,
+  LINEARIZABILITY_CHECK_ID,
   getRuleOutcome,
   describeStaleness,
   getVocabulary,
@@ -20,22 +20,22 @@ import {
 import type { SelectedItem } from '../../stores/selection.ts';
 import { RULE_OUTCOMES, RULE_IDS } from '../../wording/verdicts.ts';
 
-export interface RuleRow extends LiveRule {
+export interface RuleRow extends LiveRuleStatus {
   /** Why the verdict is unknown. */
   readonly reason: string | null;
   /** A sentence with additional measurements, such as staleness. */
   readonly measured?: string;
 }
 
-export interface ListedFinding extends FindingRow {
+export interface FindingListItem extends FindingRow {
   /** A description of each event involved in the violation. Absent if only the event ids are known. */
-  readonly evidence?: readonly Evidence[];
+  readonly evidence?: readonly EvidenceEvent[];
   /** For a linearizability violation, the operation that cannot be placed in any valid order. */
   readonly operation?: OperationId;
 }
 
 /** Returns the item to select for a finding. */
-export function selectionForFinding({ event, operation }: ListedFinding): SelectedItem | null {
+export function getSelectionForFinding({ event, operation }: FindingListItem): SelectedItem | null {
   if (operation !== undefined) return { kind: 'operation', id: operation };
   return event === null ? null : { kind: 'event', id: event };
 }
@@ -44,7 +44,10 @@ export function selectionForFinding({ event, operation }: ListedFinding): Select
  * Returns one row per rule, with violated rules first and otherwise in documentation order. Results from the
  * live checker take precedence, because they are newer than any check of the whole trace.
  */
-export function buildRuleRows(check: TraceCheck | null, live: LiveChecks | null): readonly RuleRow[] {
+export function buildRuleRows(
+  check: TraceCheckResult | null,
+  live: LiveCheckResults | null,
+): readonly RuleRow[] {
   const reasons = new Map(check?.rules.map(({ id, reason }) => [id, reason]));
   const known: readonly RuleRow[] = live?.rules.map((rule) => ({
     ...rule,
@@ -61,11 +64,11 @@ export function buildRuleRows(check: TraceCheck | null, live: LiveChecks | null)
   return rows.toSorted((a, b) => place(a) - place(b));
 }
 
-function linearizabilityRow({ linearizability }: TraceCheck): RuleRow {
+function linearizabilityRow({ linearizability }: TraceCheckResult): RuleRow {
   const { verdict, operations, reason } = linearizability;
   const isViolated = verdict === 'not-linearizable';
   return {
-    id: LINEARIZABILITY,
+    id: LINEARIZABILITY_CHECK_ID,
     verdict: isViolated ? 'violated' : verdict === 'linearizable' ? 'holds' : 'unknown',
     checked: operations,
     violations: isViolated ? 1 : 0,
@@ -77,10 +80,10 @@ function linearizabilityRow({ linearizability }: TraceCheck): RuleRow {
  * Merges the violations found by checking the whole trace with those recorded during the run, in time order.
  */
 export function mergeFindings(
-  check: TraceCheck | null,
+  check: TraceCheckResult | null,
   recorded: readonly FindingRow[],
-): readonly ListedFinding[] {
-  const found: ListedFinding[] =
+): readonly FindingListItem[] {
+  const found: FindingListItem[] =
     check?.rules.flatMap(({ findings }) => findings as FindingWithEvidence[]) ?? [];
   const contradiction = check === null ? null : contradictionFound(check);
   if (contradiction !== null) found.push(contradiction);
@@ -104,21 +107,21 @@ function placeOf({ rule, atNs }: FindingRow): string {
  * True if a linearizability violation recorded during the run is the same one that the check of the whole
  * trace explains. They are matched by time, because the two checkers may cite different operations.
  */
-function isExplainedBy(check: TraceCheck | null, { rule, atNs }: FindingRow): boolean {
+function isExplainedBy(check: TraceCheckResult | null, { rule, atNs }: FindingRow): boolean {
   const few = check?.linearizability.explanation?.contradiction ?? [];
   return (
-    rule === LINEARIZABILITY &&
+    rule === LINEARIZABILITY_CHECK_ID &&
     few.some(({ invoked }) => invoked <= atNs) &&
     few.some(({ completed }) => completed !== null && atNs <= completed)
   );
 }
 
-function contradictionFound({ linearizability }: TraceCheck): ListedFinding | null {
+function contradictionFound({ linearizability }: TraceCheckResult): FindingListItem | null {
   const { explanation, evidence } = linearizability;
   if (explanation === null) return null;
   const { failsAt, story, stuckAt } = explanation;
   return {
-    rule: LINEARIZABILITY,
+    rule: LINEARIZABILITY_CHECK_ID,
     atNs: failsAt,
     event: evidence.at(-1)?.id ?? null,
     text: story.join(' '),

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { CheckProgress, FindingRow, TraceCheck } from '../../../src-main/api/index.ts';
+import type { CheckProgress, FindingRow, TraceCheckResult } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { mergeFindings, buildRuleRows } from './check-rows.ts';
@@ -13,7 +13,7 @@ export const useChecksStore = defineStore('checks', () => {
   const bridge = useBridge();
   const run = useRunStore();
   /** The result of the full check. For a live run it covers what had been recorded when the check started. */
-  const check = shallowRef<TraceCheck | null>(null);
+  const check = shallowRef<TraceCheckResult | null>(null);
   /** The progress of the running check, or null if there is none. */
   const progress = shallowRef<CheckProgress | null>(null);
   /** Why the last check failed. */
@@ -32,7 +32,7 @@ export const useChecksStore = defineStore('checks', () => {
 
   let end: (() => void) | null = null;
   /** The callers waiting for the running check. */
-  const waiting: { resolve(check: TraceCheck): void; reject(error: Error): void }[] = [];
+  const waiting: { resolve(check: TraceCheckResult): void; reject(error: Error): void }[] = [];
 
   /**
    * Starts a check of everything recorded so far. The previous result stays visible until it finishes.
@@ -78,7 +78,7 @@ export const useChecksStore = defineStore('checks', () => {
    * Resolves with the result of a full check. A live run is always checked again. Rejects with a message for
    * the user.
    */
-  function whole(): Promise<TraceCheck> {
+  function whole(): Promise<TraceCheckResult> {
     if (check.value !== null && !run.live) return Promise.resolve(check.value);
     return new Promise((resolve, reject) => {
       waiting.push({ resolve, reject });

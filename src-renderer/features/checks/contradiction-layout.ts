@@ -5,19 +5,19 @@
  * ordering can explain. Timestamps are spaced evenly instead of to scale, so that a 1 ms read and a write
  * from an hour earlier are both visible.
  */
-import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
+import type { ExplainedOperation, ViolationExplanation } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
-import { stackSpans } from '../../drawing/spans.ts';
+import { assignSpansToRows } from '../../drawing/spans.ts';
 
 /**
  * An operation's role in a linearizability violation. `step`: it is part of the longest valid ordering.
  * `failing`: it fits into no valid ordering. `origin`: it wrote the outdated value that was read.
  */
-export type BarRole = 'step' | 'failing' | 'origin';
+export type OperationBarRole = 'step' | 'failing' | 'origin';
 
 export interface OperationBar {
   readonly operation: ExplainedOperation;
-  readonly role: BarRole;
+  readonly role: OperationBarRole;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -27,33 +27,33 @@ export interface OperationBar {
   readonly open: boolean;
 }
 
-export interface OrderPoint {
+export interface LinearizationPointMarker {
   readonly number: number;
   readonly x: number;
   readonly y: number;
 }
 
-export interface ValueInterval {
+export interface StoredValueInterval {
   readonly x: number;
   readonly width: number;
   readonly text: string;
 }
 
-export interface ContradictionLayout {
+export interface ViolationDiagramLayout {
   readonly widthPx: number;
   readonly heightPx: number;
   readonly plotX: number;
   readonly lanes: readonly { readonly name: string; readonly y: number }[];
   readonly ticks: readonly { readonly x: number; readonly text: string | null }[];
   readonly bars: readonly OperationBar[];
-  readonly order: readonly OrderPoint[];
+  readonly order: readonly LinearizationPointMarker[];
   /** The y coordinate of the row that shows the stored value over time. */
   readonly heldY: number;
-  readonly held: readonly ValueInterval[];
+  readonly held: readonly StoredValueInterval[];
   readonly failsX: number;
 }
 
-export const BAR_PX = 24;
+export const OPERATION_BAR_HEIGHT_PX = 24;
 const LANE_PX = 42;
 const GUTTER_PX = 92;
 const RULER_PX = 52;
@@ -67,7 +67,10 @@ const DIGIT_PX = 7.3;
 const NUMBER_PX = 22;
 const DECIMALS = 6;
 
-export function layoutContradiction(explanation: Explanation, widthPx: number): ContradictionLayout {
+export function layoutViolationDiagram(
+  explanation: ViolationExplanation,
+  widthPx: number,
+): ViolationDiagramLayout {
   const { contradiction, lastOrder, stuckAt, failsAt, origin } = explanation;
   const isShown =
     origin !== null && origin.invoked <= failsAt && !contradiction.some(({ id }) => id === origin.id);
@@ -130,7 +133,7 @@ function laneRows(operations: readonly ExplainedOperation[]): readonly LaneRow[]
   const rows: LaneRow[] = [];
   let next = 0;
   for (const client of new Set(operations.map(({ process }) => process))) {
-    const own = stackSpans(
+    const own = assignSpansToRows(
       operations.filter(({ process }) => process === client),
       ({ invoked }) => invoked,
       ({ completed }) => completed ?? Infinity,
@@ -146,7 +149,7 @@ function laneY(row: number): number {
   return RULER_PX + row * LANE_PX;
 }
 
-function laneNames(rows: readonly LaneRow[]): ContradictionLayout['lanes'] {
+function laneNames(rows: readonly LaneRow[]): ViolationDiagramLayout['lanes'] {
   return rows
     .filter(({ isFirst }) => isFirst)
     .map(({ operation, row }) => ({ name: operation.process, y: laneY(row) }));
@@ -156,7 +159,10 @@ function laneNames(rows: readonly LaneRow[]): ContradictionLayout['lanes'] {
  * Positions the numbered linearization points from left to right, each within its operation's bar and leaving
  * room for the next.
  */
-function orderPoints(order: Explanation['lastOrder'], bars: readonly OperationBar[]): readonly OrderPoint[] {
+function orderPoints(
+  order: ViolationExplanation['lastOrder'],
+  bars: readonly OperationBar[],
+): readonly LinearizationPointMarker[] {
   const steps = order.flatMap(({ id }) => bars.filter(({ operation }) => operation.id === id));
   const latest: number[] = [];
   let until = Infinity;
@@ -176,10 +182,10 @@ function orderPoints(order: Explanation['lastOrder'], bars: readonly OperationBa
 
 /** Returns the stored value for each interval between changes. */
 function heldOver(
-  lastOrder: Explanation['lastOrder'],
-  order: readonly OrderPoint[],
+  lastOrder: ViolationExplanation['lastOrder'],
+  order: readonly LinearizationPointMarker[],
   failsX: number,
-): readonly ValueInterval[] {
+): readonly StoredValueInterval[] {
   const changes = order.filter((_, at) => at === 0 || lastOrder[at]?.leaves !== lastOrder[at - 1]?.leaves);
   return changes.map(({ x, number }, at) => {
     const width = (changes[at + 1]?.x ?? failsX) - x;
@@ -195,7 +201,7 @@ function ticksOf(
   operations: readonly ExplainedOperation[],
   failsAt: number,
   xOf: (at: number) => number,
-): ContradictionLayout['ticks'] {
+): ViolationDiagramLayout['ticks'] {
   const room = (text: string): number => text.length * DIGIT_PX + PAD_PX;
   const end = formatTimestamp(failsAt, DECIMALS);
   let free = 0;

@@ -2,8 +2,8 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import type { ListedFinding } from './check-rows.ts';
-import { selectionForFinding } from './check-rows.ts';
+import type { FindingListItem } from './check-rows.ts';
+import { getSelectionForFinding } from './check-rows.ts';
 
 /** The widest time range to show for a finding. In a wider one its events would shrink to dots. */
 const FINDING_NS_MAX = 20e9;
@@ -13,7 +13,7 @@ const FINDING_NS_MIN = 1e6;
  * Returns a function that shows a finding in the Timeline, with the cursor at the violation and the recent
  * events that led to it in view.
  */
-export function useFindingOnTimeline(): (finding: ListedFinding) => void {
+export function useShowFindingOnTimeline(): (finding: FindingListItem) => void {
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const timeline = useTimelineStore();
@@ -24,7 +24,7 @@ export function useFindingOnTimeline(): (finding: ListedFinding) => void {
     cursor.pause();
     timeline.show(Math.max(sinceNs, atNs - FINDING_NS_MAX), atNs + FINDING_NS_MIN);
     cursor.seek(atNs);
-    selection.item = selectionForFinding(finding);
+    selection.item = getSelectionForFinding(finding);
     view.show('timeline');
   };
 }

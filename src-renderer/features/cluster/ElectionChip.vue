@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
-import { electionBanner, describeLeaderlessPeriod } from '../../stores/elections.ts';
+import { formatElectionBanner, describeLeaderlessPeriod } from '../../stores/elections.ts';
 import { useRunHistoryStore } from '../../stores/history.ts';
 import { replayElection } from '../../stores/replays.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -25,7 +25,7 @@ const parts = computed(() => {
   return it ? `${run.words.named(it.term)}: ${formatElectionBreakdown(it, run.words, run.coverage)}` : '';
 });
 const sentence = computed(() =>
-  election.value ? electionBanner(election.value, displayed.atNs, run.coverage) : '',
+  election.value ? formatElectionBanner(election.value, displayed.atNs, run.coverage) : '',
 );
 
 /** Explains that the leader can commit again once the user delivers the held messages. */

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import type { ClientReadMode } from '../../../src-main/api/index.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import { useConsoleStore } from './console-store.ts';
 
 /** A console that reads and writes keys through the cluster, like any other client. */
 const store = useConsoleStore();
-const control = useControlStore();
-const following = useFollowingStore();
+const control = useClusterControlStore();
+const following = useFollowedItemStore();
 const view = useViewStore();
 const run = useRunStore();
 const text = ref('');

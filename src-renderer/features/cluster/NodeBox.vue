@@ -2,17 +2,17 @@
 import { computed } from 'vue';
 import type { ActiveFault, ActiveConfiguration, NodeState } from '../../../src-main/api/index.ts';
 import RoleGlyph from '../../components/RoleGlyph.vue';
-import { termCssColour } from '../../drawing/tokens.ts';
+import { getTermCssColour } from '../../drawing/tokens.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { describeFaultEffect } from '../../wording/faults.ts';
-import { isNonMember, membershipLabel } from '../../wording/membership.ts';
+import { isNonMember, getMembershipLabel } from '../../wording/membership.ts';
 import {
-  CANNOT_COMMIT,
+  CANNOT_COMMIT_LABEL,
   isNodeDown,
-  nodeDetail,
-  nodeAriaLabel,
-  roleOrStatusLabel,
-  describeUncommitted,
+  getNodeDetailLine,
+  getNodeAriaLabel,
+  getRoleOrStatusLabel,
+  describeUncommittedEntries,
 } from '../../wording/nodes.ts';
 import type { NodeBoxSize } from './topology/layout.ts';
 
@@ -44,20 +44,20 @@ const SIZES: Record<NodeBoxSize, string> = {
   mini: 'h-11.5 w-22',
 };
 
-const membership = computed(() => membershipLabel(props.node, props.configuration));
+const membership = computed(() => getMembershipLabel(props.node, props.configuration));
 /**
  * For a leader without a quorum, show a warning instead of the role. The star icon already marks it as the
  * leader.
  */
 const word = computed(() =>
-  [props.cutOff ? CANNOT_COMMIT : roleOrStatusLabel(props.node, run.words), membership.value]
+  [props.cutOff ? CANNOT_COMMIT_LABEL : getRoleOrStatusLabel(props.node, run.words), membership.value]
     .filter(Boolean)
     .join(' · '),
 );
 const outside = computed(() => isNonMember(props.node, props.configuration));
-const waiting = computed(() => (props.cutOff ? describeUncommitted(props.node, run.words) : null));
+const waiting = computed(() => (props.cutOff ? describeUncommittedEntries(props.node, run.words) : null));
 const detail = computed(
-  () => waiting.value ?? nodeDetail(props.node, props.highestIndex, props.atNs, run.words),
+  () => waiting.value ?? getNodeDetailLine(props.node, props.highestIndex, props.atNs, run.words),
 );
 const down = computed(() => isNodeDown(props.node) || props.node.status === 'absent');
 const paused = computed(() => props.node.status === 'paused');
@@ -100,7 +100,7 @@ const hasTermWord = computed(() => {
 /** In basic Paxos, the box shows the node's own ballot, and each node has a fixed colour. */
 const term = computed(() => (run.words.isLed ? props.node.term : (props.node.ownBallot?.ballot ?? 0)));
 const hue = computed(() =>
-  termCssColour(run.words.isLed ? run.words.hue(props.node.term) : Number(props.node.id.slice(1))),
+  getTermCssColour(run.words.isLed ? run.words.hue(props.node.term) : Number(props.node.id.slice(1))),
 );
 const IN_STATUS: ReadonlySet<string> = new Set(['pause', 'stop', 'crash']);
 const faultText = computed(() => {
@@ -115,7 +115,7 @@ const faultText = computed(() => {
 });
 /** The node's problems, such as a lost quorum or active faults, for its screen reader description. */
 const problems = computed(() =>
-  [props.cutOff && CANNOT_COMMIT, waiting.value, faultText.value].filter(Boolean),
+  [props.cutOff && CANNOT_COMMIT_LABEL, waiting.value, faultText.value].filter(Boolean),
 );
 const share = (index: number): string =>
   `scaleX(${props.highestIndex > 0 ? Math.min(1, index / props.highestIndex) : 0})`;
@@ -152,7 +152,7 @@ const wordTone = computed(() => {
     ]"
     :aria-pressed="selected"
     :aria-description="
-      [nodeAriaLabel(node, highestIndex, atNs, membership, run.words), ...problems].join(', ')
+      [getNodeAriaLabel(node, highestIndex, atNs, membership, run.words), ...problems].join(', ')
     "
     :data-node="node.id"
     :data-role="node.role"

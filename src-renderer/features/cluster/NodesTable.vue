@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { allLinks, parseLinkName, linkName, getMembershipStatus } from '../../../src-main/api/index.ts';
+import {
+  listAllLinks,
+  parseLinkName,
+  formatLinkName,
+  getMembershipStatus,
+} from '../../../src-main/api/index.ts';
 import type { NodeState } from '../../../src-main/api/index.ts';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -9,9 +14,9 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeOwnBallot } from '../../wording/ballots.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
-import { getClusterConfiguration, membershipLabel } from '../../wording/membership.ts';
+import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
-import { CANNOT_COMMIT, roleOrStatusLabel } from '../../wording/nodes.ts';
+import { CANNOT_COMMIT_LABEL, getRoleOrStatusLabel } from '../../wording/nodes.ts';
 import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import { collectLinkFaults } from './topology/links.ts';
 
@@ -29,19 +34,19 @@ function describeMembership(node: NodeState): string {
   const inForce = configuration.value;
   if (!inForce) return '—';
   const known = getMembershipStatus(inForce.configuration, node.id);
-  const standing = membershipLabel(node, inForce) ?? (known === 'voter' ? run.words.voter : known);
+  const standing = getMembershipLabel(node, inForce) ?? (known === 'voter' ? run.words.voter : known);
   return node.lease ? `${standing}, lease` : standing;
 }
 /** The links that have traffic or an active fault. */
 const links = computed(() => {
   const rates = new Map(
     (cursor.atEdge ? (displayed.snapshot?.links ?? []) : []).map(({ from, to, perSecond }) => [
-      linkName(from, to),
+      formatLinkName(from, to),
       perSecond,
     ]),
   );
   const linkFaults = collectLinkFaults(displayed.faults, displayed.nodes);
-  return allLinks(displayed.nodes.map(({ id }) => id)).flatMap((name) => {
+  return listAllLinks(displayed.nodes.map(({ id }) => id)).flatMap((name) => {
     const perSecond = rates.get(name) ?? 0;
     const trouble = linkFaults.get(name);
     if (perSecond === 0 && !trouble) return [];
@@ -85,8 +90,8 @@ const links = computed(() => {
             </button>
           </td>
           <td>
-            {{ roleOrStatusLabel(node, run.words)
-            }}<template v-if="sides.cutOff.has(node.id)">, {{ CANNOT_COMMIT }}</template>
+            {{ getRoleOrStatusLabel(node, run.words)
+            }}<template v-if="sides.cutOff.has(node.id)">, {{ CANNOT_COMMIT_LABEL }}</template>
           </td>
           <td>{{ describeMembership(node) }}</td>
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>

@@ -6,11 +6,11 @@ import { formatMilliseconds, formatTimestamp } from '../../../src-main/api/index
 import { buildOperationSeries } from '../../components/charts/operation-series.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useRunHistoryStore } from '../../stores/history.ts';
-import { faultTitle } from '../../wording/faults.ts';
+import { formatFaultTitle } from '../../wording/faults.ts';
 import { formatCount } from '../../wording/format.ts';
-import { useOperationWindow } from './operation-window.ts';
-import { drawOperationsStrip } from './topology/strip.ts';
-import type { FaultBand } from './topology/strip.ts';
+import { useRecentOperations } from './operation-window.ts';
+import { drawThroughputChart } from './topology/strip.ts';
+import type { FaultTimeRange } from './topology/strip.ts';
 
 /**
  * A small chart of throughput and p99 latency for the 30 s before the cursor, with faults in the background.
@@ -23,7 +23,7 @@ const room = useTemplateRef('room');
 const canvas = useTemplateRef('canvas');
 const { width, height } = useElementSize(room);
 const asTable = ref(false);
-const shown = useOperationWindow();
+const shown = useRecentOperations();
 
 /** The last complete bucket before the cursor. */
 const last = computed(
@@ -39,9 +39,9 @@ const rate = computed(() => {
 const p99 = computed(() =>
   last.value && last.value.p99Ms !== null ? formatMilliseconds(last.value.p99Ms) : '—',
 );
-const bands = computed<FaultBand[]>(() =>
+const bands = computed<FaultTimeRange[]>(() =>
   history.faults.map((fault) => ({
-    label: faultTitle(fault),
+    label: formatFaultTitle(fault),
     fromNs: fault.fromNs,
     toNs: fault.toNs,
   })),
@@ -62,7 +62,7 @@ function draw(): void {
   if (element.height !== pixels.height) element.height = pixels.height;
   context.setTransform(scale, 0, 0, scale, 0, 0);
   const { fromNs, toNs } = shown.value;
-  drawOperationsStrip(
+  drawThroughputChart(
     context,
     {
       size: { width: width.value, height: height.value },

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue';
-import { parseLinkName, linkName } from '../../../src-main/api/index.ts';
+import { parseLinkName, formatLinkName } from '../../../src-main/api/index.ts';
 import type { LinkName } from '../../../src-main/api/index.ts';
 import { getAnimationContext } from '../../components/surface.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
@@ -22,7 +22,7 @@ import { drawTopology } from './topology/draw.ts';
 import type { MessageInFlight } from './topology/flights.ts';
 import { layoutTopology } from './topology/layout.ts';
 import type { Point } from './topology/layout.ts';
-import { linkAt, placeLinks, collectLinkFaults } from './topology/links.ts';
+import { findLinkAtPosition, layoutLinks, collectLinkFaults } from './topology/links.ts';
 import { LiveVoteAnimator } from './topology/live-votes.ts';
 
 /**
@@ -65,7 +65,7 @@ const layout = computed(() =>
 );
 
 const placed = computed(() =>
-  placeLinks(
+  layoutLinks(
     nodes.value.map(({ id }) => id),
     layout.value,
     appearance.tokens.rem,
@@ -184,12 +184,12 @@ function pointOf(event: MouseEvent): Point | null {
 }
 function onPointerMove(event: PointerEvent): void {
   const point = event.target === room.value ? pointOf(event) : null;
-  hovered.value = point && linkAt(placed.value, point, appearance.tokens.rem);
+  hovered.value = point && findLinkAtPosition(placed.value, point, appearance.tokens.rem);
 }
 /** Selects the clicked link, or toggles it with Shift. A click on the background clears the selection. */
 function onBackgroundClick(event: MouseEvent): void {
   const point = pointOf(event);
-  const link = point && linkAt(placed.value, point, appearance.tokens.rem);
+  const link = point && findLinkAtPosition(placed.value, point, appearance.tokens.rem);
   if (!link) selection.clear();
   else if (event.shiftKey) selection.toggleLinks([link]);
   else selection.selectLinks([link]);
@@ -197,10 +197,10 @@ function onBackgroundClick(event: MouseEvent): void {
 /** A double-click selects both directions of a link. */
 function onBackgroundDoubleClick(event: MouseEvent): void {
   const point = pointOf(event);
-  const link = point && linkAt(placed.value, point, appearance.tokens.rem);
+  const link = point && findLinkAtPosition(placed.value, point, appearance.tokens.rem);
   if (!link) return;
   const { from, to } = parseLinkName(link);
-  selection.selectLinks([link, linkName(to, from)]);
+  selection.selectLinks([link, formatLinkName(to, from)]);
 }
 
 const moved = ref<Point | null>(null);

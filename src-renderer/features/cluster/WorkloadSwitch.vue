@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { runCommand } from '../../commands/registry.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { pluralize } from '../../wording/format.ts';
 import { WORKLOAD_PRESETS } from './workloads.ts';
@@ -12,7 +12,7 @@ import { WORKLOAD_PRESETS } from './workloads.ts';
  * next to the presets.
  */
 const displayed = useDisplayedStateStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const clients = computed(() => displayed.state?.clients ?? 0);
 const perSecond = computed(() => displayed.state?.perSecond);
 const choices = WORKLOAD_PRESETS.map(({ id, label }) => ({ value: id, label }));

@@ -2,11 +2,11 @@ import { isVoter } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { selectedNodeCommand } from './selected-node-command.ts';
+import { createSelectedNodeCommand } from './selected-node-command.ts';
 import { WORKLOAD_PRESETS } from './workloads.ts';
 
 const ALIVE = new Set(['starting', 'running', 'paused']);
@@ -15,11 +15,11 @@ const DOWN = new Set(['killed', 'stopped', 'failed']);
 /**
  * Returns the commands that control a running cluster. They act on the selected node or on the whole cluster.
  */
-export function clusterCommands(): CommandDefinition[] {
+export function createClusterCommands(): CommandDefinition[] {
   const run = useRunStore();
   const state = useClusterState();
   const selection = useSelectionStore();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const connection = useConnectionStore();
   const checks = useChecksStore();
 
@@ -51,14 +51,14 @@ export function clusterCommands(): CommandDefinition[] {
       when: () => selection.item !== null,
       run: () => selection.clear(),
     },
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.kill',
       'Kill the selected node',
       'K',
       (node) => (ALIVE.has(node.status) ? null : `${node.id} is not running.`),
       (node) => control.execute({ kind: 'kill', node: node.id }),
     ),
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.pause',
       'Pause or resume the selected node',
       'P',
@@ -70,7 +70,7 @@ export function clusterCommands(): CommandDefinition[] {
       },
       (node) => control.execute({ kind: node.status === 'paused' ? 'resume' : 'pause', node: node.id }),
     ),
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.restart',
       'Restart the selected node',
       'R',
@@ -78,7 +78,7 @@ export function clusterCommands(): CommandDefinition[] {
       (node) => control.execute({ kind: 'restart', node: node.id }),
     ),
     requireLeaderBased(
-      selectedNodeCommand(
+      createSelectedNodeCommand(
         'cluster.campaign',
         'Start an election on the selected node',
         'T',
@@ -93,7 +93,7 @@ export function clusterCommands(): CommandDefinition[] {
       ),
     ),
     requireLeaderBased(
-      selectedNodeCommand(
+      createSelectedNodeCommand(
         'cluster.transfer',
         'Transfer leadership to the selected node',
         'M',
@@ -109,7 +109,7 @@ export function clusterCommands(): CommandDefinition[] {
         (node) => control.execute({ kind: 'transfer', node: node.id }),
       ),
     ),
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.snapshot',
       'Save a snapshot on the selected node and compact its log',
       'S',

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
 import type { CommandResult, ClientReadMode } from '../../../src-main/api/index.ts';
 import { formatMilliseconds } from '../../../src-main/api/index.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount, getErrorMessage } from '../../wording/format.ts';
@@ -43,7 +43,7 @@ const HISTORY_MAX = 100;
  * changes.
  */
 export const useConsoleStore = defineStore('console', () => {
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const run = useRunStore();
   const selection = useSelectionStore();
   const lines = ref<ConsoleLine[]>([]);

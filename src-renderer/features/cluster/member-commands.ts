@@ -2,10 +2,10 @@ import { isVoter } from '../../../src-main/api/index.ts';
 import type { NodeId, NodeState } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
-import { selectedNodeCommand } from './selected-node-command.ts';
+import { createSelectedNodeCommand } from './selected-node-command.ts';
 
 const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1}`);
 
@@ -13,9 +13,9 @@ const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1
  * Returns the commands for membership changes (add, promote, remove and replace a node) and for copying a
  * node's disk.
  */
-export function membershipCommands(): CommandDefinition[] {
+export function createMembershipCommands(): CommandDefinition[] {
   const cluster = useClusterState();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const selection = useSelectionStore();
 
   const configuration = () => getClusterConfiguration(cluster.nodes);
@@ -50,14 +50,14 @@ export function membershipCommands(): CommandDefinition[] {
         selection.select('node', node);
       },
     },
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.promote',
       'Promote the selected learner to a voter',
       'Alt+V',
       (node) => control.lacks('promote') ?? (hasVote(node) ? `${node.id} is already a voter.` : null),
       ({ id: node }) => control.execute({ kind: 'promote', node }),
     ),
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.remove',
       'Remove the selected node from the cluster and stop it',
       'Alt+M',
@@ -66,14 +66,14 @@ export function membershipCommands(): CommandDefinition[] {
         (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'remove-node', node }),
     ),
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.copy-disk',
       'Back up the selected node’s disk to restore it later',
       'Alt+S',
       (node) => (node.status === 'running' ? null : `${node.id} is not running.`),
       ({ id: node }) => control.execute({ kind: 'copy-disk', node }),
     ),
-    selectedNodeCommand(
+    createSelectedNodeCommand(
       'cluster.replace',
       'Replace the selected node’s disk and rejoin it as a learner',
       'Alt+J',

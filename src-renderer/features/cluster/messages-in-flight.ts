@@ -2,7 +2,11 @@ import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { MessageRow } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { messagesInFlightAt, animatedMessagesAt, planMessageAnimations } from './topology/flights.ts';
+import {
+  getMessagesInFlightAtTime,
+  getAnimatedMessagesAtTime,
+  planMessageAnimations,
+} from './topology/flights.ts';
 import type { MessageAnimation, MessageInFlight } from './topology/flights.ts';
 
 /** The length of one loaded chunk, in milliseconds of playback. */
@@ -96,8 +100,8 @@ export function useMessagesInFlight(): {
     const chunk = want && chunks.get(keyOf(want.widthNs, want.at));
     if (!chunk) return [];
     return cursor.playing
-      ? animatedMessagesAt(chunk.plan, cursor.atNs)
-      : messagesInFlightAt(chunk.rows, cursor.atNs);
+      ? getAnimatedMessagesAtTime(chunk.plan, cursor.atNs)
+      : getMessagesInFlightAtTime(chunk.rows, cursor.atNs);
   }
 
   return { flights, changed };

@@ -1,6 +1,6 @@
 import { onScopeDispose } from 'vue';
 import type { NodeId } from '../../../src-main/api/index.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import type { DropTarget } from '../faults/partitions.ts';
 
@@ -20,7 +20,7 @@ export function useNodeDrag(moved: (by: { x: number; y: number } | null) => void
   wasDrag: () => boolean;
 } {
   const faults = useFaultsStore();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   let end: (() => void) | null = null;
   let justDragged = false;
 

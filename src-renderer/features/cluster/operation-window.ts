@@ -8,7 +8,7 @@ import { useRunStore } from '../../stores/run.ts';
 const BUCKET_NS = 250e6;
 const BUCKETS = 120;
 
-export interface OperationWindow {
+export interface RecentOperations {
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
   atNs: Nanoseconds;
@@ -19,11 +19,11 @@ export interface OperationWindow {
  * Provides the client operations of the 30 s before the cursor, in 250 ms buckets. They come from the live
  * snapshot while following a live run, and from a trace query otherwise.
  */
-export function useOperationWindow(): ComputedRef<OperationWindow> {
+export function useRecentOperations(): ComputedRef<RecentOperations> {
   const run = useRunStore();
   const cursor = useCursorStore();
   const displayed = useDisplayedStateStore();
-  const loaded = shallowRef<Omit<OperationWindow, 'atNs'>>({
+  const loaded = shallowRef<Omit<RecentOperations, 'atNs'>>({
     fromNs: 0,
     toNs: BUCKET_NS * BUCKETS,
     buckets: [],

@@ -1,14 +1,14 @@
 import type { NodeState } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
 /**
  * Defines a command that acts on the selected node. The `refuse` callback returns the reason why the command
  * is disabled for that node, or null if it can run.
  */
-export function selectedNodeCommand(
+export function createSelectedNodeCommand(
   id: string,
   title: string,
   key: string,
@@ -16,7 +16,7 @@ export function selectedNodeCommand(
   execute: (node: NodeState) => unknown,
 ): CommandDefinition {
   const cluster = useClusterState();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const selection = useSelectionStore();
   const selected = (): NodeState | null => (selection.nodeId ? cluster.node(selection.nodeId) : null);
   return {

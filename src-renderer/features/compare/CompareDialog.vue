@@ -11,7 +11,7 @@ import {
   ListboxRoot,
 } from 'reka-ui';
 import { computed, ref, watch } from 'vue';
-import { formatDuration, protocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, getProtocolName } from '../../../src-main/api/index.ts';
 import { rankMatches } from '../../commands/match.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
@@ -35,7 +35,7 @@ const rows = computed(() => {
   return rankMatches(
     typed.value,
     others,
-    ({ title, protocol, profile }) => `${title} ${protocolName(protocol)} ${profile}`,
+    ({ title, protocol, profile }) => `${title} ${getProtocolName(protocol)} ${profile}`,
   );
 });
 const title = computed(() => run.summary?.title ?? run.info?.title ?? 'this run');
@@ -68,7 +68,7 @@ function choose(id: unknown): void {
             <ListboxItem v-for="row in rows" :key="row.runId" :value="row.runId" class="menu-item">
               <span class="min-w-0 truncate font-semibold">{{ row.title }}</span>
               <span class="mono shrink-0 text-t2"
-                >{{ protocolName(row.protocol) }} · {{ formatDateTime(row.startedAt) }} ·
+                >{{ getProtocolName(row.protocol) }} · {{ formatDateTime(row.startedAt) }} ·
                 {{ formatDuration(row.durationNs) }} · {{ pluralize(row.nodes, 'node') }} ·
                 {{ pluralize(row.elections, 'election') }}</span
               >

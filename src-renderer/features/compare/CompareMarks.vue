@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { useDrawingScale } from '../../components/surface.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { timeToX } from '../../drawing/viewport.ts';
-import { GUTTER_PX } from '../timeline/picture/layout.ts';
+import { ROW_LABEL_WIDTH_PX } from '../timeline/picture/layout.ts';
 
 /** Draws two markers on a timeline: the time at which the runs are aligned, and their first difference. */
 const props = defineProps<{ plotPx: number; view: Viewport; alignedNs: number; partsNs: number | null }>();
@@ -12,7 +12,7 @@ const scale = useDrawingScale();
 function place(atNs: number | null): { left: string } | null {
   if (atNs === null || props.plotPx <= 0) return null;
   const x = timeToX(props.view, props.plotPx, atNs);
-  return x < 0 || x > props.plotPx ? null : { left: `${(GUTTER_PX + x) * scale.value}px` };
+  return x < 0 || x > props.plotPx ? null : { left: `${(ROW_LABEL_WIDTH_PX + x) * scale.value}px` };
 }
 const aligned = computed(() => place(props.alignedNs));
 const parts = computed(() => place(props.partsNs));

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Divergence, SourceDifference, RunCosts } from '../../../src-main/api/index.ts';
+import type { RunDivergence, EventSourceDivergence, RunCosts } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import type { RunMetricsInput } from './metrics-table.ts';
@@ -8,8 +8,8 @@ import {
   formatDifference,
   buildMetricsTable,
   formatRatio,
-  metricRowLabel,
-  formatSideValue,
+  formatMetricRowLabel,
+  formatRunMetricValue,
 } from './metrics-table.ts';
 
 /** Shows the metrics of both runs side by side, and the first difference on each node. */
@@ -19,13 +19,13 @@ const props = defineProps<{
   costs: Record<'a' | 'b', RunCosts | null>;
   /** Messages that explain why cost metrics are missing. */
   untold: readonly string[];
-  divergence: Divergence | null;
+  divergence: RunDivergence | null;
 }>();
-const emit = defineEmits<{ show: [parting: SourceDifference] }>();
+const emit = defineEmits<{ show: [parting: EventSourceDivergence] }>();
 const groups = computed(() =>
   buildMetricsTable({ ...props.a, costs: props.costs.a }, { ...props.b, costs: props.costs.b }),
 );
-const moment = (parting: SourceDifference, side: 'a' | 'b'): string => {
+const moment = (parting: EventSourceDivergence, side: 'a' | 'b'): string => {
   const step = parting[side];
   return step ? formatTimestamp(step.atNs) : 'ends';
 };
@@ -62,10 +62,10 @@ const moment = (parting: SourceDifference, side: 'a' | 'b'): string => {
             scope="row"
             class="max-w-30 min-w-20 !py-0.5 !leading-tight wrap-anywhere !whitespace-normal !text-t1"
           >
-            {{ metricRowLabel(row) }}
+            {{ formatMetricRowLabel(row) }}
           </th>
-          <td class="mono text-right whitespace-nowrap">{{ formatSideValue(row, 'a') }}</td>
-          <td class="mono text-right whitespace-nowrap">{{ formatSideValue(row, 'b') }}</td>
+          <td class="mono text-right whitespace-nowrap">{{ formatRunMetricValue(row, 'a') }}</td>
+          <td class="mono text-right whitespace-nowrap">{{ formatRunMetricValue(row, 'b') }}</td>
           <td class="mono text-right whitespace-nowrap text-t2">{{ formatDifference(row) }}</td>
           <td class="mono text-right whitespace-nowrap text-t2">{{ formatRatio(row) }}</td>
         </tr>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onUnmounted, ref, watch } from 'vue';
-import { protocolName } from '../../../src-main/api/index.ts';
-import type { Divergence, RunId } from '../../../src-main/api/index.ts';
+import { getProtocolName } from '../../../src-main/api/index.ts';
+import type { RunDivergence, RunId } from '../../../src-main/api/index.ts';
 import { defineCommands } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -9,8 +9,8 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { formatDateTime } from '../../wording/format.ts';
 import CursorInspector from '../inspector/CursorInspector.vue';
-import { playbackCommands } from '../playback/playback-commands.ts';
-import type { ScopedTimeline, TimelineScope } from '../timeline/scope.ts';
+import { createPlaybackCommands } from '../playback/playback-commands.ts';
+import type { TimelineViewState, TimelineScope } from '../timeline/scope.ts';
 import { provideTimelineScope, useTimelineScope } from '../timeline/scope.ts';
 import { useTimelineData } from '../timeline/timeline-data.ts';
 import TimelineCanvas from '../timeline/TimelineCanvas.vue';
@@ -28,7 +28,7 @@ const props = defineProps<{
   runId: RunId;
   title: string;
   startedAt: string;
-  divergence: Divergence | null;
+  divergence: RunDivergence | null;
   /** The element into which this side renders its inspector. */
   inspector: HTMLElement | null;
 }>();
@@ -68,7 +68,7 @@ const scope: TimelineScope = {
 provideTimelineScope(scope);
 const { data, error } = useTimelineData(scope, plotPx);
 
-function pickActions({ viewAt, look, zoom, pan, show }: ScopedTimeline) {
+function pickActions({ viewAt, look, zoom, pan, show }: TimelineViewState) {
   return { viewAt, look, zoom, pan, show };
 }
 
@@ -108,7 +108,7 @@ const disposers =
   props.side === 'b'
     ? [
         defineCommands(
-          playbackCommands().map((command) => ({
+          createPlaybackCommands().map((command) => ({
             ...command,
             id: `compare.b.${command.id}`,
             title: `${command.title} (run B)`,
@@ -139,7 +139,7 @@ function activate(): void {
     >
       <span class="badge" :class="isActive ? 'text-accent' : 'text-t2'">{{ letter }}</span>
       <h2 class="min-w-0 truncate font-semibold" :title="title">{{ title }}</h2>
-      <span class="shrink-0 text-t2">{{ protocolName(run.protocol) }}</span>
+      <span class="shrink-0 text-t2">{{ getProtocolName(run.protocol) }}</span>
       <span class="hidden shrink-0 text-t3 min-[1200px]:inline">{{ formatDateTime(startedAt) }}</span>
       <span v-if="isActive" class="sr-only">, active</span>
       <label class="ml-auto flex min-w-0 items-center gap-1.5 text-t2">

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Divergence } from '../../../src-main/api/index.ts';
+import type { RunDivergence } from '../../../src-main/api/index.ts';
 import { describeSourceDifference } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { formatCount } from '../../wording/format.ts';
 
 /** Describes the first difference between the two runs. */
 const props = defineProps<{
-  divergence: Divergence | null;
+  divergence: RunDivergence | null;
   searched: number | null;
   /** True once both runs have loaded. */
   ready: boolean;

@@ -4,7 +4,7 @@
  */
 import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
 import type { BookmarkRow, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
-import { faultTitle } from '../../wording/faults.ts';
+import { formatFaultTitle } from '../../wording/faults.ts';
 
 export interface AlignmentChoice {
   /** One of `start`, `leader`, `fault:f1`, `election:2`, `bookmark:<id>` or `at:<ns>`. */
@@ -29,7 +29,12 @@ export interface AlignableRun {
  */
 const LOST_NS_MAX = 500e6;
 
-export function alignmentChoices({ elections, faults, bookmarks, info }: AlignableRun): AlignmentChoice[] {
+export function listAlignmentChoices({
+  elections,
+  faults,
+  bookmarks,
+  info,
+}: AlignableRun): AlignmentChoice[] {
   const words = getVocabulary(info.protocol);
   const first = elections[0];
   const choice = (key: string, atNs: number, what: string, lostLeader = false): AlignmentChoice => ({
@@ -46,7 +51,7 @@ export function alignmentChoices({ elections, faults, bookmarks, info }: Alignab
       return choice(
         `fault:${fault.id}`,
         fault.fromNs,
-        `${faultTitle(fault)}${lost ? ', the leader' : ''}`,
+        `${formatFaultTitle(fault)}${lost ? ', the leader' : ''}`,
         lost,
       );
     }),
@@ -76,7 +81,7 @@ function causedLeaderLoss({ fromNs, targets }: FaultRow, elections: readonly Ele
  * Chooses the events at which two runs are aligned by default. It uses the first of these kinds that both
  * runs have: a fault that brought down the leader, any fault, the first election, the start of the run.
  */
-export function defaultAlignment(
+export function chooseDefaultAlignment(
   a: readonly AlignmentChoice[],
   b: readonly AlignmentChoice[],
 ): { a: string; b: string } {
@@ -93,7 +98,7 @@ export function defaultAlignment(
 }
 
 /** Returns the time for an alignment key, or 0 (the start) if the key is unknown. */
-export function alignmentTime(choices: readonly AlignmentChoice[], key: string): number {
+export function getAlignmentTimeNs(choices: readonly AlignmentChoice[], key: string): number {
   const free = /^at:(\d{1,16})$/.exec(key)?.[1];
   if (free !== undefined) return Number(free);
   return choices.find((choice) => choice.key === key)?.atNs ?? 0;

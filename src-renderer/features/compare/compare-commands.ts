@@ -7,7 +7,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { useCompareStore } from './compare-store.ts';
 
 /** Returns the command that starts a comparison, which is available in every view. */
-export function compareCommands(): CommandDefinition[] {
+export function createStartComparisonCommands(): CommandDefinition[] {
   const compare = useCompareStore();
   const run = useRunStore();
   const runs = useRunsStore();
@@ -47,7 +47,7 @@ type Timeline = ReturnType<typeof useTimelineStore>;
  * Returns the commands of the Compare view. They act on whichever of the two runs is active, and the other
  * run's timeline moves with it.
  */
-export function compareViewCommands(
+export function createCompareViewCommands(
   activeTimeline: () => Timeline | undefined,
   show: () => void,
   unlike: () => string | null,

@@ -1,19 +1,19 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { OutlineScope, Nanoseconds, RunId } from '../../../src-main/api/index.ts';
+import type { RunComparisonScope, Nanoseconds, RunId } from '../../../src-main/api/index.ts';
 import type { useCursorStore } from '../../stores/cursor.ts';
-import { useOtherRunStore } from '../../stores/other-run.ts';
+import { useComparisonRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { windowScoped } from '../../stores/scope.ts';
+import { makeStoreAppWide } from '../../stores/scope.ts';
 import type { useSelectionStore } from '../../stores/selection.ts';
 import type { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import type { AlignmentChoice } from './alignment.ts';
-import { alignmentTime, defaultAlignment } from './alignment.ts';
-import type { LinkedSide, ComparisonSide } from './linked-sides.ts';
+import { getAlignmentTimeNs, chooseDefaultAlignment } from './alignment.ts';
+import type { SyncedTimelineState, ComparisonSide } from './linked-sides.ts';
 
 /** The stores for one of the two compared runs, available while its component is mounted. */
-export interface MountedSide extends LinkedSide {
+export interface ComparedRunStores extends SyncedTimelineState {
   readonly timeline: ReturnType<typeof useTimelineStore>;
   readonly cursor: ReturnType<typeof useCursorStore>;
   readonly selection: ReturnType<typeof useSelectionStore>;
@@ -23,15 +23,15 @@ export interface MountedSide extends LinkedSide {
  * The two runs being compared and how their timelines are aligned. Run A is the one that is open in the other
  * views, and run B is the one it is compared with.
  */
-export const useCompareStore = windowScoped(
+export const useCompareStore = makeStoreAppWide(
   defineStore('compare', () => {
     const run = useRunStore();
     const view = useViewStore();
-    const other = useOtherRunStore();
+    const other = useComparisonRunStore();
     const choices = shallowRef<Record<ComparisonSide, readonly AlignmentChoice[]> | null>(null);
     const active = ref<ComparisonSide>('a');
     const panel = ref<'figures' | 'selected'>('figures');
-    const scope = ref<OutlineScope>('everything');
+    const scope = ref<RunComparisonScope>('everything');
     /**
      * If true, the search for the first difference covers the whole runs. Otherwise it starts at the times at
      * which they are aligned.
@@ -40,17 +40,17 @@ export const useCompareStore = windowScoped(
     const dialogOpen = ref(false);
     /** The runs that the user has selected for comparison in the Home view, at most two. */
     const chosen = ref<RunId[]>([]);
-    const shown = shallowRef<Partial<Record<ComparisonSide, MountedSide>>>({});
+    const shown = shallowRef<Partial<Record<ComparisonSide, ComparedRunStores>>>({});
 
     const keys = computed<Record<ComparisonSide, string>>(() => {
       const defaults = choices.value
-        ? defaultAlignment(choices.value.a, choices.value.b)
+        ? chooseDefaultAlignment(choices.value.a, choices.value.b)
         : { a: 'start', b: 'start' };
       return { a: other.wanted.a ?? defaults.a, b: other.wanted.b ?? defaults.b };
     });
     const alignNs = computed<Record<ComparisonSide, Nanoseconds>>((before) => {
       const at = (side: ComparisonSide): number =>
-        alignmentTime(choices.value?.[side] ?? [], keys.value[side]);
+        getAlignmentTimeNs(choices.value?.[side] ?? [], keys.value[side]);
       const next = { a: at('a'), b: at('b') };
       return before && before.a === next.a && before.b === next.b ? before : next;
     });

@@ -5,9 +5,9 @@
 import type { ComputedRef, ShallowRef, Ref } from 'vue';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type {
-  BallotCount,
+  BallotOutcomeCounts,
   BookmarkRow,
-  Divergence,
+  RunDivergence,
   ElectionRow,
   FaultRow,
   LeaderlessRow,
@@ -19,12 +19,12 @@ import type {
 import {
   findDivergence,
   isLeaderlessProtocol,
-  protocolName,
+  getProtocolName,
   queryTrace,
 } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { getErrorMessage } from '../../wording/format.ts';
-import { alignmentChoices } from './alignment.ts';
+import { listAlignmentChoices } from './alignment.ts';
 import type { useCompareStore } from './compare-store.ts';
 import type { ComparisonSide } from './linked-sides.ts';
 
@@ -36,7 +36,7 @@ export interface ComparedRunData {
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
   readonly figures: RunMetrics;
-  readonly ballots: readonly BallotCount[] | undefined;
+  readonly ballots: readonly BallotOutcomeCounts[] | undefined;
 }
 
 export interface ComparedRuns {
@@ -50,7 +50,7 @@ export interface ComparedRuns {
   readonly costs: ShallowRef<Record<ComparisonSide, RunCosts | null>>;
   /** Messages that explain why a run's cost metrics are unavailable. */
   readonly untold: Ref<readonly string[]>;
-  readonly divergence: ShallowRef<Divergence | null>;
+  readonly divergence: ShallowRef<RunDivergence | null>;
   /** Why the runs cannot be searched for a first difference, or null if they can. */
   readonly unlike: ComputedRef<string | null>;
   /**
@@ -74,7 +74,7 @@ export function useComparedRuns(
   const unlike = computed(() => {
     const [a, b] = [both.value?.a.info.protocol, both.value?.b.info.protocol];
     if (a === undefined || b === undefined || a === b) return null;
-    return `These runs use different protocols (${protocolName(a)} and ${protocolName(b)}), so they cannot be compared event by event.`;
+    return `These runs use different protocols (${getProtocolName(a)} and ${getProtocolName(b)}), so they cannot be compared event by event.`;
   });
   let loadGeneration = 0;
   let searchGeneration = 0;
@@ -113,7 +113,7 @@ export function useComparedRuns(
     try {
       const [a, b] = await Promise.all([loadRun(ids.a), loadRun(ids.b)]);
       if (number !== loadGeneration) return;
-      compare.choices = { a: alignmentChoices(a), b: alignmentChoices(b) };
+      compare.choices = { a: listAlignmentChoices(a), b: listAlignmentChoices(b) };
       both.value = { a, b };
       void loadCosts(number, ids);
     } catch (cause) {

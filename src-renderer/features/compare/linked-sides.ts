@@ -8,12 +8,12 @@ import type { Viewport } from '../../drawing/viewport.ts';
 export type ComparisonSide = 'a' | 'b';
 
 /** The viewport and cursor state of one compared run, which is kept in sync with the other run. */
-export interface LinkedSide {
+export interface SyncedTimelineState {
   readonly timeline: { view: Viewport; follow: string };
   readonly cursor: { readonly atNs: number; seek(ns: number): void };
 }
 
-export interface SideLinkOptions {
+export interface TimelineSyncOptions {
   /**
    * Returns which run is active and the time at which each run is aligned. The inactive run scrolls with the
    * active one, even past its own start or end.
@@ -25,7 +25,10 @@ export interface SideLinkOptions {
  * Keeps the timelines of the two compared runs in sync until the current Vue effect scope is disposed. Call
  * it in a component's setup, after both runs have loaded.
  */
-export function linkSides(sides: Record<ComparisonSide, LinkedSide>, { now }: SideLinkOptions): void {
+export function syncComparedTimelines(
+  sides: Record<ComparisonSide, SyncedTimelineState>,
+  { now }: TimelineSyncOptions,
+): void {
   let moving = false;
   const withoutFeedback = (move: () => void): void => {
     if (moving) return;

@@ -1,14 +1,14 @@
 /** Builds the table that compares the metrics of two runs. */
 import {
-  measureCertainty,
+  getMeasureCertainty,
   COST_MEASURES,
   formatMillisecondsValue,
-  leaderlessMs,
+  getLeaderlessTimeMs,
   getVocabulary,
 } from '../../../src-main/api/index.ts';
 import type {
-  BallotCount,
-  Certainty,
+  BallotOutcomeCounts,
+  MeasureCertainty,
   ElectionRow,
   LeaderlessRow,
   OperationMetrics,
@@ -19,8 +19,8 @@ import type {
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { median } from '../../components/charts/statistics.ts';
-import { leaderlessTimes } from '../../components/charts/distribution-metrics.ts';
-import { electionTermName } from '../../wording/election-times.ts';
+import { listLeaderlessDurationsMs } from '../../components/charts/distribution-metrics.ts';
+import { formatElectionTermWithName } from '../../wording/election-times.ts';
 import { formatCount } from '../../wording/format.ts';
 
 export interface RunMetricsInput {
@@ -29,7 +29,7 @@ export interface RunMetricsInput {
   readonly leaderless: readonly LeaderlessRow[];
   readonly figures: RunMetrics;
   /** The ballot counts. Only present for basic Paxos. */
-  readonly ballots?: readonly BallotCount[] | undefined;
+  readonly ballots?: readonly BallotOutcomeCounts[] | undefined;
   /** Null until the cost metrics have loaded. */
   readonly costs: RunCosts | null;
 }
@@ -44,7 +44,7 @@ export interface MetricRow {
    * Whether each value is exact, a lower bound or unknown (in which case it is null). Absent if both values
    * are exact.
    */
-  readonly certainty?: Readonly<Record<'a' | 'b', Certainty>>;
+  readonly certainty?: Readonly<Record<'a' | 'b', MeasureCertainty>>;
 }
 
 export interface MetricGroup {
@@ -60,8 +60,8 @@ type Qualify = (measure: RunMeasure, row: MetricRow) => MetricRow;
 
 function qualifier(runA: RunMetricsInput, runB: RunMetricsInput): Qualify {
   return (measure, row) => {
-    const a = measureCertainty(measure, runA.info.coverage, row.a);
-    const b = measureCertainty(measure, runB.info.coverage, row.b);
+    const a = getMeasureCertainty(measure, runA.info.coverage, row.a);
+    const b = getMeasureCertainty(measure, runB.info.coverage, row.b);
     if (a === 'exact' && b === 'exact') return row;
     return {
       ...row,
@@ -126,13 +126,13 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
               ),
               row(
                 'median leaderless time',
-                ({ leaderless }) => median(leaderlessTimes(leaderless)),
+                ({ leaderless }) => median(listLeaderlessDurationsMs(leaderless)),
                 'ms',
                 'leaderless',
               ),
               row(
                 'longest leaderless time',
-                ({ leaderless }) => maximum(leaderlessTimes(leaderless)),
+                ({ leaderless }) => maximum(listLeaderlessDurationsMs(leaderless)),
                 'ms',
                 'leaderless',
               ),
@@ -219,7 +219,7 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
   const qualify = qualifier(runA, runB);
   const who = ({ info }: RunMetricsInput, row: ElectionRow | undefined): string => {
     const words = getVocabulary(info.protocol);
-    return row ? `${row.leader} in ${electionTermName(row, words)}` : 'none';
+    return row ? `${row.leader} in ${formatElectionTermWithName(row, words)}` : 'none';
   };
   const shown = Math.min(Math.max(a.length, b.length), ELECTIONS_SHOWN);
   return Array.from({ length: shown }, (_, at) => {
@@ -232,7 +232,7 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
     return {
       title: `Election ${at + 1}: ${who(runA, inA)} / ${who(runB, inB)}`,
       rows: [
-        row('leaderless time', leaderlessMs, 'leaderless'),
+        row('leaderless time', getLeaderlessTimeMs, 'leaderless'),
         row('detection', ({ detectionMs }) => detectionMs, 'detection'),
         row('campaign', ({ campaignMs }) => campaignMs, 'campaign'),
         row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
@@ -300,7 +300,7 @@ export function formatMetricValue(value: number | null, unit: MetricRow['unit'])
 }
 
 /** Formats the value of one run as `12.3`, `≥ 12.3` or `unknown`. */
-export function formatSideValue(row: MetricRow, side: 'a' | 'b'): string {
+export function formatRunMetricValue(row: MetricRow, side: 'a' | 'b'): string {
   const certainty = row.certainty?.[side] ?? 'exact';
   if (certainty === 'unknown') return 'unknown';
   const text = formatMetricValue(row[side], row.unit);
@@ -308,7 +308,7 @@ export function formatSideValue(row: MetricRow, side: 'a' | 'b'): string {
 }
 
 /** Returns the row label with its unit, such as `detection, ms`. */
-export function metricRowLabel({ name, unit }: MetricRow): string {
+export function formatMetricRowLabel({ name, unit }: MetricRow): string {
   return unit === 'count' || unit === 'mean' ? name : `${name}, ${unit}`;
 }
 

@@ -24,7 +24,7 @@ function machineOf({ machine: { os, cpu, cores } }: Setup): string {
  * Returns a warning, or null if both runs used the same engine and machine. The machine does not matter in
  * the simulation, where time is virtual.
  */
-export function setupWarning(a: Setup, b: Setup): string | null {
+export function getSetupMismatchWarning(a: Setup, b: Setup): string | null {
   const [engine, otherEngine] = [engineOf(a), engineOf(b)];
   if (engine !== otherEngine)
     return `These runs come from different engines, so their times are not comparable: A ${ENGINES[engine]}, and B ${ENGINES[otherEngine]}.`;

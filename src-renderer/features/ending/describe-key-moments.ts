@@ -3,7 +3,7 @@
  * violation.
  */
 import type {
-  KeyMoments,
+  RunHighlights,
   LeaderlessRow,
   Nanoseconds,
   NodeId,
@@ -12,9 +12,9 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
-import { ruleName } from '../../wording/verdicts.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
 
-export interface LabelledMoment {
+export interface LabelledKeyEvent {
   readonly atNs: Nanoseconds;
   readonly text: string;
   /** Additional detail for the tooltip. */
@@ -36,14 +36,14 @@ const lost = (leader: NodeId | null): string => (leader === null ? 'leader lost'
  *
  * @param later Leaderless periods after the first one, if they should be listed too.
  */
-export function describeKeyMoments(
-  { leaderLost, recovered, unanswered, firstFinding }: KeyMoments,
+export function describeKeyEvents(
+  { leaderLost, recovered, unanswered, firstFinding }: RunHighlights,
   verdict: ScenarioVerdict | undefined,
   words: ProtocolVocabulary,
   later: readonly LeaderlessRow[] = [],
-): LabelledMoment[] {
-  const moments: LabelledMoment[] = [];
-  const item = (kind: SelectedItem['kind'], id: string | number | null): Pick<LabelledMoment, 'item'> =>
+): LabelledKeyEvent[] {
+  const moments: LabelledKeyEvent[] = [];
+  const item = (kind: SelectedItem['kind'], id: string | number | null): Pick<LabelledKeyEvent, 'item'> =>
     id === null ? {} : { item: { kind, id: String(id) } };
   if (leaderLost)
     moments.push({
@@ -83,7 +83,7 @@ export function describeKeyMoments(
   if (firstFinding) {
     const { atNs, event, rule, text } = firstFinding;
     moments.push({
-      ...{ atNs, text: `first finding: “${ruleName(rule)}” violated`, more: text, isWrong: true },
+      ...{ atNs, text: `first finding: “${getRuleName(rule)}” violated`, more: text, isWrong: true },
       ...item('event', event),
     });
   }
@@ -99,7 +99,7 @@ export function describeKeyMoments(
   // If the longest client wait began just before the leader was lost, the loss is its cause, so list the loss
   // first.
   const lostNs = leaderLost?.atNs ?? 0;
-  const place = ({ atNs, item: shown }: LabelledMoment): number =>
+  const place = ({ atNs, item: shown }: LabelledKeyEvent): number =>
     shown?.kind === 'operation' && atNs <= lostNs && (unanswered?.toNs ?? 0) > lostNs ? lostNs : atNs;
   return moments.toSorted((a, b) => place(a) - place(b));
 }

@@ -6,7 +6,7 @@ import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { describeKeyMoments, type LabelledMoment } from './describe-key-moments.ts';
+import { describeKeyEvents, type LabelledKeyEvent } from './describe-key-moments.ts';
 
 /**
  * The outcome and key events (such as a leader loss) of the open run, once it has ended. The cursor starts at
@@ -30,7 +30,7 @@ export const useRunOutcomeStore = defineStore('ending', () => {
   const moments = computed(() =>
     answer.value === null
       ? []
-      : describeKeyMoments(
+      : describeKeyEvents(
           answer.value,
           verdict.value,
           run.words,
@@ -42,7 +42,7 @@ export const useRunOutcomeStore = defineStore('ending', () => {
     if (found !== null) cursor.suggest(moments.value[0]?.atNs ?? found.upNs);
   });
 
-  function show({ atNs, text, item }: LabelledMoment): void {
+  function show({ atNs, text, item }: LabelledKeyEvent): void {
     cursor.pause();
     cursor.seek(atNs);
     if (item === undefined) selection.clear();

@@ -11,10 +11,10 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { describeTransferProgress, EXPORT_METHODS } from '../../wording/export-options.ts';
 import { copyLink } from '../places/copy-link.ts';
 import { useLocationStore } from '../places/location-store.ts';
-import { useExchangeStore } from './exchange-store.ts';
+import { useImportExportStore } from './exchange-store.ts';
 
 /** The Export dialog, which lists the ways to share a run and what the recipient needs for each. */
-const exchange = useExchangeStore();
+const exchange = useImportExportStore();
 const connection = useConnectionStore();
 const place = useLocationStore();
 const run = useRunStore();

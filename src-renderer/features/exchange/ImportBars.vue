@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { describeTransferProgress } from '../../wording/export-options.ts';
-import { useExchangeStore } from './exchange-store.ts';
+import { useImportExportStore } from './exchange-store.ts';
 
 /** Shows a progress bar for each file that is being imported. */
-const exchange = useExchangeStore();
+const exchange = useImportExportStore();
 </script>
 
 <template>

@@ -24,7 +24,7 @@ export interface ExportTarget {
 }
 
 /** The state of the Export dialog, and the imports and exports in progress. */
-export const useExchangeStore = defineStore('exchange', () => {
+export const useImportExportStore = defineStore('exchange', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const target = shallowRef<ExportTarget | null>(null);

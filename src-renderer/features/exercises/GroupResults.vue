@@ -1,8 +1,12 @@
 <script setup lang="ts">
 import { Check } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
-import { distinctStudents, formatDuration, resultRows } from '../../../src-main/api/index.ts';
-import type { ResultRow } from '../../../src-main/api/index.ts';
+import {
+  mergeSubmissionsByStudent,
+  formatDuration,
+  buildStudentResultRows,
+} from '../../../src-main/api/index.ts';
+import type { StudentResultRow } from '../../../src-main/api/index.ts';
 import { useCourseStore } from './course-store.ts';
 
 /** The results of a class: one row per student, one column per exercise. */
@@ -17,7 +21,10 @@ watch(
 );
 /** The students and their results, including students who have not started any exercise. */
 const students = computed(() =>
-  distinctStudents(course.students).map((student) => ({ ...student, rows: resultRows([student]) })),
+  mergeSubmissionsByStudent(course.students).map((student) => ({
+    ...student,
+    rows: buildStudentResultRows([student]),
+  })),
 );
 const columns = computed(() => {
   const done = [...new Set(course.rows.map(({ exercise }) => exercise))];
@@ -27,11 +34,11 @@ const columns = computed(() => {
 });
 const rowsOf = (exercise: string) => course.rows.filter((row) => row.exercise === exercise);
 
-function describeProgress({ objectives }: ResultRow): string {
+function describeProgress({ objectives }: StudentResultRow): string {
   return `${objectives.filter(({ met }) => met).length} of ${objectives.length}`;
 }
 
-function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRow): string {
+function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: StudentResultRow): string {
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
     ...(asked === 0 ? [] : [right === asked ? 'guessed correctly' : 'guessed incorrectly']),

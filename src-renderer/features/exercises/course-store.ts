@@ -1,11 +1,16 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { resultRows, resultsCsv, resultWarnings, addBomIfNeeded } from '../../../src-main/api/index.ts';
-import type { CourseSummary, Student } from '../../../src-main/api/index.ts';
+import {
+  buildStudentResultRows,
+  formatResultsAsCsv,
+  findSubmissionWarnings,
+  addBomIfNeeded,
+} from '../../../src-main/api/index.ts';
+import type { CourseSummary, StudentSubmission } from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { useAttempt } from '../../stores/attempt.ts';
+import { useActionWithError } from '../../stores/attempt.ts';
 
 /**
  * Holds the current course of exercises, the results of this computer's user, and the results that a teacher
@@ -15,12 +20,12 @@ export const useCourseStore = defineStore('course', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const course = shallowRef<CourseSummary | null>(null);
-  const students = shallowRef<readonly Student[]>([]);
-  const { error, attempt: tried } = useAttempt();
+  const students = shallowRef<readonly StudentSubmission[]>([]);
+  const { error, attempt: tried } = useActionWithError();
 
   const exercises = computed(() => course.value?.exercises ?? []);
-  const rows = computed(() => resultRows(students.value));
-  const notes = computed(() => resultWarnings(students.value));
+  const rows = computed(() => buildStudentResultRows(students.value));
+  const notes = computed(() => findSubmissionWarnings(students.value));
 
   function load(): Promise<boolean> {
     return tried(async () => (course.value = await bridge.call('listExercises', {})));
@@ -53,7 +58,10 @@ export const useCourseStore = defineStore('course', () => {
   }
 
   function saveTable(): void {
-    downloadFile('results.csv', new Blob([addBomIfNeeded(resultsCsv(rows.value))], { type: 'text/csv' }));
+    downloadFile(
+      'results.csv',
+      new Blob([addBomIfNeeded(formatResultsAsCsv(rows.value))], { type: 'text/csv' }),
+    );
   }
 
   function dismissTable(): void {

@@ -1,12 +1,12 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { ExerciseAttempt, ExerciseNote, RunId } from '../../../src-main/api/index.ts';
+import type { ExerciseAttempt, StudentActionRecord, RunId } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useAttempt } from '../../stores/attempt.ts';
+import { useActionWithError } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 
@@ -44,7 +44,7 @@ export const useExercisesStore = defineStore('exercises', () => {
       ? begun.value?.runId === run.runId && (run.live || answeredFor.value === run.runId)
       : run.live && attempt.value.graded.beganNs === null,
   );
-  const { error, attempt: tried } = useAttempt();
+  const { error, attempt: tried } = useActionWithError();
 
   /**
    * The student's answers, opened hints and requests for help that were just sent, shown optimistically until
@@ -94,7 +94,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     preparing.value = null;
   }
 
-  async function note(what: ExerciseNote): Promise<void> {
+  async function note(what: StudentActionRecord): Promise<void> {
     const { runId } = run;
     if (runId === null) return;
     await tried(async () => {

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { CLAIMS_SOURCE } from '../../../src-main/api/index.ts';
+import { CLAIMS_SOURCE_NOTICE } from '../../../src-main/api/index.ts';
 import {
   CLAIM_VERDICT_STYLES,
-  formatClaimExpectation,
-  formatClaimValue,
+  formatRequiredRange,
+  formatMetricWithUnit,
   pickHeadlineMetric,
   describeClaimVerdict,
 } from '../../wording/claims.ts';
@@ -27,7 +27,7 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: pickHe
   <div class="flex h-full min-h-0 flex-col">
     <p v-if="error" class="border-b border-line px-4 py-2 text-fault" role="alert">{{ error }}</p>
     <p class="shrink-0 px-4 pt-3 text-t2">
-      {{ CLAIMS_SOURCE }}
+      {{ CLAIMS_SOURCE_NOTICE }}
     </p>
     <ClaimRun v-if="store.loaded" class="m-2 shrink-0 self-start" />
     <div class="min-h-0 flex-1 overflow-auto" tabindex="0" role="region" aria-label="Claims">
@@ -61,12 +61,12 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: pickHe
             <td>
               <template v-if="figure">
                 <p class="flex flex-wrap items-baseline gap-x-2">
-                  <span class="mono">{{ formatClaimValue(figure) }}</span>
+                  <span class="mono">{{ formatMetricWithUnit(figure) }}</span>
                   <span v-if="figure.warning" class="text-leader" :title="figure.warning" aria-label="noisy"
                     >!</span
                   >
                   <span v-if="figure.wanted" class="text-small text-t2">{{
-                    formatClaimExpectation(figure.wanted)
+                    formatRequiredRange(figure.wanted)
                   }}</span>
                 </p>
                 <p class="text-small text-t2">

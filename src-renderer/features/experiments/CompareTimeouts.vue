@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue';
-import { TIMEOUT_MS } from '../../../src-main/api/index.ts';
-import type { TimeoutRange } from '../../../src-main/api/index.ts';
+import { ELECTION_TIMEOUT_LIMITS_MS } from '../../../src-main/api/index.ts';
+import type { ElectionTimeoutRange } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { formatCount } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
@@ -18,7 +18,7 @@ const ranges = reactive<{ minMs: number | ''; maxMs: number | '' }[]>([
 const NAMES = ['First range', 'Second range'];
 
 const problem = computed(() => {
-  const { min, max } = TIMEOUT_MS;
+  const { min, max } = ELECTION_TIMEOUT_LIMITS_MS;
   for (const { minMs, maxMs } of ranges) {
     if (minMs === '' || maxMs === '') return 'Enter a minimum and a maximum for both ranges.';
     if (minMs < min || maxMs > max) return `Timeouts must be between ${min} and ${formatCount(max)} ms.`;
@@ -31,7 +31,7 @@ const obstacle = computed(() => (experiments.running === null ? null : 'An exper
 
 function compare(): void {
   if (problem.value === null && obstacle.value === null)
-    void experiments.compareTimeouts(ranges.map((range) => ({ ...range }) as TimeoutRange));
+    void experiments.compareTimeouts(ranges.map((range) => ({ ...range }) as ElectionTimeoutRange));
 }
 </script>
 
@@ -49,7 +49,7 @@ function compare(): void {
         <input
           v-model.number="range.minMs"
           type="number"
-          :min="TIMEOUT_MS.min"
+          :min="ELECTION_TIMEOUT_LIMITS_MS.min"
           class="field mono w-20 text-right"
           :aria-label="`${NAMES[at]}: minimum in milliseconds`"
         />
@@ -57,7 +57,7 @@ function compare(): void {
         <input
           v-model.number="range.maxMs"
           type="number"
-          :max="TIMEOUT_MS.max"
+          :max="ELECTION_TIMEOUT_LIMITS_MS.max"
           class="field mono w-20 text-right"
           :aria-label="`${NAMES[at]}: maximum in milliseconds`"
         />

@@ -2,11 +2,11 @@
 import { computed } from 'vue';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useOutcomeStore } from './outcome-store.ts';
-import { pointName, formatMeasureValue } from './points.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { formatGridPointName, formatMeasureValue } from './points.ts';
 
 /** Shows the confidence intervals of the quantiles for the selected experiment configuration. */
-const store = useOutcomeStore();
+const store = useExperimentResultsStore();
 const facts = computed(() =>
   Object.entries(store.focus?.figures[store.measure]?.intervals ?? {}).map(([name, { from, to }]) => {
     const read = (value: number | null): string => (value === null ? 'unknown' : formatMeasureValue(value));
@@ -18,7 +18,7 @@ const facts = computed(() =>
 <template>
   <InspectorSection v-if="store.focus && facts.length > 0" title="95 % confidence intervals">
     <template #aside>
-      <span class="mono text-t2">{{ pointName(store.focus) }}</span>
+      <span class="mono text-t2">{{ formatGridPointName(store.focus) }}</span>
     </template>
     <FactList :facts="facts" />
   </InspectorSection>

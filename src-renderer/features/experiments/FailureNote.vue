@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatCount, pluralize } from '../../wording/format.ts';
-import { useOutcomeStore } from './outcome-store.ts';
-import { pointName } from './points.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { formatGridPointName } from './points.ts';
 
 /** Reports how many trials did not produce the primary measure, and why the first one failed. */
-const store = useOutcomeStore();
+const store = useExperimentResultsStore();
 const failed = computed(() => store.points.filter((point) => point.failed > 0));
 const text = computed(() => {
   const sum = (amounts: number[]): number => amounts.reduce((one, other) => one + other, 0);
@@ -15,7 +15,9 @@ const text = computed(() => {
 });
 const where = computed(() => {
   const [first] = failed.value;
-  return first === undefined || Object.keys(first.labels).length === 0 ? '' : `, at ${pointName(first)}`;
+  return first === undefined || Object.keys(first.labels).length === 0
+    ? ''
+    : `, at ${formatGridPointName(first)}`;
 });
 </script>
 

@@ -3,13 +3,13 @@ import { computed } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useOutcomeStore } from './outcome-store.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
 
 /**
  * Shows the machine noise (late timers, slow fsyncs, CPU contention) during the trials of the selected
  * experiment configuration.
  */
-const store = useOutcomeStore();
+const store = useExperimentResultsStore();
 const noise = computed(() => store.focus?.noise ?? null);
 const facts = computed(() => {
   const found = noise.value;

@@ -6,10 +6,10 @@ import ConfidenceNote from './ConfidenceNote.vue';
 import ExperimentProgress from './ExperimentProgress.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 import NoiseNote from './NoiseNote.vue';
-import { useOutcomeStore } from './outcome-store.ts';
-import { usePointColours } from './point-colours.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { useGridPointColours } from './point-colours.ts';
 import PointComparisons from './PointComparisons.vue';
-import { pointName } from './points.ts';
+import { formatGridPointName } from './points.ts';
 import SelectedTrials from './SelectedTrials.vue';
 
 /**
@@ -17,8 +17,8 @@ import SelectedTrials from './SelectedTrials.vue';
  * trials.
  */
 const experiments = useExperimentsStore();
-const store = useOutcomeStore();
-const colourOf = usePointColours();
+const store = useExperimentResultsStore();
+const colourOf = useGridPointColours();
 /** True if the description is expanded. */
 const isLong = ref(false);
 const last = computed(() => store.outcome?.quantiles.filter((percent) => percent > 50).at(-1));
@@ -33,7 +33,7 @@ const rows = computed(() =>
     const share = point.rates[rate.value ?? ''];
     return {
       point: point.point,
-      name: pointName(point),
+      name: formatGridPointName(point),
       colour: colourOf(point.point),
       median: read(quantiles?.['p50']),
       high: read(quantiles?.[`p${last.value}`]),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import { formatMillisecondsValue, EXPECTED_SPLIT_RATE } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue, PREDICTED_SPLIT_VOTE_RATE_INFO } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
 import { computeBoxPlot } from '../../components/charts/box-plot.ts';
 import type { LegendEntry } from '../../components/charts/chart-export.ts';
@@ -13,19 +13,25 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { formatCount } from '../../wording/format.ts';
 import FailureNote from './FailureNote.vue';
-import { useOutcomeStore } from './outcome-store.ts';
-import { usePointColours } from './point-colours.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { useGridPointColours } from './point-colours.ts';
 import { describeComparison } from './conclusion.ts';
 import { buildTrialsTable } from './trials-table.ts';
-import { pointName, pointTitle, formatMeasureValue, formatPValue, idToHeading } from './points.ts';
+import {
+  formatGridPointName,
+  formatGridPointTitle,
+  formatMeasureValue,
+  formatPValue,
+  idToHeading,
+} from './points.ts';
 import type { TrialRow } from './points.ts';
-import { boxesSql, distributionsSql } from './results-sql.ts';
+import { buildBoxPlotSql, buildDistributionsSql } from './results-sql.ts';
 import TrialsPanes from './TrialsPanes.vue';
 
 /** The results page of an experiment: its distributions, any published curves, and the individual trials. */
 const props = defineProps<{ form: 'cdf' | 'histogram' | 'boxes'; asTable: boolean; published: boolean }>();
-const store = useOutcomeStore();
-const colourOf = usePointColours();
+const store = useExperimentResultsStore();
+const colourOf = useGridPointColours();
 const appearance = useAppearanceStore();
 const bridge = useBridge();
 const chart = useTemplateRef('chart');
@@ -47,12 +53,12 @@ const figures = computed(() => {
     go: typeof value === 'number' && name !== 'mean' ? () => selectNearest(point.point, value) : undefined,
   });
   const late = point.noise?.timerLateMsP50 ?? null;
-  const { [EXPECTED_SPLIT_RATE.rate]: expected, ...rates } = point.rates;
+  const { [PREDICTED_SPLIT_VOTE_RATE_INFO.rate]: expected, ...rates } = point.rates;
   const loose = isFirst.value ? point.medianNotWithin : null;
   return [
     {
       ...figure(
-        store.points.length === 2 ? `median, ${pointTitle(point)}` : 'median',
+        store.points.length === 2 ? `median, ${formatGridPointTitle(point)}` : 'median',
         found?.quantiles['p50'],
       ),
       ...(loose === null
@@ -74,7 +80,7 @@ const figures = computed(() => {
         expected === undefined
           ? '%'
           : `% (predicted for an ideal election: ${(expected * 100).toFixed(1)} %)`,
-      about: expected === undefined ? undefined : `This rate is ${EXPECTED_SPLIT_RATE.assumes}.`,
+      about: expected === undefined ? undefined : `This rate is ${PREDICTED_SPLIT_VOTE_RATE_INFO.assumes}.`,
     })),
     ...(point.censored > 0
       ? [{ name: 'timed out', value: formatCount(point.censored), unit: `of ${formatCount(point.trials)}` }]
@@ -100,8 +106,8 @@ const series = computed(() => {
     const rows = store.rowsByPoint.get(point.point) ?? [];
     const values = rows.flatMap(({ value, open }) => (value === null || open ? [] : [value]));
     return {
-      name: pointTitle(point),
-      label: pointTitle(point),
+      name: formatGridPointTitle(point),
+      label: formatGridPointTitle(point),
       colour: colourOf(point.point) ?? '',
       values: hasBands.value ? rows.length : null,
       curve: cdfFromValues(values, rows.filter(({ open }) => open).length),
@@ -116,7 +122,7 @@ const series = computed(() => {
       ? []
       : [
           {
-            name: `${pointTitle(point)}, published`,
+            name: `${formatGridPointTitle(point)}, published`,
             colour: colourOf(point.point) ?? '',
             curve: point.published.quantiles,
             point: point.point,
@@ -156,7 +162,7 @@ const source = computed(() => {
 });
 /** The export file name. If only a few configurations are visible, it includes their names. */
 const fileOfShown = computed(() => {
-  const names = shownPoints.value.map(pointName).filter((name) => !file.value.includes(name));
+  const names = shownPoints.value.map(formatGridPointName).filter((name) => !file.value.includes(name));
   return names.length > 0 && names.length <= BANDS_MAX ? `${file.value} ${names.join(' ')}` : file.value;
 });
 
@@ -175,7 +181,7 @@ const boxes = computed(() =>
     return [
       {
         point: point.point,
-        name: pointName(point),
+        name: formatGridPointName(point),
         colour: colourOf(point.point) ?? appearance.tokens.colour.down,
         ...{ box, least },
         outliers: box.outliers.map((at) => values[at] ?? 0),
@@ -191,7 +197,7 @@ const table = computed<ChartTable>(() => {
   const names = Object.keys(store.points[0]?.rates ?? {});
   const percent = (share: number): string => `${(share * 100).toFixed(1)} %`;
   const reference = store.points.find(({ point }) => point === store.reference);
-  const than = reference === undefined ? '' : pointName(reference);
+  const than = reference === undefined ? '' : formatGridPointName(reference);
   return {
     columns: [
       { name: Object.keys(store.points[0]?.labels ?? {}).join(' · ') || 'point' },
@@ -221,7 +227,7 @@ const table = computed<ChartTable>(() => {
       const { larger = null, largerP = null, distance = null, distanceP = null } = found?.comparison ?? {};
       return {
         cells: [
-          ...[pointName(point), point.trials],
+          ...[formatGridPointName(point), point.trials],
           ...quantiles.flatMap((one) => {
             const { from = null, to = null } = found?.intervals[`p${one}`] ?? {};
             return [found?.quantiles[`p${one}`] ?? null, from, to];
@@ -284,7 +290,7 @@ function chooseBox(at: number, outlier: number | null): void {
         :legend="legend"
         :table="table"
         :as-table="asTable"
-        :sql="form === 'boxes' ? boxesSql(store.measure) : distributionsSql(store.measure)"
+        :sql="form === 'boxes' ? buildBoxPlotSql(store.measure) : buildDistributionsSql(store.measure)"
         :sql-of="OF"
         :file="fileOfShown"
         :source="source"

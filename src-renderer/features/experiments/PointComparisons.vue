@@ -3,14 +3,14 @@ import { computed } from 'vue';
 import { formatEffectSize } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../wording/format.ts';
-import { useOutcomeStore } from './outcome-store.ts';
-import { pointName, formatPValue } from './points.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { formatGridPointName, formatPValue } from './points.ts';
 
 /**
  * Compares each experiment configuration with the reference configuration and shows whether the difference is
  * statistically significant.
  */
-const store = useOutcomeStore();
+const store = useExperimentResultsStore();
 const isTime = computed(() => store.unit === 'ms');
 const reference = computed(() => store.points.find(({ point }) => point === store.reference));
 const rows = computed(() =>
@@ -20,7 +20,7 @@ const rows = computed(() =>
     const { larger, largerP, distance, distanceP } = comparison;
     return [
       {
-        ...{ point: point.point, name: pointName(point), larger: `${(larger * 100).toFixed(0)} %` },
+        ...{ point: point.point, name: formatGridPointName(point), larger: `${(larger * 100).toFixed(0)} %` },
         effect: `median ${formatEffectSize(comparison, store.unit) ?? 'unknown'}, ${pluralize(point.trials, 'trial')}`,
         ...{
           largerP: formatPValue(largerP),
@@ -40,7 +40,7 @@ const rows = computed(() =>
         Compared with
         <select v-model="store.reference" class="field mono !min-h-6.5 text-t1" aria-label="Compared with">
           <option v-for="point in store.points" :key="point.point" :value="point.point">
-            {{ pointName(point) }}
+            {{ formatGridPointName(point) }}
           </option>
         </select>
       </label>
@@ -77,8 +77,8 @@ const rows = computed(() =>
           ? 'longer: the probability that a trial takes longer'
           : 'higher: the probability that a trial has a higher value'
       }}
-      than a trial of {{ pointName(reference) }}; 50 % means no difference. distance: the largest gap between
-      the two curves. p: the probability of a difference this large by chance alone; below 0.05 is
+      than a trial of {{ formatGridPointName(reference) }}; 50 % means no difference. distance: the largest
+      gap between the two curves. p: the probability of a difference this large by chance alone; below 0.05 is
       significant. In the simulation all configurations use the same seeds, so p is an upper bound.
     </p>
   </InspectorSection>

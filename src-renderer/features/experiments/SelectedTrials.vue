@@ -2,11 +2,11 @@
 import { computed } from 'vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { formatCount, pluralize, formatMeasurement } from '../../wording/format.ts';
-import { useOutcomeStore } from './outcome-store.ts';
-import { pointName } from './points.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { formatGridPointName } from './points.ts';
 
 /** Lists the trials selected on the chart, slowest first, each with a button that opens its trace. */
-const store = useOutcomeStore();
+const store = useExperimentResultsStore();
 const LISTED_MAX = 8;
 
 const isSimulated = computed(() => store.outcome?.engine === 'simulation');
@@ -54,7 +54,7 @@ function sumOf(parts: Readonly<Record<string, number | null>>): string {
 <template>
   <InspectorSection v-if="store.focus" title="Selected trials">
     <template #aside>
-      <span class="mono text-t2">{{ pointName(store.focus) }}</span>
+      <span class="mono text-t2">{{ formatGridPointName(store.focus) }}</span>
     </template>
     <p class="mb-2">{{ words }}</p>
     <div class="mb-2 flex items-center gap-2">

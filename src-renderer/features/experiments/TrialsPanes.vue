@@ -6,26 +6,26 @@ import PhasesChart from '../../components/charts/PhasesChart.vue';
 import TrialsChart from '../../components/charts/TrialsChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { formatCount, formatMeasurement } from '../../wording/format.ts';
-import { useOutcomeStore } from './outcome-store.ts';
-import { usePointColours } from './point-colours.ts';
-import { pointName, pointTitle, formatMeasureValue, idToHeading } from './points.ts';
-import { phasesSql, trialsSql } from './results-sql.ts';
+import { useExperimentResultsStore } from './outcome-store.ts';
+import { useGridPointColours } from './point-colours.ts';
+import { formatGridPointName, formatGridPointTitle, formatMeasureValue, idToHeading } from './points.ts';
+import { buildElectionPhasesSql, buildTrialsSql } from './results-sql.ts';
 
 /**
  * Two charts for the selected experiment configuration: a scatter plot with one dot per trial, and the
  * selected trials broken down into election phases.
  */
 defineProps<{ asTable: boolean; sqlOf: string; file: string }>();
-const store = useOutcomeStore();
-const colourOf = usePointColours();
+const store = useExperimentResultsStore();
+const colourOf = useGridPointColours();
 const appearance = useAppearanceStore();
 const dotsChart = useTemplateRef('dotsChart');
 const phasesChart = useTemplateRef('phasesChart');
 /** More bars than this would be too thin to see. */
 const BARS_MAX = 64;
 
-const name = computed(() => (store.focus ? pointName(store.focus) : ''));
-const title = computed(() => (store.focus ? pointTitle(store.focus) : ''));
+const name = computed(() => (store.focus ? formatGridPointName(store.focus) : ''));
+const title = computed(() => (store.focus ? formatGridPointTitle(store.focus) : ''));
 const colour = computed(() => colourOf(store.focus?.point ?? -1) ?? appearance.tokens.colour.follower);
 const dots = computed(() =>
   store.rows.flatMap(({ trial, value, open }) => (value === null ? [] : [{ trial, value, open }])),
@@ -60,7 +60,7 @@ const phases = computed(() => {
 /** The ids of the selected measure and its components. */
 const parts = computed(() => Object.keys(store.rows[0]?.parts ?? {}));
 const drawnSql = computed(() =>
-  phasesSql(
+  buildElectionPhasesSql(
     parts.value,
     store.focus?.point ?? 0,
     split.value.map(({ trial }) => trial),
@@ -99,7 +99,7 @@ const table = computed<ChartTable>(() => {
       :about="asTable ? title : `${title} · log scale`"
       :table="table"
       :as-table="asTable"
-      :sql="trialsSql(store.measure, store.focus?.point ?? 0)"
+      :sql="buildTrialsSql(store.measure, store.focus?.point ?? 0)"
       :sql-of="sqlOf"
       :file="`${file} ${name}`"
       :chart="dotsChart"

@@ -1,12 +1,12 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { ListedClaim } from '../../../src-main/api/index.ts';
+import type { ClaimListItem } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { parseClaimResultsId } from './claim-results.ts';
 import { useExperimentsStore } from './experiments-store.ts';
-import { useTrialTrace } from './trial-trace.ts';
+import { useOpenTrialTrace } from './trial-trace.ts';
 
 /**
  * Holds the claims (testable statements from an introductory article on Paxos and Raft) and their test
@@ -16,8 +16,8 @@ export const useClaimsStore = defineStore('claims', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const experiments = useExperimentsStore();
-  const showTrace = useTrialTrace();
-  const claims = shallowRef<readonly ListedClaim[]>([]);
+  const showTrace = useOpenTrialTrace();
+  const claims = shallowRef<readonly ClaimListItem[]>([]);
   const loaded = ref(false);
   const error = ref<string | null>(null);
   const chosenId = ref<string | null>(null);

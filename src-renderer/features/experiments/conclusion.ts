@@ -3,9 +3,9 @@
  * of trials and the statistical significance.
  */
 import { formatEffectSize } from '../../../src-main/api/index.ts';
-import type { PointOutcome } from '../../../src-main/api/index.ts';
+import type { GridPointResults } from '../../../src-main/api/index.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
-import { pointTitle, formatMeasureValue, formatPValue } from './points.ts';
+import { formatGridPointTitle, formatMeasureValue, formatPValue } from './points.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
@@ -14,7 +14,7 @@ const SIGNIFICANCE_LEVEL = 0.05;
  * is complete.
  */
 export function describeComparison(
-  points: readonly PointOutcome[],
+  points: readonly GridPointResults[],
   measure: string,
   unit: string,
 ): string | null {
@@ -28,7 +28,7 @@ export function describeComparison(
   const size =
     median === null || referenceMedian === null
       ? 'Too many trials timed out to compare the medians.'
-      : `The median is ${amount(referenceMedian)} with ${pointTitle(reference)} and ${amount(median)} with ${pointTitle(compared)}, a difference of ${formatEffectSize(comparison, unit)}.`;
+      : `The median is ${amount(referenceMedian)} with ${formatGridPointTitle(reference)} and ${amount(median)} with ${formatGridPointTitle(compared)}, a difference of ${formatEffectSize(comparison, unit)}.`;
   const trials =
     reference.trials === compared.trials
       ? `${pluralize(compared.trials, 'trial')} each`
@@ -38,7 +38,7 @@ export function describeComparison(
   const [high, low] = larger >= 0.5 ? [compared, reference] : [reference, compared];
   const significance =
     largerP < SIGNIFICANCE_LEVEL
-      ? `In ${trials}, ${unit === 'ms' ? 'times tend to be longer' : 'values tend to be higher'} with ${pointTitle(high)} (${p}).`
+      ? `In ${trials}, ${unit === 'ms' ? 'times tend to be longer' : 'values tend to be higher'} with ${formatGridPointTitle(high)} (${p}).`
       : `In ${trials}, the difference is not statistically significant (${p}).`;
   return [size, significance, describeSplitRates([high, low])].filter(Boolean).join(' ');
 }
@@ -50,13 +50,13 @@ export function describeComparison(
 const SPLITS_MORE = 0.05;
 
 /** Describes the split-vote rates, which explain why a narrow timeout range is slow. */
-function describeSplitRates(points: readonly PointOutcome[]): string {
+function describeSplitRates(points: readonly GridPointResults[]): string {
   const shares = points.map(({ rates }) => rates['splitVoteRate']);
   const [slow, quick] = shares;
   if (slow === undefined || quick === undefined) return '';
   const parts = points.map(
     (point, at) =>
-      `${Number(((shares[at] ?? 0) * 100).toFixed(1))} %${at === 0 ? ' of the trials' : ''} with ${pointTitle(point)}`,
+      `${Number(((shares[at] ?? 0) * 100).toFixed(1))} %${at === 0 ? ' of the trials' : ''} with ${formatGridPointTitle(point)}`,
   );
   const why =
     slow > quick + SPLITS_MORE

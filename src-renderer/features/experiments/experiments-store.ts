@@ -1,20 +1,20 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { EXPERIMENT_CHARS_MAX } from '../../../src-main/api/index.ts';
+import { EXPERIMENT_FILE_CHARS_MAX } from '../../../src-main/api/index.ts';
 import type {
   ExperimentSummary,
   ResultsId,
   ResultsSummary,
   RunningExperiment,
-  TimeoutRange,
+  ElectionTimeoutRange,
   TrialEngine,
-  WindowFile,
+  BrowserFile,
 } from '../../../src-main/api/index.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { windowScoped } from '../../stores/scope.ts';
-import { useAttempt } from '../../stores/attempt.ts';
+import { makeStoreAppWide } from '../../stores/scope.ts';
+import { useActionWithError } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 
@@ -22,10 +22,10 @@ import { getErrorMessage } from '../../wording/format.ts';
  * A UTF-8 file has at least as many bytes as characters, so this byte limit also enforces the character
  * limit.
  */
-const FILE_BYTES_MAX = EXPERIMENT_CHARS_MAX;
+const FILE_BYTES_MAX = EXPERIMENT_FILE_CHARS_MAX;
 
 /** Holds the available experiments, their past results and the running experiment. */
-export const useExperimentsStore = windowScoped(
+export const useExperimentsStore = makeStoreAppWide(
   defineStore('experiments', () => {
     const bridge = useBridge();
     const announcer = useAnnouncer();
@@ -35,7 +35,7 @@ export const useExperimentsStore = windowScoped(
     const running = shallowRef<RunningExperiment | null>(null);
     const loaded = ref(false);
     /** `error` also reports why an experiment ended early. */
-    const { error, attempt } = useAttempt();
+    const { error, attempt } = useActionWithError();
     /** True while an experiment is being started. */
     const starting = ref(false);
     /** The id of the open results, or null while the list is shown. */
@@ -85,7 +85,7 @@ export const useExperimentsStore = windowScoped(
     }
 
     /** Adds a dropped or opened file to the user's experiments and selects it. */
-    async function addFile(file: WindowFile): Promise<void> {
+    async function addFile(file: BrowserFile): Promise<void> {
       view.show('experiments');
       page.value = 'results';
       openId.value = null;
@@ -124,7 +124,7 @@ export const useExperimentsStore = windowScoped(
       starting.value = false;
     }
     /** Generates an experiment from the ranges, adds it to the user's experiments and runs it. */
-    async function compareTimeouts(ranges: TimeoutRange[]): Promise<void> {
+    async function compareTimeouts(ranges: ElectionTimeoutRange[]): Promise<void> {
       starting.value = true;
       await attempt(async () => {
         const { experiment } = await bridge.call('compareTimeouts', { ranges });

@@ -1,14 +1,19 @@
 import { useDocumentVisibility } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { PointOutcome, PointTrials, ResultsOutcome } from '../../../src-main/api/index.ts';
-import type { Brush } from '../../components/charts/brush.ts';
+import type { GridPointResults, GridPointTrials, ExperimentResults } from '../../../src-main/api/index.ts';
+import type { ChartSelection } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
-import { selectedTrials, VISIBLE_CURVES_MAX, togglePoint, trialRows } from './points.ts';
-import { useTrialTrace } from './trial-trace.ts';
+import {
+  filterTrialsBySelection,
+  VISIBLE_CURVES_MAX,
+  toggleGridPointVisibility,
+  buildTrialRows,
+} from './points.ts';
+import { useOpenTrialTrace } from './trial-trace.ts';
 
 /** How often the results are reloaded while the experiment is still running. */
 const GROWING_MS = 1_000;
@@ -16,14 +21,14 @@ const GROWING_MS = 1_000;
 const PARTS = ['detection', 'campaign', 'firstCommit', 'splitVotes'];
 
 /** Holds the results of the open experiment, the visible curves and the selected trials. */
-export const useOutcomeStore = defineStore('outcome', () => {
+export const useExperimentResultsStore = defineStore('outcome', () => {
   const bridge = useBridge();
   const experiments = useExperimentsStore();
   const announcer = useAnnouncer();
-  const showTrace = useTrialTrace();
+  const showTrace = useOpenTrialTrace();
   const visibility = useDocumentVisibility();
-  const outcome = shallowRef<ResultsOutcome | null>(null);
-  const trials = shallowRef<readonly PointTrials[]>([]);
+  const outcome = shallowRef<ExperimentResults | null>(null);
+  const trials = shallowRef<readonly GridPointTrials[]>([]);
   const error = ref<string | null>(null);
   const wantedMeasure = ref<string | null>(null);
   const wantedReference = ref<number | null>(null);
@@ -33,7 +38,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
    */
   const shown = ref<(number | null)[]>([]);
   const focused = ref<number | null>(null);
-  const brush = shallowRef<Brush | null>(null);
+  const brush = shallowRef<ChartSelection | null>(null);
   /**
    * True once the user has chosen which grid points to show. Until then, each grid point is shown
    * automatically when its first results arrive.
@@ -63,18 +68,18 @@ export const useOutcomeStore = defineStore('outcome', () => {
   });
   const points = computed(() => outcome.value?.points ?? []);
   /** The grid point (experiment configuration) whose individual trials are shown. */
-  const focus = computed<PointOutcome | null>(
+  const focus = computed<GridPointResults | null>(
     () => points.value.find(({ point }) => point === focused.value) ?? points.value[0] ?? null,
   );
   const rowsByPoint = computed(
-    () => new Map(trials.value.map((one) => [one.point, trialRows(one, measure.value)])),
+    () => new Map(trials.value.map((one) => [one.point, buildTrialRows(one, measure.value)])),
   );
   const rows = computed(() => rowsByPoint.value.get(focus.value?.point ?? -1) ?? []);
   /**
    * The total number of trials at the selected grid point. It can exceed the number of rows, which is capped.
    */
   const total = computed(() => trials.value.find(({ point }) => point === focus.value?.point)?.total ?? 0);
-  const selected = computed(() => selectedTrials(rows.value, brush.value));
+  const selected = computed(() => filterTrialsBySelection(rows.value, brush.value));
 
   /**
    * Returns the number of the chart colour assigned to a grid point, starting at 1, or null if its curve is
@@ -86,7 +91,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
   }
   function toggle(point: number): void {
     isChosen = true;
-    shown.value = togglePoint(shown.value, point);
+    shown.value = toggleGridPointVisibility(shown.value, point);
   }
   function choose(point: number): void {
     isChosen = true;
@@ -142,13 +147,13 @@ export const useOutcomeStore = defineStore('outcome', () => {
   /**
    * Chooses which grid points are visible at first, preferring those that have enough results for a median.
    */
-  function show({ points: all, measures }: ResultsOutcome): void {
+  function show({ points: all, measures }: ExperimentResults): void {
     const [first] = measures;
     const known = all.filter(({ figures }) => (figures[first?.id ?? '']?.medianFrom ?? null) !== null);
     const some = (known.length > 0 ? known : all).slice(0, VISIBLE_CURVES_MAX);
     shown.value = some.map(({ point }) => point);
     // Select the most typical grid point: the one in the middle when they are sorted by their medians.
-    const medianOf = ({ figures }: PointOutcome): number => figures[first?.id ?? '']?.medianFrom ?? 0;
+    const medianOf = ({ figures }: GridPointResults): number => figures[first?.id ?? '']?.medianFrom ?? 0;
     const rising = [...some].sort((one, other) => medianOf(one) - medianOf(other));
     focused.value = rising[rising.length >> 1]?.point ?? null;
   }

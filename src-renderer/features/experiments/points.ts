@@ -1,17 +1,17 @@
 /** Helpers for displaying and selecting an experiment's grid points (parameter combinations) and trials. */
-import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
-import { isInBrush } from '../../components/charts/brush.ts';
-import type { Brush } from '../../components/charts/brush.ts';
+import type { GridPointResults, GridPointTrials } from '../../../src-main/api/index.ts';
+import { isInChartSelection } from '../../components/charts/brush.ts';
+import type { ChartSelection } from '../../components/charts/brush.ts';
 import { formatCount, formatMeasurement } from '../../wording/format.ts';
 
 /** Returns a name for a grid point, made of its parameter values, such as `150-300`. */
-export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {
+export function formatGridPointName({ labels }: Pick<GridPointResults, 'labels'>): string {
   const values = Object.values(labels).map(String);
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
 /** Returns a grid point's title for charts, such as `150–300 ms` for a timeout range. */
-export function pointTitle({ labels }: Pick<PointOutcome, 'labels'>): string {
+export function formatGridPointTitle({ labels }: Pick<GridPointResults, 'labels'>): string {
   const values = Object.entries(labels).map(([parameter, value]) => {
     const [, from, to] = (parameter === 'range' && /^([\d.]+)-([\d.]+)$/.exec(String(value))) || [];
     return from === undefined || to === undefined ? String(value) : `${from}–${to} ms`;
@@ -46,7 +46,7 @@ export interface TrialRow {
 }
 
 /** Converts a grid point's trials into table rows, ordered by trial number. */
-export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
+export function buildTrialRows(trials: GridPointTrials, measure: string): TrialRow[] {
   const open = new Set(trials.open);
   const recorded = new Set(trials.recorded);
   return trials.trials.map((trial, at) => ({
@@ -64,9 +64,11 @@ export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
  * Returns the trials inside the rectangle selected on the chart (`brush`), or all trials if nothing is
  * selected. The slowest come first.
  */
-export function selectedTrials(rows: readonly TrialRow[], brush: Brush | null): TrialRow[] {
+export function filterTrialsBySelection(rows: readonly TrialRow[], brush: ChartSelection | null): TrialRow[] {
   return rows
-    .filter(({ trial, value }) => value !== null && (brush === null || isInBrush(brush, trial, value)))
+    .filter(
+      ({ trial, value }) => value !== null && (brush === null || isInChartSelection(brush, trial, value)),
+    )
     .sort((one, other) => (other.value ?? 0) - (one.value ?? 0));
 }
 
@@ -77,7 +79,10 @@ export const VISIBLE_CURVES_MAX = 6;
  * Shows or hides a grid point's curve. `shown` lists the grid point drawn in each chart colour. A new curve
  * takes an unused colour or, if there is none, displaces the first curve.
  */
-export function togglePoint(shown: readonly (number | null)[], point: number): (number | null)[] {
+export function toggleGridPointVisibility(
+  shown: readonly (number | null)[],
+  point: number,
+): (number | null)[] {
   if (shown.includes(point)) return shown.map((one) => (one === point ? null : one));
   const free = shown.indexOf(null);
   if (free !== -1) return shown.map((one, at) => (at === free ? point : one));

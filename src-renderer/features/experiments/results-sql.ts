@@ -7,7 +7,7 @@
  * Returns SQL for the cumulative distribution of a measure at each grid point. Trials that timed out sort
  * last.
  */
-export function distributionsSql(measure: string): string {
+export function buildDistributionsSql(measure: string): string {
   return `SELECT p.parameters, v.trial, v.value, v.at_least,
   cume_dist() OVER (PARTITION BY v.point ORDER BY v.at_least, v.value) AS share
 FROM value v JOIN point p USING (point)
@@ -19,7 +19,7 @@ ORDER BY v.point, share`;
  * Returns SQL for the quartiles of a measure at each grid point. Trials that timed out sort last, and a
  * quartile that lands on one of them is null.
  */
-export function boxesSql(measure: string): string {
+export function buildBoxPlotSql(measure: string): string {
   return `WITH ranked AS (
   SELECT parameters, point, iif(at_least, NULL, value) AS value,
     row_number() OVER (PARTITION BY point ORDER BY at_least, value) AS rank,
@@ -37,7 +37,11 @@ FROM ranked GROUP BY point`;
 /**
  * Returns SQL for the given trials of one grid point, with one column per measure, ordered by trial number.
  */
-export function phasesSql(measures: readonly string[], point: number, trials: readonly number[]): string {
+export function buildElectionPhasesSql(
+  measures: readonly string[],
+  point: number,
+  trials: readonly number[],
+): string {
   const parts = measures.map((measure) => `max(value) FILTER (WHERE measure = '${measure}') AS ${measure}`);
   return `SELECT trial,
   ${parts.join(',\n  ')}
@@ -46,7 +50,7 @@ GROUP BY trial ORDER BY trial`;
 }
 
 /** Returns SQL for the trials of one grid point, slowest first. */
-export function trialsSql(measure: string, point: number): string {
+export function buildTrialsSql(measure: string, point: number): string {
   return `SELECT t.trial, t.seed, v.value, v.at_least, t.failure, t.trace
 FROM trial t JOIN point p USING (point)
 LEFT JOIN value v ON v.point = t.point AND v.trial = t.trial AND v.measure = '${measure}'

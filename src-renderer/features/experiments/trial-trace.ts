@@ -8,7 +8,7 @@ import { useViewStore } from '../../stores/view.ts';
  * Returns a function that opens a trial's trace with the cursor at the time the leader was lost or, if it
  * never was, at the start of the last fault.
  */
-export function useTrialTrace(): (runId: RunId) => Promise<void> {
+export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
   const run = useRunStore();
   const cursor = useCursorStore();
   const timeline = useTimelineStore();

@@ -1,4 +1,4 @@
-import type { ResultsOutcome } from '../../../src-main/api/index.ts';
+import type { ExperimentResults } from '../../../src-main/api/index.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
 import { formatCount } from '../../wording/format.ts';
@@ -12,7 +12,7 @@ const MEASURES_MAX = 8;
  */
 export async function buildTrialsTable(
   bridge: ReturnType<typeof useBridge>,
-  outcome: ResultsOutcome | null,
+  outcome: ExperimentResults | null,
 ): Promise<ChartTable> {
   const parameters = Object.keys(outcome?.points[0]?.labels ?? {});
   const measures = outcome?.measures ?? [];

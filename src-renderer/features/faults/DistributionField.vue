@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
 import { REGIONS } from '../../../src-main/api/index.ts';
-import type { Distribution } from '../../../src-main/api/index.ts';
+import type { DelayDistribution } from '../../../src-main/api/index.ts';
 
 /** A form field for a delay distribution: its kind and its parameters. */
 defineProps<{ label: string }>();
-const model = defineModel<Distribution>({ required: true });
+const model = defineModel<DelayDistribution>({ required: true });
 const id = useId();
 
-const KINDS: Record<Distribution['kind'], string> = {
+const KINDS: Record<DelayDistribution['kind'], string> = {
   fixed: 'fixed',
   uniform: 'uniform from',
   normal: 'normal, mean',
   pareto: 'long-tailed from',
   wan: 'WAN between regions',
 };
-const INITIAL: { [K in Distribution['kind']]: Extract<Distribution, { kind: K }> } = {
+const INITIAL: { [K in DelayDistribution['kind']]: Extract<DelayDistribution, { kind: K }> } = {
   fixed: { kind: 'fixed', ms: 200 },
   uniform: { kind: 'uniform', minMs: 100, maxMs: 300 },
   normal: { kind: 'normal', meanMs: 200, deviationMs: 40 },
@@ -24,7 +24,7 @@ const INITIAL: { [K in Distribution['kind']]: Extract<Distribution, { kind: K }>
 };
 
 /** The parameters of each distribution: the key, and the text before and after its input. */
-const FIGURES: Partial<Record<Distribution['kind'], readonly [string, string, string][]>> = {
+const FIGURES: Partial<Record<DelayDistribution['kind'], readonly [string, string, string][]>> = {
   fixed: [['ms', '', 'ms']],
   uniform: [
     ['minMs', '', 'to'],
@@ -49,10 +49,10 @@ const figures = computed(() =>
 );
 
 function setKind(kind: string): void {
-  if (kind in INITIAL) model.value = { ...INITIAL[kind as Distribution['kind']] };
+  if (kind in INITIAL) model.value = { ...INITIAL[kind as DelayDistribution['kind']] };
 }
 function set(name: string, value: string | number): void {
-  model.value = { ...model.value, [name]: value } as Distribution;
+  model.value = { ...model.value, [name]: value } as DelayDistribution;
 }
 const WORDS: Record<string, string> = {
   ms: 'milliseconds',

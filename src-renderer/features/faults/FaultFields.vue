@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
-import { messageGroups, type Distribution } from '../../../src-main/api/index.ts';
+import { getMessageGroups, type DelayDistribution } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import type { FaultCatalogueEntry, FaultField } from './catalogue.ts';
+import type { FaultCatalogueEntry, FaultFormField } from './catalogue.ts';
 import DistributionField from './DistributionField.vue';
 import type { FaultParameters } from './draft.ts';
 
@@ -11,7 +11,7 @@ defineProps<{ entry: FaultCatalogueEntry }>();
 const model = defineModel<FaultParameters>({ required: true });
 const id = useId();
 const run = useRunStore();
-const groups = computed(() => messageGroups((run.summary ?? run.info)?.protocol ?? ''));
+const groups = computed(() => getMessageGroups((run.summary ?? run.info)?.protocol ?? ''));
 
 /** Sets a parameter, or removes it if the value is empty. */
 function set(name: string, value: unknown): void {
@@ -25,7 +25,7 @@ function numberIn(event: Event, scale = 1): number {
   return scale === 1 ? value : value / scale;
 }
 
-function percent(field: FaultField): number | undefined {
+function percent(field: FaultFormField): number | undefined {
   const value = model.value[field.name];
   return typeof value === 'number' ? Number((value * 100).toPrecision(6)) : undefined;
 }
@@ -46,7 +46,7 @@ function pick(type: string): void {
     <DistributionField
       v-if="field.kind === 'distribution'"
       :label="field.label"
-      :model-value="model[field.name] as Distribution"
+      :model-value="model[field.name] as DelayDistribution"
       @update:model-value="(value) => set(field.name, value)"
     />
     <template v-else>

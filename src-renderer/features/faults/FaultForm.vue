@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import type { FaultType } from '../../../src-main/api/index.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import AboutFault from './AboutFault.vue';
 import { findFaultEntry, acceptsDuration } from './catalogue.ts';
-import type { FaultDraft, FaultParameters } from './draft.ts';
-import { defaultFaultParameters, draftFault } from './draft.ts';
+import type { FaultFormResult, FaultParameters } from './draft.ts';
+import { defaultFaultParameters, buildFaultFromForm } from './draft.ts';
 import FaultFields from './FaultFields.vue';
 import { useFaultsStore } from './faults-store.ts';
 
@@ -17,7 +17,7 @@ import { useFaultsStore } from './faults-store.ts';
 const props = defineProps<{ type: FaultType; targets: readonly string[] }>();
 const emit = defineEmits<{ begun: [] }>();
 
-const control = useControlStore();
+const control = useClusterControlStore();
 const faults = useFaultsStore();
 const entry = computed(() => findFaultEntry(props.type));
 const parameters = ref<FaultParameters>({});
@@ -35,8 +35,10 @@ watch(
 );
 watch([() => props.type, () => props.targets, parameters, seconds], () => (refusal.value = null));
 
-const draft = computed<FaultDraft>(() =>
-  entry.value ? draftFault(entry.value, props.targets, parameters.value) : { flaw: 'Choose a fault.' },
+const draft = computed<FaultFormResult>(() =>
+  entry.value
+    ? buildFaultFromForm(entry.value, props.targets, parameters.value)
+    : { flaw: 'Choose a fault.' },
 );
 /**
  * The fault to send. It is sent even if the backend will reject it, so that the trace records the attempt.

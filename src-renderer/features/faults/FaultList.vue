@@ -2,15 +2,15 @@
 import { X } from '@lucide/vue';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
 import { formatDuration } from '../../../src-main/api/index.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { faultTitle, getFaultExpiry } from '../../wording/faults.ts';
+import { formatFaultTitle, getFaultExpiry } from '../../wording/faults.ts';
 import { useFaultsStore } from './faults-store.ts';
 
 /** Lists active faults, each with its remaining time and a button that ends it. */
 defineProps<{ faults: readonly ActiveFault[] }>();
-const control = useControlStore();
+const control = useClusterControlStore();
 const store = useFaultsStore();
 const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
@@ -29,14 +29,14 @@ function left(fault: ActiveFault): string {
         class="min-w-0 flex-1 cursor-pointer text-left text-fault hover:underline"
         @click="selection.select('fault', fault.id)"
       >
-        {{ faultTitle(fault) }}
+        {{ formatFaultTitle(fault) }}
       </button>
       <span class="text-small text-t2 tabular-nums">{{ left(fault) }}</span>
       <button
         v-if="control.ready === true"
         type="button"
         class="button button-bare !min-h-6 self-center text-t2"
-        :aria-label="`End ${faultTitle(fault)}`"
+        :aria-label="`End ${formatFaultTitle(fault)}`"
         title="End this fault"
         @click="store.end(fault.id).catch(() => undefined)"
       >

@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import type { FaultType } from '../../../src-main/api/index.ts';
 import type { FaultScope } from './catalogue.ts';
-import { FAULT_CATALOGUE, FAULT_GROUPS, getFaultScope, faultButtonTitle } from './catalogue.ts';
+import { FAULT_CATALOGUE, FAULT_GROUPS, getFaultScope, getFaultButtonTitle } from './catalogue.ts';
 import FaultForm from './FaultForm.vue';
 
 /** Lists the faults for a node or for links, by group. The form for the selected fault opens below. */
@@ -49,7 +49,7 @@ watch(
           :data-fault="one.type"
           @click="choose(one.type)"
         >
-          {{ faultButtonTitle(one) }}
+          {{ getFaultButtonTitle(one) }}
         </button>
       </div>
     </div>

@@ -3,7 +3,7 @@ import { Snowflake } from '@lucide/vue';
 import { computed } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
 import { pluralize } from '../../wording/format.ts';
-import { ruleName } from '../../wording/verdicts.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useFaultsStore } from './faults-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
@@ -17,7 +17,7 @@ const held = useHeldMessagesStore();
 const checks = useChecksStore();
 const finding = computed(() => checks.live?.frozenAt ?? null);
 const why = computed(() =>
-  finding.value === null ? 'Frozen.' : `Frozen at a finding: ${ruleName(finding.value.rule)}.`,
+  finding.value === null ? 'Frozen.' : `Frozen at a finding: ${getRuleName(finding.value.rule)}.`,
 );
 const waiting = computed(() => {
   const still = finding.value === null ? 'All clocks are stopped. ' : '';

@@ -4,14 +4,19 @@ import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { predictDeliveryEffect } from '../../wording/held-message.ts';
-import { PLACEHOLDER_MS, mergeRowsInPlace, type HeldLink, type HeldRow } from './held-rows.ts';
-import type { ReleaseHow } from './held-store.ts';
+import {
+  PLACEHOLDER_ROW_DURATION_MS,
+  mergeRowsInPlace,
+  type LinkWithHeldMessages,
+  type HeldMessageRow,
+} from './held-rows.ts';
+import type { MessageReleaseAction } from './held-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
 
 /**
@@ -20,14 +25,14 @@ import { useHeldMessagesStore } from './held-store.ts';
  */
 const held = useHeldMessagesStore();
 const run = useRunStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 const ready = computed(() => control.ready === true);
 /** The id of the message that the Step button would deliver next. */
 const next = computed(() => held.messages[0]?.id);
 
-const links = shallowRef<readonly HeldLink[]>(held.links);
+const links = shallowRef<readonly LinkWithHeldMessages[]>(held.links);
 const list = useTemplateRef('list');
 const isHovered = useElementHover(list);
 /** Removes the placeholders once the list has been unchanged for a while and the pointer is elsewhere. */
@@ -35,7 +40,7 @@ const closeUp = useTimeoutFn(
   () => {
     if (!isHovered.value) links.value = held.links;
   },
-  PLACEHOLDER_MS,
+  PLACEHOLDER_ROW_DURATION_MS,
   { immediate: false },
 );
 watch(
@@ -47,23 +52,23 @@ watch(
 );
 watch(isHovered, () => closeUp.start());
 
-const RELEASE_ACTIONS: { how: ReleaseHow; word: string; does: string }[] = [
+const RELEASE_ACTIONS: { how: MessageReleaseAction; word: string; does: string }[] = [
   { how: 'deliver', word: 'Deliver', does: 'Deliver this message now' },
   { how: 'drop', word: 'Drop', does: 'Discard this message' },
   { how: 'twice', word: 'Duplicate', does: 'Deliver this message now and keep holding a copy' },
 ];
-function actionsFor({ isFolded }: HeldRow): typeof RELEASE_ACTIONS {
+function actionsFor({ isFolded }: HeldMessageRow): typeof RELEASE_ACTIONS {
   return isFolded ? RELEASE_ACTIONS.filter(({ how }) => how !== 'twice') : RELEASE_ACTIONS;
 }
 
-function release({ messages }: HeldRow, how: ReleaseHow): void {
+function release({ messages }: HeldMessageRow, how: MessageReleaseAction): void {
   held.release(messages, how).catch(() => undefined);
 }
 /**
  * Formats how long the oldest message on a link has been held. Returns an empty string below 100 ms, which
  * includes the case where the clocks are frozen.
  */
-function waited(rows: readonly HeldRow[]): string {
+function waited(rows: readonly HeldMessageRow[]): string {
   const row = rows.find(({ goneMs }) => goneMs === undefined);
   const ns = displayed.atNs - (row?.messages[0]?.sinceNs ?? Infinity);
   return ns < 1e8 ? '' : `for ${formatDuration(ns)}`;
@@ -72,19 +77,19 @@ function waited(rows: readonly HeldRow[]): string {
  * Describes what delivering the message would do to its receiver now. Shows only the type until the details
  * have loaded.
  */
-function effectOf({ messages: [message], detail, goneMs }: HeldRow): string {
+function effectOf({ messages: [message], detail, goneMs }: HeldMessageRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);
   if (goneMs !== undefined) return 'no longer held';
   if (detail === undefined || to === undefined) return message?.type ?? '';
   return predictDeliveryEffect(detail, to, run.protocol);
 }
-function kindOf({ messages, isFolded }: HeldRow): string {
+function kindOf({ messages, isFolded }: HeldMessageRow): string {
   const [message] = messages;
   if (message === undefined) return '';
   const what = isFolded ? pluralize(messages.length, 'heartbeat') : message.type;
   return `${what} · ${run.words.named(message.term)}`;
 }
-function nameOf({ messages, isFolded }: HeldRow): string {
+function nameOf({ messages, isFolded }: HeldMessageRow): string {
   const [message] = messages;
   const what = isFolded ? pluralize(messages.length, 'heartbeat') : message?.type;
   return `${what} from ${message?.from} to ${message?.to}`;

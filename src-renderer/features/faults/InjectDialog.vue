@@ -8,13 +8,19 @@ import {
   ListboxRoot,
 } from 'reka-ui';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { keyLabel } from '../../commands/keys.ts';
+import { formatShortcut } from '../../commands/keys.ts';
 import { rankMatches } from '../../commands/match.ts';
-import { commandKey } from '../../commands/registry.ts';
+import { getCommandShortcut } from '../../commands/registry.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { formatFaultTargets } from '../../wording/targets.ts';
 import type { FaultCatalogueEntry } from './catalogue.ts';
-import { FAULT_CATALOGUE, FAULT_GROUPS, findFaultEntry, fullFaultTitle, getFaultScope } from './catalogue.ts';
+import {
+  FAULT_CATALOGUE,
+  FAULT_GROUPS,
+  findFaultEntry,
+  getFullFaultTitle,
+  getFaultScope,
+} from './catalogue.ts';
 import FaultForm from './FaultForm.vue';
 import { useFaultsStore } from './faults-store.ts';
 import LinkMatrix from './LinkMatrix.vue';
@@ -32,7 +38,7 @@ const groups = computed(() => {
   const found = rankMatches(
     query.value,
     FAULT_CATALOGUE,
-    (one) => `${fullFaultTitle(one)} ${one.group} ${one.does}`,
+    (one) => `${getFullFaultTitle(one)} ${one.group} ${one.does}`,
   );
   // Search results are sorted by relevance. Without a query, faults are listed by group.
   if (query.value.trim() !== '') return [{ name: 'Results', entries: found }];
@@ -72,8 +78,8 @@ function back(): void {
 }
 
 function keyOf(one: FaultCatalogueEntry): string | undefined {
-  const key = commandKey(`fault.${one.type}`);
-  return key === undefined ? undefined : keyLabel(key);
+  const key = getCommandShortcut(`fault.${one.type}`);
+  return key === undefined ? undefined : formatShortcut(key);
 }
 function setNode(node: string): void {
   faults.dialogTargets = [node];
@@ -84,7 +90,7 @@ function setNode(node: string): void {
 <template>
   <ModalDialog
     :open="faults.dialogOpen"
-    :title="entry ? fullFaultTitle(entry) : 'Inject a fault'"
+    :title="entry ? getFullFaultTitle(entry) : 'Inject a fault'"
     class="top-[10vh] max-h-[82vh] w-[min(32rem,94vw)] overflow-y-auto"
     data-testid="inject-dialog"
     @close="faults.dialogOpen = false"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { allLinks, linkName } from '../../../src-main/api/index.ts';
+import { listAllLinks, formatLinkName } from '../../../src-main/api/index.ts';
 import type { LinkName, NodeId } from '../../../src-main/api/index.ts';
 
 /**
@@ -17,10 +17,10 @@ function toggle(links: readonly LinkName[]): void {
   model.value = all ? others : [...others, ...links];
 }
 function from(node: NodeId): LinkName[] {
-  return props.nodes.filter((other) => other !== node).map((other) => linkName(node, other));
+  return props.nodes.filter((other) => other !== node).map((other) => formatLinkName(node, other));
 }
 function to(node: NodeId): LinkName[] {
-  return props.nodes.filter((other) => other !== node).map((other) => linkName(other, node));
+  return props.nodes.filter((other) => other !== node).map((other) => formatLinkName(other, node));
 }
 </script>
 
@@ -29,7 +29,7 @@ function to(node: NodeId): LinkName[] {
     <thead>
       <tr>
         <th scope="col" class="pr-2 text-left font-normal">
-          <button type="button" class="chip" @click="toggle(allLinks(nodes))">all</button>
+          <button type="button" class="chip" @click="toggle(listAllLinks(nodes))">all</button>
         </th>
         <th v-for="node in nodes" :key="node" scope="col" class="px-0.5 font-normal">
           <button
@@ -59,9 +59,9 @@ function to(node: NodeId): LinkName[] {
           <input
             v-if="other !== node"
             type="checkbox"
-            :checked="chosen.has(linkName(node, other))"
+            :checked="chosen.has(formatLinkName(node, other))"
             :aria-label="`${node} to ${other}`"
-            @change="toggle([linkName(node, other)])"
+            @change="toggle([formatLinkName(node, other)])"
           />
           <span v-else class="text-t3" aria-hidden="true">·</span>
         </td>

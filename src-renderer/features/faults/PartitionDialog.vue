@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { formatFaultTargets } from '../../wording/targets.ts';
@@ -10,8 +10,8 @@ import AboutFault from './AboutFault.vue';
 import { useFaultsStore } from './faults-store.ts';
 import type { PartitionPlan, PartitionPreset } from './partitions.ts';
 import {
-  partitionFromPreset,
-  partitionFromGroups,
+  createPartitionFromPreset,
+  createPartitionFromGroups,
   describePartition,
   PARTITION_PRESET_TEXTS,
   PARTITION_PRESETS,
@@ -23,7 +23,7 @@ import {
  */
 const faults = useFaultsStore();
 const cluster = useClusterState();
-const control = useControlStore();
+const control = useClusterControlStore();
 const selection = useSelectionStore();
 const LETTERS = [...'ABCDEFGHI'];
 /** There can be as many groups as nodes. */
@@ -51,10 +51,10 @@ watch(
 
 const cut = computed<PartitionPlan>(() => {
   const nodes = faults.nodes;
-  if (preset.value !== 'groups') return partitionFromPreset(preset.value, nodes, pivot.value);
+  if (preset.value !== 'groups') return createPartitionFromPreset(preset.value, nodes, pivot.value);
   const groups = LETTERS.map((letter) => nodes.filter((node) => letters.value[node] === letter));
   const filled = groups.filter((group) => group.length > 0);
-  return filled.length < 2 ? { links: [], shape: '' } : partitionFromGroups(filled, nodes);
+  return filled.length < 2 ? { links: [], shape: '' } : createPartitionFromGroups(filled, nodes);
 });
 const turns = computed(() => preset.value !== 'groups' && preset.value !== 'majority-ring');
 const replaces = computed(() => faults.cut.size > 0);

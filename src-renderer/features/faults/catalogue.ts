@@ -1,6 +1,6 @@
 /** The faults that the UI offers, with their titles, targets and editable parameters. */
 import { FAILPOINT_NAMES, NODE_DOWN_FAULT_TYPES } from '../../../src-main/api/index.ts';
-import type { Distribution, FaultType } from '../../../src-main/api/index.ts';
+import type { DelayDistribution, FaultType } from '../../../src-main/api/index.ts';
 
 /** The fault groups, in display order. */
 export const FAULT_GROUPS = ['Process', 'Clock', 'Disk', 'Messages', 'Connections'] as const;
@@ -11,11 +11,11 @@ export type FaultScope = 'node' | 'links';
  * A form field for a fault parameter. `name` is the key in the fault's schema. An optional field that is left
  * empty is not sent.
  */
-export type FaultField =
+export type FaultFormField =
   | { kind: 'number'; name: string; label: string; unit: string; value: number | null; optional?: true }
   /** Displayed as a percentage and stored as a fraction from 0 to 1. */
   | { kind: 'share'; name: string; label: string; value: number | null; optional?: true }
-  | { kind: 'distribution'; name: string; label: string; value: Distribution }
+  | { kind: 'distribution'; name: string; label: string; value: DelayDistribution }
   | { kind: 'choice'; name: string; label: string; none: string; choices: readonly string[] };
 
 export interface FaultCatalogueEntry {
@@ -24,21 +24,26 @@ export interface FaultCatalogueEntry {
   title: string;
   /** A one-line description of the fault's effect. */
   does: string;
-  fields: readonly FaultField[];
+  fields: readonly FaultFormField[];
   /** True if the fault can be limited to certain message types. */
   byType: boolean;
   key: string;
 }
 
-const number = (name: string, label: string, unit: string, value: number): FaultField => ({
+const number = (name: string, label: string, unit: string, value: number): FaultFormField => ({
   kind: 'number',
   name,
   label,
   unit,
   value,
 });
-const share = (label: string, value: number): FaultField => ({ kind: 'share', name: 'share', label, value });
-const nth: FaultField = {
+const share = (label: string, value: number): FaultFormField => ({
+  kind: 'share',
+  name: 'share',
+  label,
+  value,
+});
+const nth: FaultFormField = {
   kind: 'number',
   name: 'nth',
   label: 'occurrence',
@@ -269,7 +274,7 @@ const TITLE_SUFFIXES: Record<FaultGroup, string> = {
 /**
  * Returns a title that makes sense without its group heading, such as `Delay messages` or `Step the clock`.
  */
-export function fullFaultTitle({ group, title, type }: FaultCatalogueEntry): string {
+export function getFullFaultTitle({ group, title, type }: FaultCatalogueEntry): string {
   return FULL_TITLES[type] ?? `${title}${TITLE_SUFFIXES[group]}`;
 }
 
@@ -282,7 +287,7 @@ const BUTTON_TITLES: Partial<Record<FaultType, string>> = {
   pause: 'Pause for a time…',
 };
 
-export function faultButtonTitle({ title, type }: FaultCatalogueEntry): string {
+export function getFaultButtonTitle({ title, type }: FaultCatalogueEntry): string {
   return BUTTON_TITLES[type] ?? title;
 }
 

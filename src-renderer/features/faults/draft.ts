@@ -22,13 +22,13 @@ export function defaultFaultParameters(entry: FaultCatalogueEntry): FaultParamet
  * case, `asked` holds the invalid fault as entered, which can still be sent so that its rejection is recorded
  * in the trace.
  */
-export type FaultDraft = { fault: Fault } | { flaw: string; asked?: Fault };
+export type FaultFormResult = { fault: Fault } | { flaw: string; asked?: Fault };
 
-export function draftFault(
+export function buildFaultFromForm(
   entry: FaultCatalogueEntry,
   targets: readonly string[],
   parameters: FaultParameters,
-): FaultDraft {
+): FaultFormResult {
   if (targets.length === 0)
     return { flaw: getFaultScope(entry) === 'node' ? 'Choose a node.' : 'Choose at least one link.' };
   const target = getFaultScope(entry) === 'links' ? { links: [...targets] } : { node: targets[0] };
@@ -44,7 +44,7 @@ export function draftFault(
 /**
  * Reconstructs the definition of an active fault. Returns undefined if this version does not know its type.
  */
-export function toActingFault({ id, type, targets, parameters }: ActiveFault): InjectedFault | undefined {
+export function toInjectedFault({ id, type, targets, parameters }: ActiveFault): InjectedFault | undefined {
   const fault = parseRecordedFault(type, targets, parameters);
   return fault && { id, fault };
 }

@@ -1,15 +1,15 @@
 import type { FaultType } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { FAULT_CATALOGUE, fullFaultTitle } from './catalogue.ts';
+import { FAULT_CATALOGUE, getFullFaultTitle } from './catalogue.ts';
 import { useFaultsStore } from './faults-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
-import { partitionFromPreset } from './partitions.ts';
+import { createPartitionFromPreset } from './partitions.ts';
 
 /** Returns the commands that inject faults, partition the cluster and release held messages. */
-export function faultCommands(): CommandDefinition[] {
-  const control = useControlStore();
+export function createFaultCommands(): CommandDefinition[] {
+  const control = useClusterControlStore();
   const faults = useFaultsStore();
   const held = useHeldMessagesStore();
   const selection = useSelectionStore();
@@ -40,7 +40,7 @@ export function faultCommands(): CommandDefinition[] {
       ['Shift+I'],
       () => {
         const node = selection.nodeId;
-        return node && faults.divide(partitionFromPreset('isolate-leader', faults.nodes, node));
+        return node && faults.divide(createPartitionFromPreset('isolate-leader', faults.nodes, node));
       },
       () => {
         const node = selection.nodeId;
@@ -69,6 +69,6 @@ export function faultCommands(): CommandDefinition[] {
       nothingHeld,
     ),
     command('held.drop-all', 'Drop all held messages', [], () => held.releaseAll('drop'), nothingHeld),
-    ...FAULT_CATALOGUE.map((entry) => ofType({ ...entry, title: fullFaultTitle(entry) })),
+    ...FAULT_CATALOGUE.map((entry) => ofType({ ...entry, title: getFullFaultTitle(entry) })),
   ];
 }

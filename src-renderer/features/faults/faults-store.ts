@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { allLinks, findFaultConflict, votersOf } from '../../../src-main/api/index.ts';
+import { listAllLinks, findFaultConflict, listVoters } from '../../../src-main/api/index.ts';
 import type {
   ActiveFault,
   Fault,
@@ -11,20 +11,20 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { isClusterFrozen } from '../../wording/faults.ts';
 import { getClusterConfiguration } from '../../wording/membership.ts';
 import { findFaultEntry, getFaultScope } from './catalogue.ts';
-import { toActingFault } from './draft.ts';
+import { toInjectedFault } from './draft.ts';
 import type { PartitionPlan, DropTarget, NodeGroups } from './partitions.ts';
 import {
-  partitionedLinks,
-  partitionFromGroups,
+  getLinksCutByPartitions,
+  createPartitionFromGroups,
   findConnectedGroups,
   formatGroups,
   isSingleGroup,
-  regroup,
+  moveNodeToGroup,
 } from './partitions.ts';
 
 /** A node that the user is dragging to another side of a network partition. */
@@ -37,19 +37,19 @@ export interface DraggedNode {
 /** The active faults, the state of the fault dialogs, and the current partition groups. */
 export const useFaultsStore = defineStore('faults', () => {
   const announcer = useAnnouncer();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const cluster = useClusterState();
   const selection = useSelectionStore();
 
   const active = computed<readonly ActiveFault[]>(() => cluster.state?.faults ?? []);
-  const acting = computed(() => active.value.flatMap((fault) => toActingFault(fault) ?? []));
+  const acting = computed(() => active.value.flatMap((fault) => toInjectedFault(fault) ?? []));
   /** The ids of all nodes that have been started, in order. */
   const nodes = computed<NodeId[]>(() =>
     cluster.nodes.filter(({ status }) => status !== 'absent').map(({ id }) => id),
   );
   const voters = computed<readonly NodeId[]>(() => {
     const inForce = getClusterConfiguration(cluster.nodes);
-    return inForce ? votersOf(inForce.configuration) : nodes.value;
+    return inForce ? listVoters(inForce.configuration) : nodes.value;
   });
 
   // The state of the injection dialog: whether it is open, the fault type and its targets. The inspector
@@ -74,7 +74,7 @@ export const useFaultsStore = defineStore('faults', () => {
     const node = selection.nodeId;
     if (entry && getFaultScope(entry) === 'node') return node ? [node] : [];
     if (selection.links.length > 0) return selection.links;
-    return node && entry ? allLinks(nodes.value).filter((link) => link.split('>').includes(node)) : [];
+    return node && entry ? listAllLinks(nodes.value).filter((link) => link.split('>').includes(node)) : [];
   }
 
   /** Returns the reason why a fault conflicts with the active faults, or undefined if it does not. */
@@ -99,7 +99,7 @@ export const useFaultsStore = defineStore('faults', () => {
     await control.execute({ kind: 'stepping', on });
   }
 
-  const cut = computed<Set<LinkName>>(() => partitionedLinks(active.value));
+  const cut = computed<Set<LinkName>>(() => getLinksCutByPartitions(active.value));
   /** The groups into which partitions currently divide the nodes. A single group if there is no partition. */
   const groups = computed<NodeGroups>(() => findConnectedGroups(nodes.value, cut.value));
 
@@ -119,13 +119,13 @@ export const useFaultsStore = defineStore('faults', () => {
   const groupsAfter = computed<NodeGroups | null>(() => {
     const drag = dragged.value;
     if (!drag?.over) return null;
-    const after = regroup(groups.value, drag.node, drag.over);
+    const after = moveNodeToGroup(groups.value, drag.node, drag.over);
     return formatGroups(after) === formatGroups(groups.value) ? null : after;
   });
   const cutAfter = computed<PartitionPlan | null>(() => {
     const after = groupsAfter.value;
     if (!after) return null;
-    return isSingleGroup(after) ? { links: [], shape: '' } : partitionFromGroups(after, nodes.value);
+    return isSingleGroup(after) ? { links: [], shape: '' } : createPartitionFromGroups(after, nodes.value);
   });
 
   /** Drops the dragged node, and applies the new partition if it differs from the current one. */

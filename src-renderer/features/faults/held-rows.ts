@@ -7,7 +7,7 @@ export interface AddressedHeldMessage extends HeldMessage {
   to: NodeId;
 }
 
-export interface HeldRow {
+export interface HeldMessageRow {
   /** One message, or several equivalent heartbeats. */
   readonly messages: readonly AddressedHeldMessage[];
   /** The details of the first message. Undefined until they have loaded from the trace. */
@@ -20,12 +20,12 @@ export interface HeldRow {
   readonly goneMs?: number;
 }
 
-export interface HeldLink {
+export interface LinkWithHeldMessages {
   /** The link name, such as `n1>n2`. */
   readonly link: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly rows: readonly HeldRow[];
+  readonly rows: readonly HeldMessageRow[];
 }
 
 /**
@@ -36,7 +36,7 @@ export function groupHeldByLink(
   messages: readonly AddressedHeldMessage[],
   details: ReadonlyMap<MessageId, MessageDetail>,
   unfolded: ReadonlySet<string>,
-): HeldLink[] {
+): LinkWithHeldMessages[] {
   const links = new Map<string, AddressedHeldMessage[]>();
   for (const message of messages) {
     const link = `${message.from}>${message.to}`;
@@ -54,7 +54,7 @@ function rowsOf(
   waiting: readonly AddressedHeldMessage[],
   details: ReadonlyMap<MessageId, MessageDetail>,
   isUnfolded: boolean,
-): HeldRow[] {
+): HeldMessageRow[] {
   const rows: { messages: AddressedHeldMessage[]; detail: MessageDetail | undefined; isFolded: boolean }[] =
     [];
   /** Heartbeats of the same type share one row. */
@@ -76,35 +76,35 @@ function rowsOf(
 }
 
 /** How long a released row keeps its place, so that a double-click does not hit the next row's button. */
-export const PLACEHOLDER_MS = 1_000;
+export const PLACEHOLDER_ROW_DURATION_MS = 1_000;
 
 /**
  * Merges the current rows into the previous ones without moving any. Released rows remain as placeholders for
- * `PLACEHOLDER_MS`, and new rows are appended.
+ * `PLACEHOLDER_ROW_DURATION_MS`, and new rows are appended.
  *
  * @param isHovered True while the pointer is over the list, in which case no placeholder is removed.
  */
 export function mergeRowsInPlace(
-  before: readonly HeldLink[],
-  now: readonly HeldLink[],
+  before: readonly LinkWithHeldMessages[],
+  now: readonly LinkWithHeldMessages[],
   atMs: number,
   isHovered = false,
-): HeldLink[] {
+): LinkWithHeldMessages[] {
   const waiting = new Map(now.map((link) => [link.link, link]));
   const kept = before.map((link) => {
     const rows = new Map(waiting.get(link.link)?.rows.map((row) => [idOf(row), row]));
     waiting.delete(link.link);
-    const old = link.rows.map((row): HeldRow => {
+    const old = link.rows.map((row): HeldMessageRow => {
       const still = rows.get(idOf(row));
       rows.delete(idOf(row));
       return still ?? { ...row, goneMs: row.goneMs ?? atMs };
     });
-    const shown = old.filter(({ goneMs = atMs }) => isHovered || atMs - goneMs < PLACEHOLDER_MS);
+    const shown = old.filter(({ goneMs = atMs }) => isHovered || atMs - goneMs < PLACEHOLDER_ROW_DURATION_MS);
     return { ...link, rows: [...shown, ...rows.values()] };
   });
   return [...kept, ...waiting.values()].filter(({ rows }) => rows.length > 0);
 }
 
-function idOf({ messages }: HeldRow): MessageId | undefined {
+function idOf({ messages }: HeldMessageRow): MessageId | undefined {
   return messages[0]?.id;
 }

@@ -2,13 +2,13 @@ import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import { countHeldMessages } from '../../../src-main/api/index.ts';
 import type { MessageDetail, MessageId } from '../../../src-main/api/index.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import type { AddressedHeldMessage } from './held-rows.ts';
 import { groupHeldByLink } from './held-rows.ts';
 
-export type ReleaseHow = 'deliver' | 'drop' | 'twice';
+export type MessageReleaseAction = 'deliver' | 'drop' | 'twice';
 
 /** The maximum number of held messages that the panel lists. The rest are only counted. */
 const LISTED_MAX = 60;
@@ -17,7 +17,7 @@ const RETRY_MS = 400;
 /** The messages that are held on links, oldest first, and their total count. */
 export const useHeldMessagesStore = defineStore('held', () => {
   const displayed = useDisplayedStateStore();
-  const control = useControlStore();
+  const control = useClusterControlStore();
   const run = useRunStore();
 
   const messages = computed<AddressedHeldMessage[]>(() =>
@@ -76,12 +76,15 @@ export const useHeldMessagesStore = defineStore('held', () => {
     },
   );
 
-  async function release(released: readonly AddressedHeldMessage[], how: ReleaseHow): Promise<void> {
+  async function release(
+    released: readonly AddressedHeldMessage[],
+    how: MessageReleaseAction,
+  ): Promise<void> {
     const [first] = released;
     if (first === undefined) return;
     await control.execute({ kind: 'release', node: first.to, which: released.map(({ id }) => id), how });
   }
-  async function releaseAll(how: ReleaseHow): Promise<void> {
+  async function releaseAll(how: MessageReleaseAction): Promise<void> {
     const holding = displayed.nodes.filter((node) => countHeldMessages(node) > 0).map(({ id }) => id);
     for (const node of holding) await control.execute({ kind: 'release', node, which: 'all', how });
   }

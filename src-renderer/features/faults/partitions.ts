@@ -1,10 +1,10 @@
 /** Partition presets, and helpers that compute the links a partition blocks and the groups that remain. */
 import {
-  bridgePartitionLinks,
-  linksBetweenGroups,
-  majorityRingPartitionLinks,
+  listLinksCutByBridgePartition,
+  listLinksBetweenGroups,
+  listLinksCutByMajorityRing,
   parseLinkName,
-  linksBetween,
+  listLinksBetween,
   majoritySize,
 } from '../../../src-main/api/index.ts';
 import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.ts';
@@ -49,7 +49,7 @@ export const PARTITION_PRESET_TEXTS: Record<PartitionPreset, { title: string; do
 /**
  * Returns the partition for a preset. `chosen` is the node that the preset applies to, usually the leader.
  */
-export function partitionFromPreset(
+export function createPartitionFromPreset(
   preset: Exclude<PartitionPreset, 'groups'>,
   nodes: readonly NodeId[],
   chosen: NodeId,
@@ -57,20 +57,20 @@ export function partitionFromPreset(
   const others = nodes.filter((node) => node !== chosen);
   switch (preset) {
     case 'halves':
-      return partitionFromGroups(halves(nodes, chosen), nodes);
+      return createPartitionFromGroups(halves(nodes, chosen), nodes);
     case 'majority-ring':
-      return { links: majorityRingPartitionLinks(nodes), shape: 'majority ring' };
+      return { links: listLinksCutByMajorityRing(nodes), shape: 'majority ring' };
     case 'bridge':
-      return { links: bridgePartitionLinks(chosen, nodes), shape: `bridge ${chosen}` };
+      return { links: listLinksCutByBridgePartition(chosen, nodes), shape: `bridge ${chosen}` };
     case 'isolate-leader':
-      return partitionFromGroups([[chosen], others], nodes);
+      return createPartitionFromGroups([[chosen], others], nodes);
     case 'one-way':
-      return { links: linksBetween([chosen], others), shape: `one-way from ${chosen}` };
+      return { links: listLinksBetween([chosen], others), shape: `one-way from ${chosen}` };
   }
 }
 
-export function partitionFromGroups(groups: NodeGroups, nodes: readonly NodeId[]): PartitionPlan {
-  return { links: linksBetweenGroups(groups, nodes), shape: formatGroups(groups) };
+export function createPartitionFromGroups(groups: NodeGroups, nodes: readonly NodeId[]): PartitionPlan {
+  return { links: listLinksBetweenGroups(groups, nodes), shape: formatGroups(groups) };
 }
 
 /** Splits the nodes into a minority that contains `chosen`, and the rest. */
@@ -111,7 +111,9 @@ export function findConnectedGroups(nodes: readonly NodeId[], cut: ReadonlySet<L
 }
 
 /** Returns the links that the active partitions block. */
-export function partitionedLinks(faults: readonly Pick<ActiveFault, 'type' | 'targets'>[]): Set<LinkName> {
+export function getLinksCutByPartitions(
+  faults: readonly Pick<ActiveFault, 'type' | 'targets'>[],
+): Set<LinkName> {
   return new Set(faults.filter(({ type }) => type === 'partition').flatMap(({ targets }) => targets));
 }
 
@@ -121,7 +123,7 @@ export function partitionedLinks(faults: readonly Pick<ActiveFault, 'type' | 'ta
  */
 export type DropTarget = { kind: 'group' | 'apart'; with: NodeId } | { kind: 'alone' };
 
-export function regroup(groups: NodeGroups, node: NodeId, to: DropTarget): NodeGroups {
+export function moveNodeToGroup(groups: NodeGroups, node: NodeId, to: DropTarget): NodeGroups {
   const without = groups.map((group) => group.filter((one) => one !== node));
   const beside = to.kind === 'alone' ? undefined : to.with;
   if (beside === undefined) return nonEmptySorted([...without, [node]]);
@@ -164,7 +166,7 @@ export function describePartition(
 }
 
 /** Returns the sender and the receiver of a link. */
-export function linkNodes(link: LinkName): readonly [NodeId, NodeId] {
+export function getLinkEndpoints(link: LinkName): readonly [NodeId, NodeId] {
   const { from, to } = parseLinkName(link);
   return [from, to];
 }

@@ -2,8 +2,8 @@
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
 import type { EntryOutcome, EntryPresence, NodeEntryStatus } from './entry-outcome.ts';
-import type { StepTone } from './followed-story.ts';
-import { useFollowingStore } from './following-store.ts';
+import type { StepDisplayStyle } from './followed-story.ts';
+import { useFollowedItemStore } from './following-store.ts';
 
 /**
  * Shows the outcome of a write: the log entries created for it, whether each was committed, and which nodes
@@ -11,9 +11,9 @@ import { useFollowingStore } from './following-store.ts';
  */
 defineProps<{ fates: readonly EntryOutcome[] }>();
 const run = useRunStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 
-const TONES: Record<StepTone, string> = {
+const TONES: Record<StepDisplayStyle, string> = {
   begun: 'text-t1',
   plain: 'text-t1',
   ok: 'text-ok',

@@ -5,10 +5,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { parseEntryTarget } from './follow-target.ts';
-import { useFollowingStore } from './following-store.ts';
+import { useFollowedItemStore } from './following-store.ts';
 
 /** Asks the user which entry or operation to follow. */
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const run = useRunStore();
 const selection = useSelectionStore();
 const view = useViewStore();

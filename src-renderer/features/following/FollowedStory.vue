@@ -1,26 +1,26 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
-import { keyLabel } from '../../commands/keys.ts';
-import { commandKey, runCommand } from '../../commands/registry.ts';
+import { formatShortcut } from '../../commands/keys.ts';
+import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
 import EntryOutcomes from './EntryOutcomes.vue';
-import type { StepTone } from './followed-story.ts';
+import type { StepDisplayStyle } from './followed-story.ts';
 import { formatMissingSteps } from './missing-steps.ts';
-import { useFollowingStore } from './following-store.ts';
+import { useFollowedItemStore } from './following-store.ts';
 
 /**
  * Shows the history of the followed message, log entry or operation step by step, with the time between steps
  * and any expected steps that never happened.
  */
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const run = useRunStore();
 const followed = computed(() => following.followed);
 const list = useTemplateRef('list');
 
-const TONES: Record<StepTone, string> = {
+const TONES: Record<StepDisplayStyle, string> = {
   begun: 'bg-accent',
   plain: 'bg-t2',
   ok: 'bg-ok',
@@ -44,7 +44,7 @@ const whole = computed(() => {
   const [first, last] = [moments[0], moments.at(-1)];
   return first && last && last.atNs > first.atNs ? formatDuration(last.atNs - first.atNs) : null;
 });
-const pinKey = computed(() => commandKey('follow.pin'));
+const pinKey = computed(() => getCommandShortcut('follow.pin'));
 
 watch(
   () => following.position,
@@ -69,7 +69,7 @@ watch(
       <div class="mb-1 flex items-start gap-2" data-testid="followed">
         <h3 class="min-w-0 flex-1 text-title font-semibold wrap-anywhere">{{ followed.title }}</h3>
         <button type="button" class="button shrink-0" @click="runCommand('follow.pin')">
-          Stop following <kbd v-if="pinKey" class="key" aria-hidden="true">{{ keyLabel(pinKey) }}</kbd>
+          Stop following <kbd v-if="pinKey" class="key" aria-hidden="true">{{ formatShortcut(pinKey) }}</kbd>
         </button>
       </div>
       <p class="mb-1.5 flex flex-wrap gap-x-3 text-t2">

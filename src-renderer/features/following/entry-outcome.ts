@@ -3,19 +3,19 @@
  * follows a log entry or a client operation.
  */
 import type {
-  EntryStory,
+  EntryLifecycle,
   EventId,
   LogIndex,
   NodeId,
-  OperationStory,
+  OperationLifecycle,
   ProtocolVocabulary,
-  StoryStep,
-  StoryStage,
+  LifecycleStep,
+  LifecycleStage,
   Term,
 } from '../../../src-main/api/index.ts';
 import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts';
 import { capitalize, formatCount, pluralize } from '../../wording/format.ts';
-import type { StepTone } from './followed-story.ts';
+import type { StepDisplayStyle } from './followed-story.ts';
 
 /** Whether a node has an entry. `never` means that the entry never reached it. */
 export type EntryPresence = 'has' | 'removed' | 'lost' | 'never';
@@ -33,12 +33,12 @@ export interface EntryOutcome {
   readonly isCommitted: boolean;
   /** True if the entry had no effect because the same operation had already been applied. */
   readonly isRepeated: boolean;
-  readonly tone: StepTone;
+  readonly tone: StepDisplayStyle;
   readonly sentence: string;
   readonly nodes: readonly NodeEntryStatus[];
 }
 
-const HOLDINGS: Partial<Record<StoryStage, EntryPresence>> = {
+const HOLDINGS: Partial<Record<LifecycleStage, EntryPresence>> = {
   created: 'has',
   adopted: 'has',
   appended: 'has',
@@ -49,7 +49,7 @@ const HOLDINGS: Partial<Record<StoryStage, EntryPresence>> = {
   lost: 'lost',
 };
 
-export function summarizeEntryOutcome(story: EntryStory, words: ProtocolVocabulary): EntryOutcome {
+export function summarizeEntryOutcome(story: EntryLifecycle, words: ProtocolVocabulary): EntryOutcome {
   const { index, term, moments } = story;
   const nodes = nodesOf(story);
   const committed = moments.find(({ stage }) => stage === 'committed' || stage === 'restored');
@@ -76,8 +76,8 @@ export function summarizeEntryOutcome(story: EntryStory, words: ProtocolVocabula
 
 /** Describes when an entry was committed: `Committed at 2.204 s, 14.3 ms after n1 wrote it.` */
 function committedSentence(
-  { atNs }: StoryStep,
-  moments: readonly StoryStep[],
+  { atNs }: LifecycleStep,
+  moments: readonly LifecycleStep[],
   { committed, created }: ProtocolVocabulary,
 ): string {
   const first = moments.find(({ stage }) => stage === 'created');
@@ -87,7 +87,7 @@ function committedSentence(
 }
 
 /** Lists the nodes that ever had the entry, and those that it never reached. */
-function nodesOf({ moments, missing }: EntryStory): NodeEntryStatus[] {
+function nodesOf({ moments, missing }: EntryLifecycle): NodeEntryStatus[] {
   const fates = new Map<NodeId, NodeEntryStatus>();
   for (const { node } of missing) if (node !== null) fates.set(node, { node, holding: 'never', event: null });
   for (const { where: node, stage, event } of moments) {
@@ -100,10 +100,10 @@ function nodesOf({ moments, missing }: EntryStory): NodeEntryStatus[] {
 
 /** Describes whether a write took effect and whether its client knows. Returns null for a read. */
 export function summarizeOperationOutcome(
-  { operation: { call, outcome, invokedNs, completedNs }, entries }: OperationStory,
+  { operation: { call, outcome, invokedNs, completedNs }, entries }: OperationLifecycle,
   fates: readonly EntryOutcome[],
   { committed, entries: places }: ProtocolVocabulary,
-): { readonly tone: StepTone; readonly sentence: string } | null {
+): { readonly tone: StepDisplayStyle; readonly sentence: string } | null {
   if (call === 'get') return null;
   const effective = fates.filter(({ isCommitted, isRepeated }) => isCommitted && !isRepeated);
   if (effective.length > 0) {
@@ -137,4 +137,4 @@ const COMMITTED_WRITE_TEXTS = {
   },
   unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
   open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },
-} as const satisfies Record<string, { tone: StepTone; sentence: string }>;
+} as const satisfies Record<string, { tone: StepDisplayStyle; sentence: string }>;

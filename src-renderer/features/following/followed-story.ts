@@ -4,21 +4,21 @@
  */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
-  EntryStory,
+  EntryLifecycle,
   EventDetail,
   EventId,
   LogIndex,
   MessageId,
   MessageRow,
-  MissingStep,
+  MissingLifecycleStep,
   Nanoseconds,
   OperationId,
-  OperationStory,
+  OperationLifecycle,
   ProtocolVocabulary,
   QueryResult,
   SourceId,
-  StoryStep,
-  StoryStage,
+  LifecycleStep,
+  LifecycleStage,
   Term,
 } from '../../../src-main/api/index.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
@@ -27,7 +27,7 @@ import type { EntryOutcome } from './entry-outcome.ts';
 import { summarizeEntryOutcome, summarizeOperationOutcome } from './entry-outcome.ts';
 import type { FollowTarget } from './follow-target.ts';
 
-export type StepTone = 'begun' | 'plain' | 'ok' | 'fault';
+export type StepDisplayStyle = 'begun' | 'plain' | 'ok' | 'fault';
 
 export interface FollowedStep {
   /** The id of the node on which the step happened, or `load` if it happened on a client. */
@@ -35,7 +35,7 @@ export interface FollowedStep {
   readonly atNs: Nanoseconds;
   /** A short label, such as `durable`. */
   readonly label: string;
-  readonly tone: StepTone;
+  readonly tone: StepDisplayStyle;
   /** A one-sentence description. */
   readonly text: string;
   readonly event: EventId;
@@ -52,7 +52,7 @@ export interface FollowedItem {
   readonly messages: ReadonlySet<MessageId>;
   /** The steps, in time order. */
   readonly moments: readonly FollowedStep[];
-  readonly missing: readonly MissingStep[];
+  readonly missing: readonly MissingLifecycleStep[];
   /** A subtitle, such as the command or its outcome. */
   readonly note: string | null;
   /**
@@ -60,14 +60,14 @@ export interface FollowedItem {
    * summarizes them.
    */
   readonly fates: readonly EntryOutcome[];
-  readonly outcome: { readonly tone: StepTone; readonly sentence: string } | null;
+  readonly outcome: { readonly tone: StepDisplayStyle; readonly sentence: string } | null;
   /** Other entries that any node held at the same index. */
   readonly others: readonly { readonly index: LogIndex; readonly term: Term }[];
   /** The client operation that created the entry. */
   readonly operation: OperationId | null;
 }
 
-const LABELS: Record<StoryStage, string> = {
+const LABELS: Record<LifecycleStage, string> = {
   created: 'created',
   adopted: 're-proposed',
   appended: 'appended',
@@ -89,13 +89,13 @@ const LABELS: Record<StoryStage, string> = {
 };
 
 /** Paxos labels for the stages that a value goes through again in every ballot that proposes it. */
-const IN_BALLOT: Partial<Record<StoryStage, string>> = {
+const IN_BALLOT: Partial<Record<LifecycleStage, string>> = {
   created: 'proposed',
   adopted: 're-proposed',
   appended: 'accepted',
 };
 
-const TONES: Partial<Record<StoryStage, StepTone>> = {
+const TONES: Partial<Record<LifecycleStage, StepDisplayStyle>> = {
   created: 'begun',
   adopted: 'begun',
   invoked: 'begun',
@@ -110,7 +110,7 @@ const TONES: Partial<Record<StoryStage, StepTone>> = {
 
 export function buildFollowedEntry(
   target: FollowTarget,
-  story: EntryStory,
+  story: EntryLifecycle,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): FollowedItem {
   const { index, term, otherTerms, command, moments, missing, operation } = story;
@@ -132,7 +132,7 @@ export function buildFollowedEntry(
 
 export function buildFollowedOperation(
   target: FollowTarget,
-  story: OperationStory,
+  story: OperationLifecycle,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): FollowedItem {
   const { operation, entries, missing } = story;
@@ -159,12 +159,12 @@ export function formatOperation({
   key,
   value,
   expected,
-}: Pick<OperationStory['operation'], 'call' | 'key' | 'value'> & { expected?: string | null }): string {
+}: Pick<OperationLifecycle['operation'], 'call' | 'key' | 'value'> & { expected?: string | null }): string {
   return stripPadding([call, key, expected ?? null, value].filter((word) => word !== null).join(' '));
 }
 
 /** Sorts steps by time. Simultaneous steps on one node keep their recorded order. */
-function inOrder(a: StoryStep, b: StoryStep): number {
+function inOrder(a: LifecycleStep, b: LifecycleStep): number {
   if (a.atNs !== b.atNs || a.where !== b.where) return a.atNs - b.atNs;
   return seqOf(a.event) - seqOf(b.event);
 }
@@ -173,7 +173,7 @@ function seqOf(event: EventId): number {
   return Number(event.slice(event.lastIndexOf('/') + 1));
 }
 
-function collectMessages(stories: readonly EntryStory[]): Pick<FollowedItem, 'rows' | 'messages'> {
+function collectMessages(stories: readonly EntryLifecycle[]): Pick<FollowedItem, 'rows' | 'messages'> {
   const rows = new Map<MessageId, MessageRow>();
   for (const { messages, replies } of stories)
     for (const row of [...messages, ...replies]) rows.set(row.id, row);
@@ -181,14 +181,14 @@ function collectMessages(stories: readonly EntryStory[]): Pick<FollowedItem, 'ro
   return { rows: copies, messages: new Set(rows.keys()) };
 }
 
-function labelOf(stage: StoryStage, ballot: Term | undefined, words: ProtocolVocabulary): string {
+function labelOf(stage: LifecycleStage, ballot: Term | undefined, words: ProtocolVocabulary): string {
   const what = IN_BALLOT[stage];
   if (ballot !== undefined && what !== undefined) return `${what} in ${words.number(ballot)}`;
   return stage === 'committed' || stage === 'appended' ? words[stage] : LABELS[stage];
 }
 
 function toStep(
-  { where, stage, atNs, event, message, outcome, ballot, text }: StoryStep,
+  { where, stage, atNs, event, message, outcome, ballot, text }: LifecycleStep,
   words: ProtocolVocabulary,
 ): FollowedStep {
   const label = labelOf(stage, ballot, words);
@@ -209,7 +209,7 @@ function toStep(
  * Builds the list of steps for an event's causes and effects. Message arrival events are omitted, because the
  * timeline's message arrows already show them and they have no effects of their own.
  */
-export function buildFollowedChain(
+export function buildFollowedCausalChain(
   target: FollowTarget,
   id: EventId,
   chain: QueryResult<'chain'>,
@@ -273,7 +273,7 @@ function chainLabel({ event }: EventDetail, words: ProtocolVocabulary): string {
   }
 }
 
-function toneOf({ event }: EventDetail): StepTone {
+function toneOf({ event }: EventDetail): StepDisplayStyle {
   if (event.kind === 'drop' || event.kind === 'refuse' || event.kind === 'truncate') return 'fault';
   if (event.kind === 'timer-fired' || event.kind === 'invoke' || event.kind === 'operator') return 'begun';
   return event.kind === 'commit' || event.kind === 'apply' ? 'ok' : 'plain';

@@ -3,16 +3,16 @@ import { useRunHistoryStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import type { FollowTarget } from './follow-target.ts';
-import { useFollowingStore } from './following-store.ts';
+import { useFollowedItemStore } from './following-store.ts';
 
 /**
  * Returns the commands that follow a message's causes and effects, an entry through the cluster, or an
  * operation from call to reply.
  */
-export function followingCommands(): CommandDefinition[] {
+export function createFollowCommands(): CommandDefinition[] {
   const run = useRunStore();
   const selection = useSelectionStore();
-  const following = useFollowingStore();
+  const following = useFollowedItemStore();
   const history = useRunHistoryStore();
   const open = (): boolean => run.runId !== null && run.endNs > 0;
 

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { EventDetail, EventId, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
-import { viewportContains, viewportSpan } from '../../drawing/viewport.ts';
+import { viewportContains, getViewportDurationNs } from '../../drawing/viewport.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -12,7 +12,7 @@ import { capitalize, getErrorMessage } from '../../wording/format.ts';
 import type { FollowTarget } from './follow-target.ts';
 import { formatFollowTarget } from './follow-target.ts';
 import type { FollowedItem, FollowedStep } from './followed-story.ts';
-import { buildFollowedChain, buildFollowedEntry, buildFollowedOperation } from './followed-story.ts';
+import { buildFollowedCausalChain, buildFollowedEntry, buildFollowedOperation } from './followed-story.ts';
 
 /** The maximum number of causes and effects to fetch. A leader's timer can have very many. */
 const CHAIN_MAX = 200;
@@ -28,7 +28,7 @@ const DOT_SHARE = 0.03;
  * Holds the item that the user is following: a message with its causes and effects, a log entry, or a client
  * operation. It stays pinned while the cursor and the selection change.
  */
-export const useFollowingStore = defineStore('following', () => {
+export const useFollowedItemStore = defineStore('following', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
@@ -61,7 +61,8 @@ export const useFollowingStore = defineStore('following', () => {
     const done = moments.find(({ tone }) => tone === 'ok') ?? last;
     const keySteps = kind === 'message' ? moments : [first, done];
     const inSight = keySteps.some(({ atNs }) => viewportContains(timeline.view, atNs));
-    const isDot = kind !== 'message' && done.atNs - first.atNs < viewportSpan(timeline.view) * DOT_SHARE;
+    const isDot =
+      kind !== 'message' && done.atNs - first.atNs < getViewportDurationNs(timeline.view) * DOT_SHARE;
     // Nothing to do if the item is already visible, unless the timeline is tracking the live run and would
     // soon scroll it out of view.
     if (inSight && !isDot && (kind === 'message' || timeline.follow !== 'edge')) return;
@@ -120,7 +121,7 @@ export const useFollowingStore = defineStore('following', () => {
       return story && buildFollowedOperation(wanted, story, run.words);
     }
     const chain = await run.query('chain', { id: wanted.id, limit: CHAIN_MAX });
-    return chain.causes.length === 0 ? null : buildFollowedChain(wanted, wanted.id, chain, run.words);
+    return chain.causes.length === 0 ? null : buildFollowedCausalChain(wanted, wanted.id, chain, run.words);
   }
 
   /** True if this exact target is being followed. */

@@ -2,11 +2,11 @@
  * Formats the expected steps that never happened to a log entry or operation, such as replication to a node,
  * with one line per reason.
  */
-import type { MissingStep, NodeId } from '../../../src-main/api/index.ts';
+import type { MissingLifecycleStep, NodeId } from '../../../src-main/api/index.ts';
 import { formatList } from '../../wording/format.ts';
 
 /** Merges lines that differ only in the node: `never replicated to n1, n3 and n4: …`. */
-export function formatMissingSteps(steps: readonly MissingStep[]): string[] {
+export function formatMissingSteps(steps: readonly MissingLifecycleStep[]): string[] {
   const lines = new Map<string, NodeId[]>();
   for (const { node, text } of steps) {
     // Replace only the first mention of the node, because the rest of the text may refer to other nodes.

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ForkedFrom } from '../../../src-main/api/index.ts';
+import type { ForkSourceRun } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useLocationStore } from '../places/location-store.ts';
 
 /** Shows which run this one was forked from, with a link to the time of the fork in that run. */
-const props = defineProps<{ from: ForkedFrom }>();
+const props = defineProps<{ from: ForkSourceRun }>();
 const runs = useRunsStore();
 const place = useLocationStore();
 const known = computed(() => runs.byId.get(props.from.runId));

@@ -8,7 +8,7 @@ import { useForkStore } from './fork-store.ts';
 const VIEWS: ReadonlySet<string> = new Set(['cluster', 'timeline', 'latency', 'checks']);
 
 /** Returns the command that forks a new run from the cursor position. */
-export function forkCommands(): CommandDefinition[] {
+export function createForkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const fork = useForkStore();
   const view = useViewStore();

@@ -9,7 +9,12 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useLocationStore } from '../places/location-store.ts';
-import { changedTimers, readTimerValues, validateTimers, type TimerValues } from '../timers/timers.ts';
+import {
+  getChangedTimerOptions,
+  readTimerValues,
+  validateTimers,
+  type TimerValues,
+} from '../timers/timers.ts';
 
 /** The fork request as it is being edited in the dialog. */
 export interface ForkDraft {
@@ -130,7 +135,7 @@ function toForkRequest(draft: ForkDraft): ForkRequest {
   return {
     runId,
     atNs,
-    ...changedTimers(timersBefore, timers),
+    ...getChangedTimerOptions(timersBefore, timers),
     ...(newSeed ? { seed: Math.floor(Math.random() * 1_000_000) } : {}),
     ...(simulated ? { keepFaults } : { clients }),
   };

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core';
 import { computed, ref } from 'vue';
-import { keyLabel, keyName } from '../../commands/keys.ts';
-import type { ListedCommand } from '../../commands/registry.ts';
-import { COMMAND_GROUPS, listedCommands } from '../../commands/registry.ts';
+import { formatShortcut, toShortcutName } from '../../commands/keys.ts';
+import type { CommandListItem } from '../../commands/registry.ts';
+import { COMMAND_GROUPS, registeredCommands } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 
@@ -18,24 +18,24 @@ const waiting = ref<string | null>(null);
 const groups = computed(() =>
   COMMAND_GROUPS.map((name) => ({
     name,
-    commands: listedCommands.value.filter((command) => command.group === name),
+    commands: registeredCommands.value.filter((command) => command.group === name),
   })).filter((group) => group.commands.length > 0),
 );
 
-function isChanged(command: ListedCommand): boolean {
+function isChanged(command: CommandListItem): boolean {
   return command.id in settings.keys;
 }
 
-function reset(command: ListedCommand): void {
+function reset(command: CommandListItem): void {
   settings.keys = Object.fromEntries(Object.entries(settings.keys).filter(([id]) => id !== command.id));
 }
 
-function bind(command: ListedCommand, key: string): void {
+function bind(command: CommandListItem, key: string): void {
   const next = { ...settings.keys, [command.id]: [key] };
-  for (const other of listedCommands.value) {
+  for (const other of registeredCommands.value) {
     if (other.id !== command.id && other.keys.includes(key)) {
       next[other.id] = other.keys.filter((candidate) => candidate !== key);
-      announcer.announce(`${keyLabel(key)} is no longer assigned to “${other.title}”.`);
+      announcer.announce(`${formatShortcut(key)} is no longer assigned to “${other.title}”.`);
     }
   }
   settings.keys = next;
@@ -45,9 +45,9 @@ useEventListener(
   window,
   'keydown',
   (event) => {
-    const command = listedCommands.value.find((candidate) => candidate.id === waiting.value);
+    const command = registeredCommands.value.find((candidate) => candidate.id === waiting.value);
     if (!command) return;
-    const key = keyName(event);
+    const key = toShortcutName(event);
     if (!key) return;
     event.preventDefault();
     event.stopImmediatePropagation();
@@ -83,7 +83,7 @@ useEventListener(
                 >Press a key, or Esc to cancel</span
               >
               <template v-else>
-                <kbd v-for="key in command.keys" :key="key" class="key mr-1">{{ keyLabel(key) }}</kbd>
+                <kbd v-for="key in command.keys" :key="key" class="key mr-1">{{ formatShortcut(key) }}</kbd>
               </template>
             </td>
             <td class="w-40 text-right">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import MarkdownIt from 'markdown-it';
 import { onMounted, useTemplateRef, watch } from 'vue';
-import { headingId } from './sections.ts';
+import { toHeadingAnchor } from './sections.ts';
 
 /**
  * Renders a Help page. HTML in the Markdown is shown as text. Links to other Help pages open inside the app,
@@ -22,10 +22,11 @@ function render(): void {
     link.setAttribute('target', '_blank');
     link.setAttribute('rel', 'noreferrer');
   }
-  for (const heading of parsed.querySelectorAll('h1, h2, h3')) heading.id = headingId(heading.textContent);
+  for (const heading of parsed.querySelectorAll('h1, h2, h3'))
+    heading.id = toHeadingAnchor(heading.textContent);
   // Give an id to the bold term that starts a table row, so that links can target it like a heading.
   for (const name of parsed.querySelectorAll('td:first-child > strong:first-child')) {
-    const id = headingId(name.textContent);
+    const id = toHeadingAnchor(name.textContent);
     if (!parsed.getElementById(id)) name.id = id;
   }
   root.value?.replaceChildren(...parsed.body.childNodes);

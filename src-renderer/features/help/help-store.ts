@@ -2,16 +2,16 @@ import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { windowScoped } from '../../stores/scope.ts';
+import { makeStoreAppWide } from '../../stores/scope.ts';
 import { getErrorMessage } from '../../wording/format.ts';
-import { searchSections, indexSections, type HelpHit, type HelpIndex } from './search-index.ts';
+import { searchSections, indexSections, type HelpSearchResult, type HelpIndex } from './search-index.ts';
 import { splitIntoSections } from './sections.ts';
 
 /** The licences page is not indexed, because it would match almost every query. */
 const UNSEARCHED = 'licences';
 
 /** The list of Help pages and their search index. */
-export const useHelpStore = windowScoped(
+export const useHelpStore = makeStoreAppWide(
   defineStore('help', () => {
     const bridge = useBridge();
     const pages = shallowRef<readonly HelpPageSummary[]>([]);
@@ -41,7 +41,7 @@ export const useHelpStore = windowScoped(
       index.value = indexSections(sections.flat());
     }
 
-    function find(typed: string, max: number): HelpHit[] {
+    function find(typed: string, max: number): HelpSearchResult[] {
       return index.value === null ? [] : searchSections(index.value, typed, max);
     }
 

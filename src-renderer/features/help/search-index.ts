@@ -4,7 +4,7 @@ import type { HelpSection } from './sections.ts';
 
 export type HelpIndex = MiniSearch<HelpSection>;
 
-export interface HelpHit extends HelpSection {
+export interface HelpSearchResult extends HelpSection {
   /** An excerpt: the start of the section, or the text around the first match. */
   readonly around: string;
 }
@@ -70,7 +70,7 @@ export function indexSections(sections: readonly HelpSection[]): HelpIndex {
 }
 
 /** Searches the manual. Sections that contain all words come first, then those that contain some. */
-export function searchSections(index: HelpIndex, typed: string, max: number): HelpHit[] {
+export function searchSections(index: HelpIndex, typed: string, max: number): HelpSearchResult[] {
   if (typed.trim() === '') return [];
   const all = index.search(typed);
   const ids = new Set(all.map(({ id }) => id as string));

@@ -12,7 +12,7 @@ export interface HelpSection {
 }
 
 /** Converts a heading to its usual Markdown anchor: `Clock step` becomes `clock-step`. */
-export function headingId(title: string): string {
+export function toHeadingAnchor(title: string): string {
   return title
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s-]/gu, '')
@@ -49,7 +49,7 @@ export function splitIntoSections(
     else if (marks.length > 1) {
       close();
       title = stripMarkdown([heading]);
-      section = headingId(title);
+      section = toHeadingAnchor(title);
     }
   }
   close();

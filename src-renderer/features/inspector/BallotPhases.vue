@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ReplyStage, BallotPhase, SlotSpan } from '../../../src-main/api/index.ts';
+import type { AcceptorReplyStatus, BallotPhase, PaxosSlotRange } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { makePalette } from '../../drawing/palette.ts';
+import { createPalette } from '../../drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import { describeBallotPhase } from './describe-ballot-phase.ts';
 
 /**
@@ -34,7 +34,7 @@ const SPANS_SHOWN = 12;
 
 const run = useRunStore();
 const cursor = useCursorStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const appearance = useAppearanceStore();
 const slot = computed(() => {
   if (following.target?.kind === 'entry') return following.target.index;
@@ -70,8 +70,8 @@ const phases = computed<ShownPhase[]>(() => {
   ];
 });
 
-const fills = computed(() => makePalette(appearance.tokens, run.words).term(props.ballot));
-function styleOf(stage: ReplyStage): Record<string, string> {
+const fills = computed(() => createPalette(appearance.tokens, run.words).term(props.ballot));
+function styleOf(stage: AcceptorReplyStatus): Record<string, string> {
   if (stage !== 'counted' && stage !== 'given') return {};
   const { fill, ink } = stage === 'counted' ? fills.value.solid : fills.value.tint;
   return { background: fill, color: ink };
@@ -86,7 +86,7 @@ const takenUp = computed(() => {
   ].filter(({ spans }) => spans.length > 0);
 });
 
-function slotsIn({ first, last }: SlotSpan): string {
+function slotsIn({ first, last }: PaxosSlotRange): string {
   return first === last ? formatCount(first) : `${formatCount(first)} to ${formatCount(last)}`;
 }
 

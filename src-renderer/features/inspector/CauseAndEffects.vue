@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import type { EventDetail } from '../../../src-main/api/index.ts';
-import { keyLabel } from '../../commands/keys.ts';
-import { commandKey, runCommand } from '../../commands/registry.ts';
+import { formatShortcut } from '../../commands/keys.ts';
+import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getMessageIdOfEvent } from '../../wording/events.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import EventRow from './EventRow.vue';
 
 /** Lists the causes and effects of an event in time order. Clicking a row moves the cursor to it. */
@@ -20,8 +20,8 @@ const props = defineProps<{
 const cursor = useCursorStore();
 const selection = useSelectionStore();
 
-const following = useFollowingStore();
-const pinKey = computed(() => keyLabel(commandKey('follow.pin') ?? 'press'));
+const following = useFollowedItemStore();
+const pinKey = computed(() => formatShortcut(getCommandShortcut('follow.pin') ?? 'press'));
 const CAUSES_SHOWN = 5;
 const EFFECTS_SHOWN = 14;
 const all = ref(false);

@@ -5,11 +5,11 @@ import {
   resolveQuorumSize,
   readQuorums,
   formsQuorum,
-  votersOf,
+  listVoters,
 } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
@@ -20,7 +20,7 @@ import MemberList from './MemberList.vue';
 
 /** Shows a summary of the whole cluster when nothing is selected. */
 const displayed = useDisplayedStateStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const run = useRunStore();
 /** The quorum size is hidden while an exercise question is open, because it may be the answer. */
 const exercises = useExercisesStore();
@@ -38,7 +38,7 @@ const summary = computed(() => {
     );
   const inForce = getClusterConfiguration(nodes);
   const runs = new Set(running.map(({ id }) => id));
-  const voters = inForce ? votersOf(inForce.configuration) : nodes.map(({ id }) => id);
+  const voters = inForce ? listVoters(inForce.configuration) : nodes.map(({ id }) => id);
   return {
     nodes,
     running,

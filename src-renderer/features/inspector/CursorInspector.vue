@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { commandState } from '../../commands/registry.ts';
+import { getCommandAvailability } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useRunStore } from '../../stores/run.ts';
@@ -25,7 +25,7 @@ defineProps<{
 }>();
 const selection = useSelectionStore();
 const run = useRunStore();
-const canFork = computed(() => commandState('run.fork') !== false);
+const canFork = computed(() => getCommandAvailability('run.fork') !== false);
 </script>
 
 <template>

@@ -1,29 +1,29 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
-  measureCertainty,
+  getMeasureCertainty,
   formatDuration,
   formatTimestamp,
   hasBallots,
-  leaderlessMs,
+  getLeaderlessTimeMs,
   formatMeasure,
-  qualifyValue,
+  formatWithCertainty,
   parseRecordedCommand,
 } from '../../../src-main/api/index.ts';
 import type { ElectionRow } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { electionEndNs, findElection } from '../../drawing/spans.ts';
+import { getElectionEndNs, findElection } from '../../drawing/spans.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import {
-  electionHeadline,
+  formatElectionHeadline,
   formatElectionPhases,
   formatElectionTerm,
-  electionTermName,
+  formatElectionTermWithName,
   formatFirstCommit,
   formatVoters,
 } from '../../wording/election-times.ts';
@@ -71,7 +71,7 @@ const phases = computed(() => {
   const ms = [row.detectionMs, row.campaignMs, row.firstCommitMs ?? 0];
   const { detection, campaign, commit } = formatElectionPhases(row);
   const { coverage, words } = run;
-  const total = Math.max(leaderlessMs(row), Number.EPSILON);
+  const total = Math.max(getLeaderlessTimeMs(row), Number.EPSILON);
   const texts = [
     formatMeasure('detection', coverage, row.detectionMs, () => `${detection} ms`),
     formatMeasure('campaign', coverage, row.campaignMs, () => `${campaign} ms`),
@@ -103,9 +103,9 @@ const facts = computed(() => {
     { name: 'elected', value: formatTimestamp(row.electedNs) },
     {
       name: 'client downtime',
-      value: qualifyValue(
+      value: formatWithCertainty(
         row.downtimeMs === null ? 'not measurable' : formatDuration(row.downtimeMs * 1e6),
-        measureCertainty('downtime', coverage),
+        getMeasureCertainty('downtime', coverage),
       ),
     },
   ];
@@ -231,8 +231,10 @@ const story = computed(() => {
       ? ''
       : ` ${row.splitVotes === 1 ? `One ${words.term}` : `${row.splitVotes} ${words.terms}`} ended ${words.tie}, and random election timeouts broke the tie.`;
   const votes =
-    measureCertainty('voters', run.coverage) === 'exact' ? ` with ${row.voters.length} ${words.votes}` : '';
-  return `${describeLoss(row)}${split} ${row.leader} won ${electionTermName(row, words)}${votes}.`;
+    getMeasureCertainty('voters', run.coverage) === 'exact'
+      ? ` with ${row.voters.length} ${words.votes}`
+      : '';
+  return `${describeLoss(row)}${split} ${row.leader} won ${formatElectionTermWithName(row, words)}${votes}.`;
 });
 </script>
 
@@ -245,7 +247,7 @@ const story = computed(() => {
           {{ election.leader }} leads {{ run.words.term }} {{ formatElectionTerm(election, run.words) }}
         </h3>
       </div>
-      <p class="mb-2">{{ electionHeadline(election, run.coverage) }}</p>
+      <p class="mb-2">{{ formatElectionHeadline(election, run.coverage) }}</p>
       <div class="mb-1.5 flex h-2 overflow-hidden rounded-sm bg-s3" aria-hidden="true">
         <span
           v-for="phase in phases"
@@ -282,7 +284,7 @@ const story = computed(() => {
   <BallotPhases
     v-if="election && hasBallots(run.protocol)"
     :ballot="election.term"
-    :settled-ns="electionEndNs(election)"
+    :settled-ns="getElectionEndNs(election)"
   />
   <InspectorSection v-if="election" title="What happened">
     <p>{{ story }} <PaperSections v-bind="sections" /></p>

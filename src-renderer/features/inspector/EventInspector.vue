@@ -6,8 +6,8 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { eventFacts, getMessageIdOfEvent, technicalEventFacts } from '../../wording/events.ts';
-import { ballotOfEvent } from './find-ballot.ts';
+import { listEventFields, getMessageIdOfEvent, listTechnicalEventFields } from '../../wording/events.ts';
+import { getEventBallot } from './find-ballot.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 
@@ -22,7 +22,7 @@ const { answer: detail, error } = useTraceQuery('event', () => ({ id: props.id }
 const { answer: chain } = useTraceQuery('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
 const message = computed(() => (detail.value ? getMessageIdOfEvent(detail.value) : null));
 const ballot = computed(() =>
-  detail.value && hasBallots(run.protocol) ? ballotOfEvent(detail.value.event) : null,
+  detail.value && hasBallots(run.protocol) ? getEventBallot(detail.value.event) : null,
 );
 /**
  * True if the election timer was reset after the `timer-armed` event, so that it fired at a different
@@ -43,12 +43,15 @@ const facts = computed(() => {
       name: 'where',
       value: event.incarnation > 1 ? `${event.source}, incarnation ${event.incarnation}` : event.source,
     },
-    ...eventFacts(event, run.words),
+    ...listEventFields(event, run.words),
   ];
 });
 const technicalFacts = computed(() =>
   detail.value
-    ? [{ name: 'event id', value: detail.value.id }, ...technicalEventFacts(detail.value.event, run.words)]
+    ? [
+        { name: 'event id', value: detail.value.id },
+        ...listTechnicalEventFields(detail.value.event, run.words),
+      ]
     : [],
 );
 </script>

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { EventDetail } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { eventColour } from './event-colour.ts';
+import { getEventColour } from './event-colour.ts';
 
 /**
  * One row in an event list, with the time, a coloured dot and the description. Clicking it moves the cursor
@@ -13,7 +13,7 @@ const props = defineProps<{ detail: EventDetail; current: boolean }>();
 defineEmits<{ go: [] }>();
 
 const appearance = useAppearanceStore();
-const colour = computed(() => appearance.tokens.colour[eventColour(props.detail.event)]);
+const colour = computed(() => appearance.tokens.colour[getEventColour(props.detail.event)]);
 </script>
 
 <template>

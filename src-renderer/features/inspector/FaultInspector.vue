@@ -5,12 +5,12 @@ import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../drawing/spans.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
-import { useControlStore } from '../../stores/control.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { faultTitle, faultParameterFacts } from '../../wording/faults.ts';
+import { formatFaultTitle, listFaultParameters } from '../../wording/faults.ts';
 import { formatFaultTargets } from '../../wording/targets.ts';
 import AboutFault from '../faults/AboutFault.vue';
 import { findFaultEntry } from '../faults/catalogue.ts';
@@ -24,7 +24,7 @@ const CHAIN_ROWS = 40;
 const run = useRunStore();
 const views = useViewStore();
 const timeline = useTimelineStore();
-const control = useControlStore();
+const control = useClusterControlStore();
 const displayed = useDisplayedStateStore();
 const faults = useFaultsStore();
 const { answer, error } = useTraceQuery(
@@ -48,7 +48,7 @@ const facts = computed(() => {
     { name: 'from', value: formatTimestamp(row.fromNs) },
     { name: 'until', value: row.toNs === null ? 'still active' : formatTimestamp(row.toNs) },
     ...(row.toNs === null ? [] : [{ name: 'duration', value: formatDuration(row.toNs - row.fromNs) }]),
-    ...faultParameterFacts(row.parameters),
+    ...listFaultParameters(row.parameters),
   ];
 });
 
@@ -64,7 +64,7 @@ function show(): void {
   <InspectorSection title="Fault">
     <p v-if="error && !fault" class="text-fault">{{ error }}</p>
     <template v-else-if="fault">
-      <h3 class="mb-1.5 text-title font-semibold">{{ faultTitle(fault) }}</h3>
+      <h3 class="mb-1.5 text-title font-semibold">{{ formatFaultTitle(fault) }}</h3>
       <FactList :facts="facts" />
       <div class="mt-2.5 flex flex-wrap items-center gap-1.5">
         <button

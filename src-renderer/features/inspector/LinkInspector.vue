@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { countHeldMessages, parseLinkName, linkName } from '../../../src-main/api/index.ts';
+import { countHeldMessages, parseLinkName, formatLinkName } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
@@ -25,7 +25,7 @@ const faults = useFaultsStore();
 const links = computed(() => selection.links);
 const perSecond = computed(() =>
   (displayed.snapshot?.links ?? [])
-    .filter(({ from, to }) => links.value.includes(linkName(from, to)))
+    .filter(({ from, to }) => links.value.includes(formatLinkName(from, to)))
     .reduce((sum, link) => sum + link.perSecond, 0),
 );
 const held = computed(() =>
@@ -39,7 +39,7 @@ const acting = computed(() =>
   displayed.faults.filter(({ targets }) => targets.some((target) => links.value.includes(target))),
 );
 const back = computed(() =>
-  links.value.map((link) => linkName(parseLinkName(link).to, parseLinkName(link).from)),
+  links.value.map((link) => formatLinkName(parseLinkName(link).to, parseLinkName(link).from)),
 );
 const bothWays = computed(() => back.value.every((link) => links.value.includes(link)));
 </script>

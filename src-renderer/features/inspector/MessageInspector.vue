@@ -7,9 +7,9 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
-import { messageBodyFacts, getCarriedEntries, explainMessage } from '../../wording/messages.ts';
-import { useFollowingStore } from '../following/following-store.ts';
-import { ballotOfMessage } from './find-ballot.ts';
+import { listMessageFields, getMessageEntryRanges, explainMessage } from '../../wording/messages.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
+import { getMessageBallot } from './find-ballot.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
@@ -18,20 +18,20 @@ import PaperSections from './PaperSections.vue';
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const ENTRIES_SHOWN = 24;
 const CHAIN_ROWS = 40;
 const { answer: message, error } = useTraceQuery('message', () => ({ id: props.id }));
 const { answer: chain } = useTraceQuery('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
 
 const facts = computed(() =>
-  message.value ? [...messageBodyFacts(message.value, run.protocol), ...timeFacts(message.value)] : [],
+  message.value ? [...listMessageFields(message.value, run.protocol), ...timeFacts(message.value)] : [],
 );
 const ballot = computed(() =>
-  message.value && hasBallots(run.protocol) ? ballotOfMessage(message.value) : null,
+  message.value && hasBallots(run.protocol) ? getMessageBallot(message.value) : null,
 );
 const entries = computed(() =>
-  (message.value ? getCarriedEntries(message.value) : []).flatMap(({ first, last, term }) =>
+  (message.value ? getMessageEntryRanges(message.value) : []).flatMap(({ first, last, term }) =>
     Array.from({ length: last - first + 1 }, (_, at) => ({ index: first + at, term })),
   ),
 );

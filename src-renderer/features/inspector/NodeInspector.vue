@@ -5,13 +5,13 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { getClusterConfiguration, membershipLabel } from '../../wording/membership.ts';
-import { nodeFacts } from '../../wording/node-facts.ts';
+import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
+import { listNodeDetails } from '../../wording/node-facts.ts';
 import {
-  CANNOT_COMMIT,
+  CANNOT_COMMIT_LABEL,
   describeNodeStatus,
   formatWholePercent,
-  describeUncommitted,
+  describeUncommittedEntries,
 } from '../../wording/nodes.ts';
 import FaultList from '../faults/FaultList.vue';
 import FaultPicker from '../faults/FaultPicker.vue';
@@ -27,7 +27,7 @@ const sides = usePartitionSidesStore();
 const state = computed(() => displayed.nodes.find((candidate) => candidate.id === props.node) ?? null);
 
 const cutOff = computed(() => sides.cutOff.has(props.node));
-const waiting = computed(() => state.value && describeUncommitted(state.value, run.words));
+const waiting = computed(() => state.value && describeUncommittedEntries(state.value, run.words));
 /** True if the process exited unexpectedly. Its last error message gives the reason. */
 const failed = computed(() => state.value?.status === 'failed');
 
@@ -53,11 +53,11 @@ const commands = computed(() =>
 );
 
 const fields = computed<[string, string][]>(() =>
-  state.value ? nodeFacts(state.value, displayed.atNs, failed.value, run.words) : [],
+  state.value ? listNodeDetails(state.value, displayed.atNs, failed.value, run.words) : [],
 );
 const acting = computed(() => displayed.faults.filter(({ targets }) => targets.includes(props.node)));
 const configuration = computed(() => getClusterConfiguration(displayed.nodes));
-const standing = computed(() => (state.value ? membershipLabel(state.value, configuration.value) : null));
+const standing = computed(() => (state.value ? getMembershipLabel(state.value, configuration.value) : null));
 </script>
 
 <template>
@@ -81,7 +81,7 @@ const standing = computed(() => (state.value ? membershipLabel(state.value, conf
       <CommandButton v-else-if="run.words.isLed" command="cluster.campaign" hide-key>Time out</CommandButton>
     </div>
     <p v-if="cutOff" class="mb-2.5 text-leader" data-testid="cut-off">
-      This leader {{ CANNOT_COMMIT }}, because it cannot reach a quorum of {{ run.words.voters }}.
+      This leader {{ CANNOT_COMMIT_LABEL }}, because it cannot reach a quorum of {{ run.words.voters }}.
       <template v-if="waiting">{{ waiting }}.</template>
     </p>
     <p v-if="failed && state.error" class="mb-2 border-l-2 border-fault pl-2.5 text-fault">

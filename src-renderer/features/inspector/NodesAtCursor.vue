@@ -10,7 +10,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeOwnBallot } from '../../wording/ballots.ts';
 import { formatLogIndex } from '../../wording/node-facts.ts';
-import { roleOrStatusLabel } from '../../wording/nodes.ts';
+import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
 
 /** Shows the state of every node at the cursor as a table. */
 const run = useRunStore();
@@ -32,7 +32,7 @@ const TONES: Record<Role, string> = {
 function word(node: NodeState): string {
   if (!run.words.isLed && node.status === 'running' && node.ownBallot)
     return describeOwnBallot(node.ownBallot, run.words);
-  return roleOrStatusLabel(node, run.words);
+  return getRoleOrStatusLabel(node, run.words);
 }
 function tone(node: NodeState): string {
   if (node.status !== 'running')

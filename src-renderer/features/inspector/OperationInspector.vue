@@ -7,13 +7,13 @@ import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
 import { formatOperation } from '../following/followed-story.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 
 /** Shows one client operation, with buttons to follow it through the cluster. */
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const { answer: story, error } = useTraceQuery('operationStory', () => ({ id: props.id }));
 const operation = computed(() => story.value?.operation ?? null);
 const facts = computed(() => {

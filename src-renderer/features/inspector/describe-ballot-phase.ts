@@ -1,7 +1,7 @@
 /** Describes the phases of a Paxos ballot for screen readers. */
-import type { ReplyStage, BallotPhase } from '../../../src-main/api/index.ts';
+import type { AcceptorReplyStatus, BallotPhase } from '../../../src-main/api/index.ts';
 
-const STAGES: readonly (readonly [ReplyStage, string])[] = [
+const STAGES: readonly (readonly [AcceptorReplyStatus, string])[] = [
   ['counted', 'counted'],
   ['given', 'replied, not yet received'],
   ['refused', 'rejected'],
@@ -10,7 +10,7 @@ const STAGES: readonly (readonly [ReplyStage, string])[] = [
 
 /** Describes one phase: `Quorum reached. Counted: n2, n1. No reply yet: n3.` */
 export function describeBallotPhase({ needed, answers }: BallotPhase): string {
-  const by = (wanted: ReplyStage): string[] =>
+  const by = (wanted: AcceptorReplyStatus): string[] =>
     answers.filter(({ stage }) => stage === wanted).map(({ node }) => node);
   const lacking = needed - by('counted').length;
   const groups = STAGES.flatMap(([stage, words]) => {

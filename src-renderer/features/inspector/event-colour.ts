@@ -3,7 +3,7 @@ import { MESSAGE_COLOURS } from '../../drawing/message-colours.ts';
 import type { ColourName } from '../../drawing/tokens.ts';
 
 /** Returns the colour token for an event's dot, based on the kind of event. */
-export function eventColour(event: TraceEvent): ColourName {
+export function getEventColour(event: TraceEvent): ColourName {
   switch (event.kind) {
     case 'role':
       if (event.to === 'pre-candidate') return 'candidate';
@@ -34,7 +34,7 @@ export function eventColour(event: TraceEvent): ColourName {
     case 'send':
     case 'arrive':
     case 'deliver':
-      return messageColour(event.type);
+      return getMessageColour(event.type);
     case 'commit':
     case 'apply':
       return 'ok';
@@ -53,7 +53,7 @@ export function eventColour(event: TraceEvent): ColourName {
 }
 
 /** Returns the colour of a message type, which is the same in every view. */
-export function messageColour(type: string): ColourName {
+export function getMessageColour(type: string): ColourName {
   const mark = getMessageTypeInfo(type)?.mark;
   return mark === undefined ? 'follower' : MESSAGE_COLOURS[mark];
 }

@@ -5,7 +5,7 @@ import type { MessageType, Term, TraceEvent } from '../../../src-main/api/index.
 const TYPES: ReadonlySet<string> = new Set<MessageType>(['Prepare', 'Promise', 'Accept', 'Accepted']);
 
 /** Returns the ballot that an event belongs to, or null if there is none. */
-export function ballotOfEvent(event: TraceEvent): Term | null {
+export function getEventBallot(event: TraceEvent): Term | null {
   switch (event.kind) {
     case 'accept':
     case 'ballot':
@@ -19,6 +19,6 @@ export function ballotOfEvent(event: TraceEvent): Term | null {
   }
 }
 
-export function ballotOfMessage({ type, term }: { type: string; term: Term }): Term | null {
+export function getMessageBallot({ type, term }: { type: string; term: Term }): Term | null {
   return TYPES.has(type) ? term : null;
 }

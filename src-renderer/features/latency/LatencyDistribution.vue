@@ -4,7 +4,7 @@ import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import DistributionChart from '../../components/charts/DistributionChart.vue';
 import type { DistributionMetric } from '../../components/charts/distribution-metrics.ts';
-import { metricLabel, DISTRIBUTION_METRICS } from '../../components/charts/distribution-metrics.ts';
+import { getMetricLabel, DISTRIBUTION_METRICS } from '../../components/charts/distribution-metrics.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
@@ -12,7 +12,7 @@ import { useLocationStore } from '../places/location-store.ts';
 import type { LatencyData } from './latency-data.ts';
 import { locateLatencySample, useShowLatencySample } from './latency-samples.ts';
 import { useRunDistributions } from './run-distributions.ts';
-import { distributionSql } from './trace-sql.ts';
+import { buildDistributionSql } from './trace-sql.ts';
 
 /** The latency distribution of a run, optionally overlaid with other runs and published curves. */
 const props = defineProps<{ data: LatencyData | null; asTable: boolean; file: string; sqlOf: string }>();
@@ -87,7 +87,7 @@ async function choose(at: number, ms: number): Promise<void> {
     :legend="legend"
     :table="table"
     :as-table="asTable"
-    :sql="distributionSql(subject)"
+    :sql="buildDistributionSql(subject)"
     :sql-of="sqlOf"
     :file="`${file} ${subject}`"
     :chart="chart"
@@ -95,7 +95,7 @@ async function choose(at: number, ms: number): Promise<void> {
     <template #controls>
       <select v-model="subject" class="field !min-h-6.5 text-t1" aria-label="Metric">
         <option v-for="one in subjects" :key="one.value" :value="one.value">
-          {{ metricLabel(one.value, run.words) }}
+          {{ getMetricLabel(one.value, run.words) }}
         </option>
       </select>
       <ChoiceRow
@@ -112,11 +112,11 @@ async function choose(at: number, ms: number): Promise<void> {
     <DistributionChart
       v-if="series.length > 0"
       ref="chart"
-      :label="`Distribution of “${metricLabel(subject, run.words)}”: ${series.length} curves. The values are available as a table.`"
+      :label="`Distribution of “${getMetricLabel(subject, run.words)}”: ${series.length} curves. The values are available as a table.`"
       :form="form"
       :series="drawn"
       unit="ms"
-      :quantity="metricLabel(subject, run.words)"
+      :quantity="getMetricLabel(subject, run.words)"
       @choose="choose"
     />
     <p v-else-if="data === null" class="text-t2">Reading the trace…</p>

@@ -2,10 +2,10 @@
 import { computed } from 'vue';
 import type { RunMeasure } from '../../../src-main/api/index.ts';
 import {
-  measureCertainty,
+  getMeasureCertainty,
   formatMillisecondsValue,
   formatMeasure,
-  qualifyValue,
+  formatWithCertainty,
 } from '../../../src-main/api/index.ts';
 import { summarizeElections } from '../../components/charts/statistics.ts';
 import type { DistributionMetric } from '../../components/charts/distribution-metrics.ts';
@@ -25,11 +25,11 @@ const figures = computed(() => {
   const answers = (...counts: readonly (number | undefined)[]): string =>
     counts.map((one) => formatCount(one ?? 0)).join(' · ');
   const ms = (value: number | null | undefined, subject: DistributionMetric, measure: RunMeasure) => {
-    const certainty = measureCertainty(measure, run.coverage, value);
+    const certainty = getMeasureCertainty(measure, run.coverage, value);
     if (certainty === 'unknown') return { value: 'unknown', unit: '' };
     if (value === null || value === undefined) return { value: '–', unit: '' };
     return {
-      value: qualifyValue(formatMillisecondsValue(value), certainty),
+      value: formatWithCertainty(formatMillisecondsValue(value), certainty),
       unit: 'ms',
       go: () => show(subject, value),
     };

@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize, formatDateTime } from '../../wording/format.ts';
-import { OVERLAID_MAX, useOverlayStore } from './overlay-store.ts';
+import { MAX_OVERLAID_CURVES, useOverlayStore } from './overlay-store.ts';
 
 /** The dialog for choosing the runs and published curves to overlay on the open run. */
 const overlay = useOverlayStore();
@@ -13,7 +13,7 @@ const runs = useRunsStore();
 const others = computed(() =>
   runs.runs.filter(({ runId, status }) => runId !== run.runId && status !== 'refused'),
 );
-const isFull = computed(() => overlay.count >= OVERLAID_MAX);
+const isFull = computed(() => overlay.count >= MAX_OVERLAID_CURVES);
 const isLaid = (runId: string): boolean => overlay.runs.some((other) => other.runId === runId);
 </script>
 
@@ -25,8 +25,8 @@ const isLaid = (runId: string): boolean => overlay.runs.some((other) => other.ru
     @close="overlay.dialogOpen = false"
   >
     <template #description>
-      Add up to {{ OVERLAID_MAX }} curves to this run’s distribution. Published curves are shown only for
-      “Detection + campaign”.
+      Add up to {{ MAX_OVERLAID_CURVES }} curves to this run’s distribution. Published curves are shown only
+      for “Detection + campaign”.
     </template>
     <p v-if="overlay.error" class="mb-2 text-fault" role="alert">{{ overlay.error }}</p>
     <div class="grid max-h-[60vh] gap-4 overflow-y-auto" tabindex="-1">

@@ -2,14 +2,14 @@ import { useDocumentVisibility } from '@vueuse/core';
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
 import type {
-  BallotCount,
+  BallotOutcomeCounts,
   ElectionRow,
   FaultRow,
   LeaderlessRow,
   OperationBucket,
   QueryResult,
 } from '../../../src-main/api/index.ts';
-import { alignBuckets } from '../../drawing/ticks.ts';
+import { computeAlignedTimeBuckets } from '../../drawing/ticks.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 
@@ -19,7 +19,7 @@ export interface LatencyData {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
   /** The ballot counts per proposer in basic Paxos. Null for other protocols. */
-  readonly ballots: readonly BallotCount[] | null;
+  readonly ballots: readonly BallotOutcomeCounts[] | null;
   readonly faults: readonly FaultRow[];
   readonly buckets: readonly OperationBucket[];
   /** The operation statistics for the whole run, as a single time bucket. */
@@ -61,7 +61,10 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
         run.query('elections', {}),
         run.query('leaderless', {}),
         run.query('faults', {}),
-        run.query('operationBuckets', alignBuckets(all, Math.max(endNs / BUCKETS, BUCKET_NS_MIN))),
+        run.query(
+          'operationBuckets',
+          computeAlignedTimeBuckets(all, Math.max(endNs / BUCKETS, BUCKET_NS_MIN)),
+        ),
         run.query('operationBuckets', { ...all, buckets: 1 }),
         run.query('latencies', {}),
         run.words.isLed ? null : run.query('totals', {}),

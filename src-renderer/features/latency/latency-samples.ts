@@ -1,7 +1,10 @@
 import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
 import { findNearestIndex } from '../../components/charts/curves.ts';
 import type { ElectionMetric, DistributionMetric } from '../../components/charts/distribution-metrics.ts';
-import { leaderlessTimes, getElectionMetric } from '../../components/charts/distribution-metrics.ts';
+import {
+  listLeaderlessDurationsMs,
+  getElectionMetric,
+} from '../../components/charts/distribution-metrics.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -27,7 +30,7 @@ function findLeaderlessByDuration(
   ms: number,
 ): LeaderlessRow | undefined {
   const over = leaderless.filter(({ toNs }) => toNs !== null);
-  return over[findNearestIndex(leaderlessTimes(over), ms)];
+  return over[findNearestIndex(listLeaderlessDurationsMs(over), ms)];
 }
 
 /**

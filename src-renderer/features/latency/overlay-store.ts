@@ -22,7 +22,7 @@ export interface OverlaidRun {
 }
 
 /** The maximum number of overlaid curves. There are six chart colours, and the open run uses one. */
-export const OVERLAID_MAX = 5;
+export const MAX_OVERLAID_CURVES = 5;
 
 /** The other runs and published curves that are overlaid on the latency distribution of the open run. */
 export const useOverlayStore = defineStore('overlay', () => {

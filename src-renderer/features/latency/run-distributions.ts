@@ -3,13 +3,16 @@ import type { ComputedRef } from 'vue';
 import {
   cdfFromBuckets,
   cdfFromValues,
-  ksDistance,
-  ksDistanceAtPoints,
-  curveQuantile,
+  computeKsDistance,
+  computeKsDistanceToSparseCdf,
+  getQuantileFromCdf,
 } from '../../components/charts/curves.ts';
-import type { Curve } from '../../components/charts/curves.ts';
+import type { CdfCurve } from '../../components/charts/curves.ts';
 import type { DistributionMetric } from '../../components/charts/distribution-metrics.ts';
-import { leaderlessTimes, getElectionMetric } from '../../components/charts/distribution-metrics.ts';
+import {
+  listLeaderlessDurationsMs,
+  getElectionMetric,
+} from '../../components/charts/distribution-metrics.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useOverlayStore } from './overlay-store.ts';
@@ -19,7 +22,7 @@ import type { OverlaidRun } from './overlay-store.ts';
 export interface RunDistribution {
   readonly name: string;
   readonly colour: string;
-  readonly curve: Curve;
+  readonly curve: CdfCurve;
   readonly published: boolean;
   /** The overlaid run that a click on the curve opens. Null for the open run and for published curves. */
   readonly run: OverlaidRun | null;
@@ -37,11 +40,11 @@ function valuesOf(
   { elections, leaderless }: Measured,
   subject: Exclude<DistributionMetric, 'operation'>,
 ): number[] {
-  if (subject === 'leaderless') return leaderlessTimes(leaderless);
+  if (subject === 'leaderless') return listLeaderlessDurationsMs(leaderless);
   return elections.flatMap((row) => getElectionMetric(row, subject) ?? []);
 }
 
-function measured(of: Measured, subject: DistributionMetric): { curve: Curve; values: number } {
+function measured(of: Measured, subject: DistributionMetric): { curve: CdfCurve; values: number } {
   if (subject === 'operation')
     return {
       curve: cdfFromBuckets(of.classes),
@@ -84,12 +87,12 @@ export function useRunDistributions(
         curve,
         colour: appearance.tokens.curve(at + 1),
         published: rest.values === null,
-        p50: curveQuantile(curve, 0.5),
-        p99: curveQuantile(curve, 0.99),
+        p50: getQuantileFromCdf(curve, 0.5),
+        p99: getQuantileFromCdf(curve, 0.99),
         distance:
           curve === ours.curve
             ? null
-            : (rest.values === null ? ksDistanceAtPoints : ksDistance)(ours.curve, curve),
+            : (rest.values === null ? computeKsDistanceToSparseCdf : computeKsDistance)(ours.curve, curve),
       }));
   });
 }

@@ -18,7 +18,7 @@ const PARTS: Readonly<Record<ElectionMetric, string>> = {
 };
 
 /** Returns a query for each value of a metric and its cumulative fraction. */
-export function distributionSql(subject: DistributionMetric): string {
+export function buildDistributionSql(subject: DistributionMetric): string {
   if (subject === 'operation')
     return `SELECT (completed_ns - invoked_ns) / 1e6 AS ms,
   cume_dist() OVER (ORDER BY completed_ns - invoked_ns) AS share
@@ -32,7 +32,7 @@ FROM election WHERE previous_leader IS NOT NULL AND ${part} IS NOT NULL ORDER BY
 }
 
 /** Returns a query for the throughput and latency of acknowledged operations, bucketed by completion time. */
-export function operationsSql(bucketNs: number): string {
+export function buildOperationsSql(bucketNs: number): string {
   return `WITH took AS (
   SELECT completed_ns / ${bucketNs} AS bucket, (completed_ns - invoked_ns) / 1e6 AS ms
   FROM operation WHERE outcome = 'ok'

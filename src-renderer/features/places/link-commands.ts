@@ -6,7 +6,7 @@ import { copyLink } from './copy-link.ts';
 import { useLocationStore } from './location-store.ts';
 
 /** Returns the commands that copy and open links. */
-export function linkCommands(): CommandDefinition[] {
+export function createLinkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const view = useViewStore();
   const place = useLocationStore();

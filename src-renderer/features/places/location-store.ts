@@ -10,27 +10,27 @@ import {
 import type { RunLocation } from '../../../src-main/api/links.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useOtherRunStore } from '../../stores/other-run.ts';
+import { useComparisonRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatSelection, parseSelection, useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { isViewName, useViewStore } from '../../stores/view.ts';
 import { formatFollowTarget, parseFollowTarget } from '../following/follow-target.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 
-export interface WindowLocation extends RunLocation {
+export interface AppLocation extends RunLocation {
   runId: string | null;
   view: string | null;
 }
 
 /** Parses a location from a query string such as `?run=…&view=…&at=…&select=…`. */
-export function parseLocationQuery(search: string): WindowLocation {
+export function parseLocationQuery(search: string): AppLocation {
   const query = new URLSearchParams(search);
   return { runId: query.get('run'), view: query.get('view'), ...readRunLocation(query) };
 }
 
-export function formatLocationQuery(place: WindowLocation): string {
+export function formatLocationQuery(place: AppLocation): string {
   const query = new URLSearchParams();
   if (place.runId) query.set('run', place.runId);
   if (place.view && place.view !== 'home') query.set('view', place.view);
@@ -49,8 +49,8 @@ export const useLocationStore = defineStore('place', () => {
   const selection = useSelectionStore();
   const timeline = useTimelineStore();
   const filter = useTimelineFilterStore();
-  const following = useFollowingStore();
-  const other = useOtherRunStore();
+  const following = useFollowedItemStore();
+  const other = useComparisonRunStore();
   const announcer = useAnnouncer();
   /** True during a navigation, when the URL must not be rewritten. */
   const going = ref(false);
@@ -58,10 +58,10 @@ export const useLocationStore = defineStore('place', () => {
    * The target of a link whose run is not on this machine. It is followed once the user opens that run's
    * file.
    */
-  const awaited = shallowRef<WindowLocation | null>(null);
+  const awaited = shallowRef<AppLocation | null>(null);
 
-  const here = computed<WindowLocation>(() => {
-    const place: WindowLocation = { runId: run.runId, view: view.name };
+  const here = computed<AppLocation>(() => {
+    const place: AppLocation = { runId: run.runId, view: view.name };
     if (!run.runId) return place;
     if (!cursor.atEdge) place.atNs = Math.round(cursor.atNs);
     if (selection.item) place.select = formatSelection(selection.item);
@@ -82,7 +82,7 @@ export const useLocationStore = defineStore('place', () => {
     return place;
   });
 
-  async function go(to: WindowLocation, choices = view.choices): Promise<void> {
+  async function go(to: AppLocation, choices = view.choices): Promise<void> {
     // If this is the run that an earlier link could not find, follow that link now.
     const waiting = awaited.value;
     const place = waiting && waiting.runId === to.runId && to.atNs === undefined ? waiting : to;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
-import { keyLabel } from '../../commands/keys.ts';
-import { commandKey, runCommand } from '../../commands/registry.ts';
+import { formatShortcut } from '../../commands/keys.ts';
+import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -14,7 +14,7 @@ import { useRunStore } from '../../stores/run.ts';
 const run = useRunStore();
 const cursor = useCursorStore();
 const displayed = useDisplayedStateStore();
-const key = computed(() => commandKey('playback.end'));
+const key = computed(() => getCommandShortcut('playback.end'));
 const behind = computed(() => formatDuration(Math.max(0, (displayed.snapshot?.atNs ?? 0) - displayed.atNs)));
 </script>
 
@@ -31,6 +31,8 @@ const behind = computed(() => formatDuration(Math.max(0, (displayed.snapshot?.at
       ><span class="group-data-compact/bar:hidden">viewing </span
       ><span class="tabular-nums">{{ behind }}</span> ago</span
     >
-    <kbd v-if="key" class="key !border-transparent" aria-label="back to the present">{{ keyLabel(key) }}</kbd>
+    <kbd v-if="key" class="key !border-transparent" aria-label="back to the present">{{
+      formatShortcut(key)
+    }}</kbd>
   </button>
 </template>

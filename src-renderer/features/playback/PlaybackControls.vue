@@ -10,26 +10,28 @@ import {
 } from 'reka-ui';
 import { computed, useTemplateRef } from 'vue';
 import { formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
-import { keyLabel } from '../../commands/keys.ts';
-import { commandKey, runCommand } from '../../commands/registry.ts';
+import { formatShortcut } from '../../commands/keys.ts';
+import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { decimalsForSpeed } from '../../wording/format.ts';
-import { usePlayFocus } from './play-focus.ts';
+import { getDecimalsForPlaybackSpeed } from '../../wording/format.ts';
+import { usePlayButtonFocus } from './play-focus.ts';
 
 const run = useRunStore();
 const cursor = useCursorStore();
 const displayed = useDisplayedStateStore();
 
 const running = computed(() => cursor.playing || cursor.atEdge);
-const digits = computed(() => (cursor.playing || cursor.atEdge ? decimalsForSpeed(cursor.rate) : 6));
+const digits = computed(() =>
+  cursor.playing || cursor.atEdge ? getDecimalsForPlaybackSpeed(cursor.rate) : 6,
+);
 const time = computed(() => formatTimestamp(displayed.atNs, digits.value));
 const longest = computed(() => Math.max(formatEventTimestamp(run.endNs).length, 10));
 const label = computed(() => formatSpeed(cursor.rate));
-const backwardsKey = computed(() => commandKey('playback.backwards'));
-usePlayFocus(useTemplateRef<HTMLElement>('play'));
+const backwardsKey = computed(() => getCommandShortcut('playback.backwards'));
+usePlayButtonFocus(useTemplateRef<HTMLElement>('play'));
 const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
 </script>
 
@@ -116,7 +118,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
           <DropdownMenuSeparator class="my-1 h-px bg-line" />
           <DropdownMenuItem class="menu-item" @select="runCommand('playback.backwards')">
             Play backwards
-            <kbd v-if="backwardsKey" class="key" aria-hidden="true">{{ keyLabel(backwardsKey) }}</kbd>
+            <kbd v-if="backwardsKey" class="key" aria-hidden="true">{{ formatShortcut(backwardsKey) }}</kbd>
           </DropdownMenuItem>
         </DropdownMenuContent>
       </DropdownMenuPortal>

@@ -8,7 +8,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
  * activated by keyboard, the focus stays on it so that the action can be repeated, unless the action starts a
  * replay.
  */
-export function usePlayFocus(play: Ref<HTMLElement | null>): void {
+export function usePlayButtonFocus(play: Ref<HTMLElement | null>): void {
   const cursor = useCursorStore();
   let isByPointer = false;
   /** True if the action came from a menu, which first returns the focus to its own trigger. */

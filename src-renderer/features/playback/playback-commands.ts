@@ -1,4 +1,4 @@
-import type { StepKind } from '../../../src-main/api/index.ts';
+import type { TimelineStepKind } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
@@ -7,14 +7,14 @@ import { useChecksStore } from '../checks/checks-store.ts';
 import { useSteppingStore } from './stepping-store.ts';
 
 /** Returns the playback commands: play, step and speed. They act on the open run in every view. */
-export function playbackCommands(): CommandDefinition[] {
+export function createPlaybackCommands(): CommandDefinition[] {
   const run = useRunStore();
   const cursor = useCursorStore();
   const stepping = useSteppingStore();
   const checks = useChecksStore();
   const open = (): boolean => run.runId !== null;
 
-  const steps: [StepKind, string, string, string][] = [
+  const steps: [TimelineStepKind, string, string, string][] = [
     ['event', 'event', 'ArrowRight', 'ArrowLeft'],
     ['message', 'message', 'Shift+ArrowRight', 'Shift+ArrowLeft'],
     ['election', 'election', 'E', 'Shift+E'],
@@ -22,7 +22,7 @@ export function playbackCommands(): CommandDefinition[] {
     ['term', 'term', 'W', 'Shift+W'],
     ['finding', 'finding', 'F', 'Shift+F'],
   ];
-  const named = (kind: StepKind, word: string): string => {
+  const named = (kind: TimelineStepKind, word: string): string => {
     if (kind === 'election') return run.words.contest;
     return kind === 'term' ? `${run.words.term} change` : word;
   };

@@ -1,6 +1,10 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import type { StepResult, ProtocolVocabulary, StepKind } from '../../../src-main/api/index.ts';
+import type {
+  TimelineStepResult,
+  ProtocolVocabulary,
+  TimelineStepKind,
+} from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -10,7 +14,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { selectionForFinding } from '../checks/check-rows.ts';
+import { getSelectionForFinding } from '../checks/check-rows.ts';
 
 /**
  * Moves the cursor to the next or previous item of a kind (event, message, election…), then selects and
@@ -25,7 +29,7 @@ export const useSteppingStore = defineStore('stepping', () => {
   const filter = useTimelineFilterStore();
   const checks = useChecksStore();
   /** The item that the user last stepped to. It is shown next to the playback cursor. */
-  const met = ref<(StepResult & { kind: StepKind }) | null>(null);
+  const met = ref<(TimelineStepResult & { kind: TimelineStepKind }) | null>(null);
   let isStepping = false;
 
   /**
@@ -34,10 +38,10 @@ export const useSteppingStore = defineStore('stepping', () => {
    * changes during the search.
    */
   async function findStep(
-    kind: StepKind,
+    kind: TimelineStepKind,
     direction: 'next' | 'previous',
     id: string | undefined,
-  ): Promise<StepResult | null | undefined> {
+  ): Promise<TimelineStepResult | null | undefined> {
     const { atNs } = cursor;
     const { runId } = run;
     const passing = kind === 'event' || kind === 'message' ? filter.asked : {};
@@ -52,7 +56,7 @@ export const useSteppingStore = defineStore('stepping', () => {
     return answer;
   }
 
-  async function step(kind: StepKind, direction: 'next' | 'previous'): Promise<void> {
+  async function step(kind: TimelineStepKind, direction: 'next' | 'previous'): Promise<void> {
     if (isStepping || !run.runId) return;
     isStepping = true;
     cursor.pause();
@@ -90,7 +94,7 @@ export const useSteppingStore = defineStore('stepping', () => {
    * Finds the next or previous rule violation. It searches the checks store instead of the trace, because not
    * all violations are stored in the trace.
    */
-  function stepFinding(direction: 'next' | 'previous'): StepResult | null {
+  function stepFinding(direction: 'next' | 'previous'): TimelineStepResult | null {
     const { atNs } = cursor;
     const found =
       direction === 'next'
@@ -98,14 +102,14 @@ export const useSteppingStore = defineStore('stepping', () => {
         : checks.findings.findLast((finding) => finding.atNs < atNs);
     return found === undefined
       ? null
-      : { atNs: found.atNs, id: selectionForFinding(found)?.id ?? found.rule, text: found.text };
+      : { atNs: found.atNs, id: getSelectionForFinding(found)?.id ?? found.rule, text: found.text };
   }
 
   /**
    * Selects the message, election or fault that the event `id` belongs to, so that the inspector shows that
    * item instead of the bare event.
    */
-  function selectStepResult(kind: StepKind, id: string): void {
+  function selectStepResult(kind: TimelineStepKind, id: string): void {
     const election = history.elections.find((candidate) => candidate.event === id);
     const fault = history.faults.find((candidate) => candidate.event === id);
     const finding = checks.findings.find((candidate) => candidate.operation === id);
@@ -118,7 +122,7 @@ export const useSteppingStore = defineStore('stepping', () => {
   return { met, step };
 });
 
-function nameOf(kind: StepKind, { term, contest }: ProtocolVocabulary): string {
+function nameOf(kind: TimelineStepKind, { term, contest }: ProtocolVocabulary): string {
   if (kind === 'election') return contest;
   return kind === 'term' ? `${term} change` : kind;
 }

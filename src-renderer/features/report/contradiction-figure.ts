@@ -2,17 +2,17 @@
  * Draws a linearizability violation as a static SVG for the report, with the same layout as in the Checks
  * view.
  */
-import type { Explanation } from '../../../src-main/api/index.ts';
-import { BAR_PX, layoutContradiction } from '../checks/contradiction-layout.ts';
-import type { OperationBar, ContradictionLayout } from '../checks/contradiction-layout.ts';
+import type { ViolationExplanation } from '../../../src-main/api/index.ts';
+import { OPERATION_BAR_HEIGHT_PX, layoutViolationDiagram } from '../checks/contradiction-layout.ts';
+import type { OperationBar, ViolationDiagramLayout } from '../checks/contradiction-layout.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 
 const WIDTH = 880;
 const STROKES = { step: 'var(--follower)', failing: 'var(--violation)', origin: 'var(--t3)' } as const;
 
-export function renderContradictionFigure(explanation: Explanation): Markup {
-  const layout = layoutContradiction(explanation, WIDTH - 24);
+export function renderViolationDiagram(explanation: ViolationExplanation): Markup {
+  const layout = layoutViolationDiagram(explanation, WIDTH - 24);
   return html`<figure>
     <svg
       viewBox="-12 0 ${WIDTH} ${layout.heightPx}"
@@ -33,7 +33,7 @@ export function renderContradictionFigure(explanation: Explanation): Markup {
   </figure>`;
 }
 
-function ruler({ ticks, lanes, heightPx }: ContradictionLayout): Markup[] {
+function ruler({ ticks, lanes, heightPx }: ViolationDiagramLayout): Markup[] {
   return [
     ...ticks.map(
       ({ x, text }) =>
@@ -50,7 +50,7 @@ function barMark({ x, y, width, role, text, open }: OperationBar): Markup {
       x="${x}"
       y="${y}"
       width="${open ? width + 16 : width}"
-      height="${BAR_PX}"
+      height="${OPERATION_BAR_HEIGHT_PX}"
       rx="2"
       fill="var(--s2)"
       stroke="${STROKES[role]}"
@@ -59,7 +59,7 @@ function barMark({ x, y, width, role, text, open }: OperationBar): Markup {
 }
 const DASHED = html`stroke-dasharray="4 3"`;
 
-function held(layout: ContradictionLayout, object: string): Markup[] {
+function held(layout: ViolationDiagramLayout, object: string): Markup[] {
   const y = layout.heldY;
   return [
     html`<text x="0" y="${y + 16}">${object} holds</text>`,
@@ -74,7 +74,7 @@ function held(layout: ContradictionLayout, object: string): Markup[] {
   ];
 }
 
-function order({ order: points, heldY }: ContradictionLayout): Markup[] {
+function order({ order: points, heldY }: ViolationDiagramLayout): Markup[] {
   return points.map(
     ({ x, y, number }) =>
       html`<path d="M${x} ${y}V${heldY}" stroke="var(--t3)" stroke-dasharray="2 3" /><circle

@@ -1,8 +1,8 @@
 /** Draws the latency and throughput of a run as an SVG chart, which stays sharp in print. */
 import type { ElectionRow, FaultRow, OperationBucket } from '../../../src-main/api/index.ts';
-import { isIsolatedPoint, buildOperationSeries } from '../../components/charts/operation-series.ts';
-import type { TimePoint } from '../../components/charts/operation-series.ts';
-import { decadeRange } from '../../components/charts/statistics.ts';
+import { isIsolatedDataPoint, buildOperationSeries } from '../../components/charts/operation-series.ts';
+import type { TimeSeriesPoint } from '../../components/charts/operation-series.ts';
+import { computePowerOfTenRange } from '../../components/charts/statistics.ts';
 import { formatCount } from '../../wording/format.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
@@ -29,7 +29,7 @@ export function renderLatencyChart({ buckets, elections, faults, endNs }: Latenc
   const endS = Math.max(endNs / 1e9, 1e-9);
   const x = (seconds: number): number =>
     LEFT + (Math.min(Math.max(seconds, 0), endS) / endS) * (RIGHT - LEFT);
-  const decades = decadeRange([...p50, ...p99].map(({ y }) => y));
+  const decades = computePowerOfTenRange([...p50, ...p99].map(({ y }) => y));
   const logSpan = Math.log10(decades.max / decades.min);
   const latencyY = (ms: number): number =>
     LATENCY.bottom - (Math.log10(ms / decades.min) / logSpan) * (LATENCY.bottom - LATENCY.top);
@@ -94,7 +94,7 @@ export function renderLatencyChart({ buckets, elections, faults, endNs }: Latenc
 
 /** Draws a series as a line that breaks at gaps, with a dot for each isolated point. */
 function line(
-  points: readonly TimePoint[],
+  points: readonly TimeSeriesPoint[],
   x: (seconds: number) => number,
   y: (value: number) => number,
   colour: string,
@@ -104,7 +104,7 @@ function line(
   for (const [at, point] of points.entries()) {
     if (point.y === null) continue;
     const [left, top] = [place(x(point.x)), place(y(point.y))];
-    if (isIsolatedPoint(points, at))
+    if (isIsolatedDataPoint(points, at))
       dots.push(html`<circle cx="${left}" cy="${top}" r="2" fill="${colour}" />`);
     else path += `${typeof points[at - 1]?.y === 'number' ? 'L' : 'M'}${left} ${top}`;
   }

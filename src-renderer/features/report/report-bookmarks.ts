@@ -6,12 +6,12 @@ import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary, TraceInfo } from '../../../src-main/api/index.ts';
 import { describeOwnBallot } from '../../wording/ballots.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
-import { roleOrStatusLabel } from '../../wording/nodes.ts';
+import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportOptions, ReportData, ReportBookmark } from './report-data.ts';
 import { renderImageFigure } from './report-picture.ts';
-import { headingCells, renderRunLink, numberCells } from './report-table.ts';
+import { renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
 
 /**
  * The event kinds whose descriptions contain client keys and values, which are hidden in a redacted report.
@@ -54,7 +54,7 @@ function renderBookmark(
         </caption>
         <thead>
           <tr>
-            ${headingCells('node', 'role', `#${words.term}`, words.vote, words.isLed ? 'leader' : 'own ballot', `#last ${words.entry}`, `#${words.commit}`, '#applied', 'process')}
+            ${renderHeadingCells('node', 'role', `#${words.term}`, words.vote, words.isLed ? 'leader' : 'own ballot', `#last ${words.entry}`, `#${words.commit}`, '#applied', 'process')}
           </tr>
         </thead>
         <tbody>
@@ -70,13 +70,13 @@ function nodeRow(node: NodeState, words: ProtocolVocabulary): Markup {
   const tone = down ? 'down' : node.role.replace('pre-', '');
   return html`<tr>
     <th scope="row">${node.id}</th>
-    <td class="${tone}">${roleOrStatusLabel(node, words)}</td>
-    ${numberCells(words.number(node.term))}
+    <td class="${tone}">${getRoleOrStatusLabel(node, words)}</td>
+    ${renderNumberCells(words.number(node.term))}
     <td>${node.votedFor ?? '–'}</td>
     <td>
       ${words.isLed ? (node.leader ?? '–') : node.ownBallot ? describeOwnBallot(node.ownBallot, words) : '–'}
     </td>
-    ${numberCells(formatLogIndex(node, 'lastIndex'), formatLogIndex(node, 'commit'), formatAppliedIndex(node))}
+    ${renderNumberCells(formatLogIndex(node, 'lastIndex'), formatLogIndex(node, 'commit'), formatAppliedIndex(node))}
     <td>${node.pid === null ? node.status : `pid ${node.pid}, incarnation ${node.incarnation}`}</td>
   </tr>`;
 }

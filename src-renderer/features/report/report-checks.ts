@@ -1,25 +1,25 @@
 /** The Checks section of a report: the verdict for each rule, and each violation with its evidence. */
 import {
   countOutcomes,
-  describeRepeats,
+  describeOmittedFindings,
   formatEventTimestamp,
   formatTimestamp,
   groupFindings,
   getRuleOutcome,
-  RELATED_FINDINGS,
+  RELATED_FINDINGS_HEADING,
 } from '../../../src-main/api/index.ts';
-import type { RuleFindings, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
+import type { RuleFindings, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
 import { pluralize } from '../../wording/format.ts';
-import { ruleName, ruleText } from '../../wording/verdicts.ts';
-import { buildRuleRows, selectionForFinding } from '../checks/check-rows.ts';
-import { renderContradictionFigure } from './contradiction-figure.ts';
+import { getRuleName, getRuleDescription } from '../../wording/verdicts.ts';
+import { buildRuleRows, getSelectionForFinding } from '../checks/check-rows.ts';
+import { renderViolationDiagram } from './contradiction-figure.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportOptions, ReportData } from './report-data.ts';
 import type { ReportFinding } from './report-findings.ts';
 import { renderImageFigure } from './report-picture.ts';
-import { headingCells, renderRunLink, numberCells } from './report-table.ts';
+import { renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
 
 /**
  * The rules whose findings mention only nodes, terms, entries and operations, so they need no redaction.
@@ -51,7 +51,7 @@ export function renderChecksSection(
   </section>`;
 }
 
-function verdicts(check: TraceCheck, redacted: boolean): Markup {
+function verdicts(check: TraceCheckResult, redacted: boolean): Markup {
   return html`<div class="scroll">
     <table>
       <caption>
@@ -61,18 +61,18 @@ function verdicts(check: TraceCheck, redacted: boolean): Markup {
       </caption>
       <thead>
         <tr>
-          ${headingCells('rule', 'verdict', '#compared', 'description')}
+          ${renderHeadingCells('rule', 'verdict', '#compared', 'description')}
         </tr>
       </thead>
       <tbody>
         ${buildRuleRows(check, null).map(({ id, verdict, checked, reason, measured }) => {
-          const { name, says, source } = ruleText(id, check.protocol);
+          const { name, says, source } = getRuleDescription(id, check.protocol);
           const outcome = getRuleOutcome({ verdict, checked });
           const showsReason = reason !== null && (!redacted || RULES_WITHOUT_CLIENT_DATA.has(id));
           return html`<tr>
             <th scope="row">${name}</th>
             <td class="${outcome === 'not exercised' ? 'muted' : outcome}">${outcome}</td>
-            ${numberCells(checked)}
+            ${renderNumberCells(checked)}
             <td>
               ${says} ${source}${verdict === 'unknown' && showsReason && `. Unknown because ${reason}.`}
               ${measured !== undefined && html`<br />${measured}`}
@@ -86,18 +86,18 @@ function verdicts(check: TraceCheck, redacted: boolean): Markup {
 
 function renderGroup(
   group: readonly RuleFindings<ReportFinding>[],
-  check: TraceCheck | null,
+  check: TraceCheckResult | null,
   info: TraceInfo,
   redacted: boolean,
 ): Markup {
   return html`${group.map(
     ({ first, repeats }, place) =>
-      html`${place === 1 && html`<p class="muted">${RELATED_FINDINGS}:</p>`}
+      html`${place === 1 && html`<p class="muted">${RELATED_FINDINGS_HEADING}:</p>`}
       ${renderFinding(first, check, info, redacted)}
       ${
         repeats.length > 0 &&
         html`<details>
-          <summary>${describeRepeats(repeats.length)}</summary>
+          <summary>${describeOmittedFindings(repeats.length)}</summary>
           ${repeats.map((repeat) => renderFinding(repeat, check, info, redacted))}
         </details>`
       }`,
@@ -106,16 +106,16 @@ function renderGroup(
 
 function renderFinding(
   finding: ReportFinding,
-  check: TraceCheck | null,
+  check: TraceCheckResult | null,
   info: TraceInfo,
   redacted: boolean,
 ): Markup {
   const { rule, atNs, text, evidence, picture, operation } = finding;
-  const selected = selectionForFinding(finding);
+  const selected = getSelectionForFinding(finding);
   const explanation = operation === undefined ? null : (check?.linearizability.explanation ?? null);
   return html`<article class="finding">
     <header>
-      <h3>${ruleName(rule)}</h3>
+      <h3>${getRuleName(rule)}</h3>
       <span class="when">${formatTimestamp(atNs)}</span>
       ${renderRunLink(info, atNs, selected === null ? undefined : formatSelection(selected))}
     </header>
@@ -126,7 +126,7 @@ function renderFinding(
           </p>`
         : html`<p>${text}</p>`
     }
-    ${!redacted && explanation !== null && renderContradictionFigure(explanation)}
+    ${!redacted && explanation !== null && renderViolationDiagram(explanation)}
     ${
       !redacted &&
       evidence.length > 0 &&
@@ -138,7 +138,7 @@ function renderFinding(
   </article>`;
 }
 
-function renderNoFindings({ gaps }: TraceInfo, check: TraceCheck | null): Markup {
+function renderNoFindings({ gaps }: TraceInfo, check: TraceCheckResult | null): Markup {
   const { unknown } = countOutcomes(buildRuleRows(check, null));
   return html`<p class="muted">
     ${

@@ -3,7 +3,7 @@ import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useReportStore } from './report-store.ts';
 
-export function reportCommands(): CommandDefinition[] {
+export function createReportCommands(): CommandDefinition[] {
   const report = useReportStore();
   const run = useRunStore();
   const connection = useConnectionStore();

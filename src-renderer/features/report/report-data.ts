@@ -10,11 +10,11 @@ import type {
   QueryName,
   QueryParams,
   RunMetrics,
-  TraceCheck,
+  TraceCheckResult,
   TraceInfo,
   TraceTotals,
 } from '../../../src-main/api/index.ts';
-import { alignBuckets } from '../../drawing/ticks.ts';
+import { computeAlignedTimeBuckets } from '../../drawing/ticks.ts';
 import { gatherReportFindings } from './report-findings.ts';
 import type { ReportFinding } from './report-findings.ts';
 
@@ -58,7 +58,7 @@ export interface ReportBookmark {
 
 /** The result of checking the whole trace, or the error that prevented it. */
 export type ReportCheckResult =
-  | { readonly check: TraceCheck; readonly error?: undefined }
+  | { readonly check: TraceCheckResult; readonly error?: undefined }
   | { readonly check?: undefined; readonly error: string };
 
 export interface ReportData {
@@ -81,7 +81,7 @@ export interface ReportData {
 }
 
 /** Runs a query on the trace of the run that the report is about. */
-export type RunQueryFunction = <Q extends QueryName>(
+export type QueryRunTrace = <Q extends QueryName>(
   query: Q,
   params: QueryParams<Q>,
 ) => Promise<QueryResult<Q>>;
@@ -92,7 +92,7 @@ export interface TimelineImageRange extends Pick<BookmarkRow, 'atNs' | 'fromNs' 
 }
 
 export interface ReportContext {
-  readonly ask: RunQueryFunction;
+  readonly ask: QueryRunTrace;
   /** Renders an image of the Timeline around a given time. */
   paint(moment: TimelineImageRange, info: TraceInfo): Promise<ReportImage | null>;
   /** Checks the whole trace. */
@@ -154,8 +154,12 @@ export async function gatherReportData(
         ? []
         : await gatherReportFindings({ ask, paint }, info, checked.check ?? null, recorded),
     buckets: sections.has('latency')
-      ? (await ask('operationBuckets', alignBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN))))
-          .buckets
+      ? (
+          await ask(
+            'operationBuckets',
+            computeAlignedTimeBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN)),
+          )
+        ).buckets
       : [],
   };
   onProgress?.(parts, parts);

@@ -2,13 +2,13 @@
  * Prepares the findings (rule violations) of a run for a report, with enough detail to understand them
  * without opening the trace.
  */
-import type { Evidence, FindingRow, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
+import type { EvidenceEvent, FindingRow, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
 import { mergeFindings } from '../checks/check-rows.ts';
-import type { ListedFinding } from '../checks/check-rows.ts';
+import type { FindingListItem } from '../checks/check-rows.ts';
 import type { ReportImage, ReportContext } from './report-data.ts';
 
-export interface ReportFinding extends ListedFinding {
-  readonly evidence: readonly Evidence[];
+export interface ReportFinding extends FindingListItem {
+  readonly evidence: readonly EvidenceEvent[];
   /** An image of the Timeline around the evidence. */
   readonly picture: ReportImage | null;
 }
@@ -22,7 +22,7 @@ const AROUND_NS_MIN = 25_000_000;
 export async function gatherReportFindings(
   { ask, paint }: Pick<ReportContext, 'ask' | 'paint'>,
   info: TraceInfo,
-  check: TraceCheck | null,
+  check: TraceCheckResult | null,
   recorded: readonly FindingRow[],
 ): Promise<ReportFinding[]> {
   const pictured = new Set<string>();
@@ -44,8 +44,11 @@ export async function gatherReportFindings(
  * Loads the descriptions of a finding's events, for findings that have only event ids. Events that are no
  * longer in the trace are skipped.
  */
-async function eventsOf({ ask }: Pick<ReportContext, 'ask'>, { events }: FindingRow): Promise<Evidence[]> {
-  const evidence: Evidence[] = [];
+async function eventsOf(
+  { ask }: Pick<ReportContext, 'ask'>,
+  { events }: FindingRow,
+): Promise<EvidenceEvent[]> {
+  const evidence: EvidenceEvent[] = [];
   for (const id of events.slice(-EVIDENCE_MAX)) {
     const detail = await ask('event', { id });
     if (detail !== null) evidence.push({ id, atNs: detail.event.atNs, text: detail.text });
@@ -54,7 +57,7 @@ async function eventsOf({ ask }: Pick<ReportContext, 'ask'>, { events }: Finding
 }
 
 /** Returns the time range that covers a violation and the events involved in it, with a margin. */
-function around(atNs: number, evidence: readonly Evidence[]): { fromNs: number; toNs: number } {
+function around(atNs: number, evidence: readonly EvidenceEvent[]): { fromNs: number; toNs: number } {
   const momentsNs = [atNs, ...evidence.map((one) => one.atNs)];
   const [firstNs, lastNs] = [Math.min(...momentsNs), Math.max(...momentsNs)];
   const moreNs = Math.max(AROUND_NS_MIN, (lastNs - firstNs) / 4);

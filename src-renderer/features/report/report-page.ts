@@ -3,18 +3,18 @@
  */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import {
-  measureCertainty,
-  coverageNotes,
+  getMeasureCertainty,
+  describeMissingCoverage,
   formatTimestamp,
   isClientHistory,
   formatMeasure,
-  protocolName,
-  qualifyValue,
+  getProtocolName,
+  formatWithCertainty,
   getVocabulary,
 } from '../../../src-main/api/index.ts';
 import type { DesignTokens } from '../../drawing/tokens.ts';
 import { bytes, formatCount, pluralize } from '../../wording/format.ts';
-import { ruleName } from '../../wording/verdicts.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
 import { html, Markup } from './markup.ts';
 import { renderChecksSection } from './report-checks.ts';
 import type { ReportOptions, ReportData, ReportSection } from './report-data.ts';
@@ -26,7 +26,7 @@ import {
   renderLatencySection,
   renderSettingsSection,
 } from './report-sections.ts';
-import { reportStyle } from './report-style.ts';
+import { buildReportCss } from './report-style.ts';
 
 export function renderReportPage(data: ReportData, choice: ReportOptions, tokens: DesignTokens): string {
   const { info } = data;
@@ -46,7 +46,7 @@ export function renderReportPage(data: ReportData, choice: ReportOptions, tokens
         <meta name="generator" content="Quorum Lab" />
         <title>${info.title} – report</title>
         <style>
-          ${new Markup(reportStyle(tokens))}
+          ${new Markup(buildReportCss(tokens))}
         </style>
       </head>
       <body>
@@ -77,7 +77,7 @@ export function renderReportPage(data: ReportData, choice: ReportOptions, tokens
 
 function lead({ coverage, nodes, protocol, profile }: TraceInfo): string {
   if (isClientHistory(coverage)) return 'Report on a client history.';
-  return `Report on a recorded run: ${pluralize(nodes.length, 'node')}, ${protocolName(protocol)}, profile ${profile}.`;
+  return `Report on a recorded run: ${pluralize(nodes.length, 'node')}, ${getProtocolName(protocol)}, profile ${profile}.`;
 }
 
 function warnings({ info, findings: listed }: ReportData): Markup[] {
@@ -100,7 +100,7 @@ function warnings({ info, findings: listed }: ReportData): Markup[] {
 }
 
 function rulesBroken(findings: ReportData['findings']): string {
-  const names = [...new Set(findings.map(({ rule }) => ruleName(rule)))];
+  const names = [...new Set(findings.map(({ rule }) => getRuleName(rule)))];
   return names.length === 0 ? '' : `: ${names.join(', ')}`;
 }
 
@@ -108,11 +108,11 @@ function facts({ info, figures: run, elections: held }: ReportData): Markup {
   const { machine, versions, coverage } = info;
   const words = getVocabulary(info.protocol);
   const hasSetup = coverage.setup !== 'none';
-  const notes = coverageNotes(coverage);
+  const notes = describeMissingCoverage(coverage);
   const rows: [string, string, wide?: boolean][] = [
     ['started', coverage.times === 'none' ? 'unknown' : utc(info.startedAt)],
     ['duration', formatMeasure('duration', coverage, info.durationNs, (ns) => formatTimestamp(ns))],
-    ['nodes', qualifyValue(info.nodes.join(', '), measureCertainty('nodes', coverage))],
+    ['nodes', formatWithCertainty(info.nodes.join(', '), getMeasureCertainty('nodes', coverage))],
     ['seed', hasSetup ? String(info.seed) : 'unknown'],
     ...(words.isLed
       ? [['elections', formatMeasure('elections', coverage, held.length, formatCount)] as [string, string]]

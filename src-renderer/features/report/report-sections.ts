@@ -1,12 +1,12 @@
 /** The sections of a report that follow the bookmarks: the tables, the latency chart and the settings. */
 import {
-  ASPECT_NAMES,
-  measureCertainty,
+  COVERAGE_ASPECT_NAMES,
+  getMeasureCertainty,
   formatMilliseconds,
   formatTimestamp,
-  leaderlessMs,
+  getLeaderlessTimeMs,
   formatMeasure,
-  qualifyValue,
+  formatWithCertainty,
   getVocabulary,
 } from '../../../src-main/api/index.ts';
 import type {
@@ -19,13 +19,13 @@ import type {
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { formatElectionTerm, formatFirstCommit, formatVoters } from '../../wording/election-times.ts';
-import { faultTitle, faultParameterLines } from '../../wording/faults.ts';
+import { formatFaultTitle, formatFaultParameterLines } from '../../wording/faults.ts';
 import { bytes, formatCount, pluralize } from '../../wording/format.ts';
 import { renderLatencyChart } from './latency-chart.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportOptions, ReportData } from './report-data.ts';
-import { headingCells, renderRunLink, numberCells, renderTableSection } from './report-table.ts';
+import { renderHeadingCells, renderRunLink, renderNumberCells, renderTableSection } from './report-table.ts';
 
 export function renderElectionsSection(data: ReportData): Markup {
   const { elections: rows, info } = data;
@@ -54,9 +54,9 @@ export function renderElectionsSection(data: ReportData): Markup {
       (row) =>
         html`<tr>
           <th scope="row">${row.leader}</th>
-          ${numberCells(formatElectionTerm(row, words))}
+          ${renderNumberCells(formatElectionTerm(row, words))}
           <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
-          ${numberCells(formatTimestamp(row.electedNs), ...electionTimes(row, words, coverage))}
+          ${renderNumberCells(formatTimestamp(row.electedNs), ...electionTimes(row, words, coverage))}
           <td>${formatVoters(row, coverage)}</td>
           <td>${renderRunLink(info, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,
@@ -69,14 +69,17 @@ function electionTimes(row: ElectionRow, words: ProtocolVocabulary, coverage: Co
     msText('detection', coverage, row.detectionMs),
     msText('campaign', coverage, row.campaignMs),
     formatFirstCommit(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
-    msText('leaderless', coverage, leaderlessMs(row)),
+    msText('leaderless', coverage, getLeaderlessTimeMs(row)),
     msText('downtime', coverage, row.downtimeMs),
     formatMeasure('splitVotes', coverage, row.splitVotes, formatCount),
   ];
 }
 
 function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): string {
-  return qualifyValue(ms === null ? '–' : formatMilliseconds(ms), measureCertainty(measure, coverage, ms));
+  return formatWithCertainty(
+    ms === null ? '–' : formatMilliseconds(ms),
+    getMeasureCertainty(measure, coverage, ms),
+  );
 }
 
 /**
@@ -85,7 +88,7 @@ function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): str
  */
 function emptyText(aspect: CoverageAspect, coverage: Coverage, absent: string): string {
   if (coverage[aspect] === 'full') return absent;
-  const name = ASPECT_NAMES[aspect];
+  const name = COVERAGE_ASPECT_NAMES[aspect];
   return coverage[aspect] === 'none'
     ? `Unknown: the trace does not record ${name}.`
     : `Unknown: none were recorded, but the trace records ${name} only partially.`;
@@ -102,7 +105,7 @@ function ballots({ totals }: ReportData): Markup {
       ({ node, chosen, outbid }) =>
         html`<tr>
           <th scope="row">${node}</th>
-          ${numberCells(formatCount(chosen), formatCount(outbid))}
+          ${renderNumberCells(formatCount(chosen), formatCount(outbid))}
         </tr>`,
     ),
   });
@@ -132,7 +135,7 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
       </caption>
       <thead>
         <tr>
-          ${headingCells('outcome', '#operations', '#p50', '#p99')}
+          ${renderHeadingCells('outcome', '#operations', '#p50', '#p99')}
         </tr>
       </thead>
       <tbody>
@@ -140,7 +143,7 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
           (row) =>
             html`<tr>
               <th scope="row">${names[row.outcome]}</th>
-              ${numberCells(formatMeasure('operations', coverage, row.count, formatCount), msText('latency', coverage, row.p50Ms), msText('latency', coverage, row.p99Ms))}
+              ${renderNumberCells(formatMeasure('operations', coverage, row.count, formatCount), msText('latency', coverage, row.p50Ms), msText('latency', coverage, row.p99Ms))}
             </tr>`,
         )}
       </tbody>
@@ -159,7 +162,7 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
       </caption>
       <thead>
         <tr>
-          ${headingCells('type', '#sent', '#delivered', '#not delivered', '#bytes')}
+          ${renderHeadingCells('type', '#sent', '#delivered', '#not delivered', '#bytes')}
         </tr>
       </thead>
       <tbody>
@@ -167,7 +170,7 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
           (row) =>
             html`<tr>
               <th scope="row">${row.type}</th>
-              ${numberCells(messages(row.sent), messages(row.delivered), formatMeasure('undelivered', coverage, row.sent - row.delivered, formatCount), formatMeasure('messageBytes', coverage, row.bytes, bytes))}
+              ${renderNumberCells(messages(row.sent), messages(row.delivered), formatMeasure('undelivered', coverage, row.sent - row.delivered, formatCount), formatMeasure('messageBytes', coverage, row.bytes, bytes))}
             </tr>`,
         )}
       </tbody>
@@ -214,9 +217,9 @@ export function renderFaultsSection({ faults: rows, exits, info }: ReportData): 
     rows: rows.map(
       (row) =>
         html`<tr>
-          <th scope="row">${faultTitle(row)}</th>
-          ${numberCells(formatTimestamp(row.fromNs), row.toNs === null ? 'the end' : formatTimestamp(row.toNs))}
-          <td>${faultParameterLines(row.parameters).join(', ') || '–'}</td>
+          <th scope="row">${formatFaultTitle(row)}</th>
+          ${renderNumberCells(formatTimestamp(row.fromNs), row.toNs === null ? 'the end' : formatTimestamp(row.toNs))}
+          <td>${formatFaultParameterLines(row.parameters).join(', ') || '–'}</td>
           <td>${renderRunLink(info, row.fromNs, `fault:${row.id}`)}</td>
         </tr>`,
     ),
@@ -236,7 +239,7 @@ function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
       ({ id, text, event }) =>
         html`<tr>
           <th scope="row">${text}</th>
-          ${numberCells(formatTimestamp(event.atNs))}
+          ${renderNumberCells(formatTimestamp(event.atNs))}
           <td>${renderRunLink(info, event.atNs, `event:${id}`)}</td>
         </tr>`,
     ),

@@ -1,9 +1,9 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import type { WindowReport } from '../../../src-main/api/index.ts';
+import type { GeneratedReport } from '../../../src-main/api/index.ts';
 import { queryTrace } from '../../../src-main/api/index.ts';
 import { toFileStem } from '../../bridge/download.ts';
-import { makePalette } from '../../drawing/palette.ts';
+import { createPalette } from '../../drawing/palette.ts';
 import { readThemeTokens } from '../../drawing/tokens.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -11,7 +11,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { renderTimelineImage } from './timeline-image.ts';
-import type { RunQueryFunction, ReportSection } from './report-data.ts';
+import type { QueryRunTrace, ReportSection } from './report-data.ts';
 import { gatherReportData, REPORT_SECTIONS } from './report-data.ts';
 import { renderReportPage } from './report-page.ts';
 
@@ -24,7 +24,7 @@ export const useReportStore = defineStore('report', () => {
   const open = ref(false);
   const sections = ref<ReportSection[]>(REPORT_SECTIONS.map(({ name }) => name));
   const redacted = ref(false);
-  const format = ref<WindowReport['format']>('html');
+  const format = ref<GeneratedReport['format']>('html');
   /** The fraction that is done (0 to 1), or null if no report is being generated. */
   const progress = ref<number | null>(null);
   const error = ref<string | null>(null);
@@ -39,9 +39,9 @@ export const useReportStore = defineStore('report', () => {
     error.value = null;
     progress.value = 0;
     try {
-      const ask: RunQueryFunction = (query, params) => queryTrace(bridge, runId, query, params);
+      const ask: QueryRunTrace = (query, params) => queryTrace(bridge, runId, query, params);
       const tokens = readThemeTokens('light');
-      const palette = makePalette(tokens, run.words, run.coverage);
+      const palette = createPalette(tokens, run.words, run.coverage);
       const choice = { sections: new Set(sections.value), redacted: redacted.value };
       const data = await gatherReportData(
         {

@@ -2,7 +2,7 @@
 import type { DesignTokens } from '../../drawing/tokens.ts';
 
 /** Returns the report's CSS, using the given colours (those of the light theme). */
-export function reportStyle({ colour, term }: DesignTokens): string {
+export function buildReportCss({ colour, term }: DesignTokens): string {
   const colours = Object.entries(colour).map(([name, value]) => `--${name}:${value}`);
   const terms = [1, 2, 3, 4, 5, 6].map((number) => `--term-${number}:${term(number)}`);
   return `:root{color-scheme:light;${[...colours, ...terms].join(';')}}${RULES}`;

@@ -34,7 +34,7 @@ export function renderTableSection(part: TableSection): Markup {
             }
             <thead>
               <tr>
-                ${headingCells(...part.headings)}
+                ${renderHeadingCells(...part.headings)}
               </tr>
             </thead>
             <tbody>
@@ -49,7 +49,7 @@ export function renderTableSection(part: TableSection): Markup {
 }
 
 /** Renders column headings. A leading `#` marks a numeric column, and an empty name gives an empty cell. */
-export function headingCells(...names: string[]): Markup[] {
+export function renderHeadingCells(...names: string[]): Markup[] {
   return names.map((name) => {
     if (name === '') return html`<td></td>`;
     return name.startsWith('#')
@@ -58,7 +58,7 @@ export function headingCells(...names: string[]): Markup[] {
   });
 }
 
-export function numberCells(...values: (string | number)[]): Markup[] {
+export function renderNumberCells(...values: (string | number)[]): Markup[] {
   return values.map(
     (value) => html`<td class="number">${typeof value === 'number' ? formatCount(value) : value}</td>`,
   );

@@ -6,15 +6,15 @@ import type { TraceInfo } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../drawing/palette.ts';
 import { RUN_TIME_SCALE, formatTimeAtZoom } from '../../drawing/ruler.ts';
-import { stackSpans } from '../../drawing/spans.ts';
+import { assignSpansToRows } from '../../drawing/spans.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
-import { clampViewport, viewportSpan } from '../../drawing/viewport.ts';
+import { clampViewport, getViewportDurationNs } from '../../drawing/viewport.ts';
 import { drawGutter, buildGutterLabels } from '../timeline/picture/draw-gutter.ts';
 import { drawCursor } from '../timeline/picture/draw-overlay.ts';
-import { GUTTER_PX, layoutTimeline } from '../timeline/picture/layout.ts';
+import { ROW_LABEL_WIDTH_PX, layoutTimeline } from '../timeline/picture/layout.ts';
 import { loadRunWideData, loadTimelineData } from '../timeline/picture/load-timeline.ts';
-import { paintTimeline, layOutPicture } from '../timeline/picture/paint.ts';
-import type { RunQueryFunction, ReportImage, TimelineImageRange } from './report-data.ts';
+import { paintTimeline, layoutTimelineDrawing } from '../timeline/picture/paint.ts';
+import type { QueryRunTrace, ReportImage, TimelineImageRange } from './report-data.ts';
 
 const WIDTH_PX = 896;
 const SCALE = 2;
@@ -27,7 +27,7 @@ const AROUND_NS = 1e9;
 const CLOSE_NS_MAX = 4e9;
 
 export async function renderTimelineImage(
-  ask: RunQueryFunction,
+  ask: QueryRunTrace,
   palette: Palette,
   moment: TimelineImageRange,
   info: TraceInfo,
@@ -38,7 +38,7 @@ export async function renderTimelineImage(
   const facts = await loadRunWideData(ask);
   const wish = {
     view,
-    plotPx: WIDTH_PX - GUTTER_PX,
+    plotPx: WIDTH_PX - ROW_LABEL_WIDTH_PX,
     nodes,
     edgeNs,
     heartbeats: false,
@@ -46,7 +46,7 @@ export async function renderTimelineImage(
   };
   const data = await loadTimelineData(ask, facts, wish);
   const state = await ask('stateAt', { atNs });
-  const faults = stackSpans(
+  const faults = assignSpansToRows(
     data.faults,
     ({ fromNs }) => fromNs,
     ({ toNs }) => toNs ?? Infinity,
@@ -66,7 +66,7 @@ export async function renderTimelineImage(
   context.scale(SCALE, SCALE);
   context.fillStyle = palette.s0;
   context.fillRect(0, 0, layout.widthPx, layout.heightPx);
-  const picture = layOutPicture({
+  const picture = layoutTimelineDrawing({
     layout,
     view,
     data,
@@ -83,7 +83,7 @@ export async function renderTimelineImage(
   drawGutter(context, layout, names, palette);
   paintTimeline(context, picture, palette);
   context.translate(layout.gutterPx, 0);
-  const text = formatTimeAtZoom(RUN_TIME_SCALE, atNs, viewportSpan(view) / layout.plotPx);
+  const text = formatTimeAtZoom(RUN_TIME_SCALE, atNs, getViewportDurationNs(view) / layout.plotPx);
   drawCursor(context, layout, picture.axis, { atNs, text, ticks: picture.ticks }, palette);
   return {
     dataUrl: canvas.toDataURL('image/png'),

@@ -8,7 +8,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import CommandHistory from './CommandHistory.vue';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 
 /**
  * Lists the commands that were applied to the run, and shows them as a scenario that can be saved or run
@@ -16,7 +16,7 @@ import { useLibraryStore } from './library-store.ts';
  */
 const view = useViewStore();
 const run = useRunStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const bridge = useBridge();
 const announcer = useAnnouncer();
 const scenario = shallowRef<{ text: string; name: string } | null>(null);

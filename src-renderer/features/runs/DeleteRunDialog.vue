@@ -11,10 +11,10 @@ import {
 } from 'reka-ui';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 
 const summary = defineModel<RunSummary | null>({ required: true });
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const connection = useConnectionStore();
 
 function remove(): void {

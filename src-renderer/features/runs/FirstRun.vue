@@ -2,13 +2,13 @@
 import { onMounted, useTemplateRef } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
 import CrashPicture from './CrashPicture.vue';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 import OpenTrace from './OpenTrace.vue';
 
 /**
  * The welcome screen that replaces the empty run list. It introduces Quorum Lab and offers the first steps.
  */
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const buttons = useTemplateRef('buttons');
 
 // Focus the first button so that Enter opens the sample, unless something else already has the focus.

@@ -1,15 +1,20 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import { isLeaderlessProtocol, PROTOCOL_IDS, PROTOCOL_INFO } from '../../../src-main/api/index.ts';
-import type { NewRun, ProtocolId } from '../../../src-main/api/index.ts';
+import type { NewRunRequest, ProtocolId } from '../../../src-main/api/index.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import TimerFields from '../timers/TimerFields.vue';
-import { changedTimers, readTimerValues, validateTimers, type TimerValues } from '../timers/timers.ts';
-import { useLibraryStore } from './library-store.ts';
+import {
+  getChangedTimerOptions,
+  readTimerValues,
+  validateTimers,
+  type TimerValues,
+} from '../timers/timers.ts';
+import { useRunLibraryStore } from './library-store.ts';
 
 const runs = useRunsStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const connection = useConnectionStore();
 
 const nodes = ref(5);
@@ -56,9 +61,9 @@ watch(
 
 function start(): void {
   if (problem.value) return;
-  const form: NewRun = {
+  const form: NewRunRequest = {
     ...{ nodes: nodes.value, protocol: protocol.value, profile: profile.value },
-    ...changedTimers(readTimerValues(chosen.value ?? {}), timers.value),
+    ...getChangedTimerOptions(readTimerValues(chosen.value ?? {}), timers.value),
   };
   if (title.value.trim()) form.title = title.value.trim();
   if (clients.value > 0) form.clients = clients.value;

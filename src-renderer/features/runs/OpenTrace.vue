@@ -4,14 +4,14 @@ import { computed, useTemplateRef } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 
 /**
  * The button that opens a trace. It uses the native file dialog in the desktop app, and a file input in a
  * browser.
  */
 const connection = useConnectionStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const runs = useRunsStore();
 /** The progress of copying the file that is being opened. */
 const copying = computed(() => {

@@ -8,7 +8,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import type { RunSummary } from '../../../src-main/api/index.ts';
-import { useExchangeStore } from '../exchange/exchange-store.ts';
+import { useImportExportStore } from '../exchange/exchange-store.ts';
 import { useRerunStore } from './rerun-store.ts';
 
 /** The menu of actions for a run. Its slots add more items. */
@@ -25,7 +25,7 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ rename: [] }>();
 const again = useRerunStore();
-const exchange = useExchangeStore();
+const exchange = useImportExportStore();
 
 function keepFocus(event: Event): void {
   if (props.renaming) event.preventDefault();

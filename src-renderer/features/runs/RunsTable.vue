@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, nextTick, ref } from 'vue';
-import { formatDuration, isLeaderlessProtocol, protocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, isLeaderlessProtocol, getProtocolName } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useEffectiveWindowWidth } from '../../components/window-width.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
@@ -13,7 +13,7 @@ import { useCompareStore } from '../compare/compare-store.ts';
 import RunOutcome from '../ending/RunOutcome.vue';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import DeleteRunDialog from './DeleteRunDialog.vue';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 import { numberDuplicateTitles } from './duplicate-titles.ts';
 import RunMenu from './RunMenu.vue';
 
@@ -21,14 +21,14 @@ import RunMenu from './RunMenu.vue';
 const props = defineProps<{ wanted: string }>();
 const runs = useRunsStore();
 const run = useRunStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const compare = useCompareStore();
 const displayed = useDisplayedStateStore();
 const found = computed(() => {
   const words = props.wanted.toLowerCase().split(/\s+/);
   return runs.runs.filter((summary) => {
     const { title, protocol, profile, status } = summary;
-    const text = `${title} ${protocolName(protocol)} ${profile} ${STATUS[status].text}`.toLowerCase();
+    const text = `${title} ${getProtocolName(protocol)} ${profile} ${STATUS[status].text}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
 });
@@ -188,7 +188,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
             </td>
           </template>
           <template v-else>
-            <td class="whitespace-nowrap">{{ protocolName(summary.protocol) }}</td>
+            <td class="whitespace-nowrap">{{ getProtocolName(summary.protocol) }}</td>
             <td :class="STATUS[summary.status].tone" :title="summary.error ?? undefined">
               {{ STATUS[summary.status].text }}
               <span

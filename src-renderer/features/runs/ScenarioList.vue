@@ -3,7 +3,7 @@ import { computed, ref, useTemplateRef } from 'vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize } from '../../wording/format.ts';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 
 const ORDER = [
   'Elections',
@@ -22,7 +22,7 @@ const ORDER = [
  * the expected outcome.
  */
 const runs = useRunsStore();
-const library = useLibraryStore();
+const library = useRunLibraryStore();
 const connection = useConnectionStore();
 const groups = computed(() => {
   const found = new Map<string, typeof runs.scenarios>();

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import { readDeclaredFormat, queryTrace, WORKSHOP_CHARS_MAX } from '../../../src-main/api/index.ts';
-import type { NewRun, RunId, StartedRun, WindowFile } from '../../../src-main/api/index.ts';
+import { readDeclaredFormat, queryTrace, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
+import type { NewRunRequest, RunId, StartedRun, BrowserFile } from '../../../src-main/api/index.ts';
 import type { RunLocation } from '../../../src-main/api/links.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -20,10 +20,10 @@ import { useNoticesStore } from './notices-store.ts';
 const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
 
 /** The operation in progress, so that its button can show a busy state. */
-export type LibraryTask = 'start' | 'scenario' | 'open' | 'file' | 'sample' | 'delete' | 'rename';
+export type RunLibraryAction = 'start' | 'scenario' | 'open' | 'file' | 'sample' | 'delete' | 'rename';
 
 /** Actions that start, open, rename and delete runs, and the error from the last one that failed. */
-export const useLibraryStore = defineStore('library', () => {
+export const useRunLibraryStore = defineStore('library', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
   const run = useRunStore();
@@ -34,15 +34,15 @@ export const useLibraryStore = defineStore('library', () => {
   const place = useLocationStore();
   const settings = useSettingsStore();
   const notices = useNoticesStore();
-  const busy = ref<LibraryTask | null>(null);
-  const error = ref<{ task: LibraryTask; text: string } | null>(null);
+  const busy = ref<RunLibraryAction | null>(null);
+  const error = ref<{ task: RunLibraryAction; text: string } | null>(null);
   /**
    * How many times the user had switched views when the last action started. If the count has changed by the
    * time the action finishes, the view that the user chose is kept.
    */
   let choices = 0;
 
-  async function attempt<T>(task: LibraryTask, work: () => Promise<T>): Promise<T | undefined> {
+  async function attempt<T>(task: RunLibraryAction, work: () => Promise<T>): Promise<T | undefined> {
     if (busy.value) return undefined;
     busy.value = task;
     error.value = null;
@@ -72,7 +72,7 @@ export const useLibraryStore = defineStore('library', () => {
     await place.go({ runId, view: 'cluster' }, choices);
   }
 
-  async function start(form: NewRun): Promise<void> {
+  async function start(form: NewRunRequest): Promise<void> {
     await openStarted(
       await attempt('start', () => bridge.call('startRun', { ...form, ...settings.recording })),
     );
@@ -107,7 +107,7 @@ export const useLibraryStore = defineStore('library', () => {
    * Opens dropped or selected files. Files that may be server logs are imported together as one run, and the
    * others are opened one by one.
    */
-  async function openFiles(files: readonly WindowFile[]): Promise<void> {
+  async function openFiles(files: readonly BrowserFile[]): Promise<void> {
     const [log, ...logs] = files.filter(({ name }) => !NO_LOG.test(name));
     const areTogether = log !== undefined && logs.length > 0;
     for (const file of files) if (!areTogether || NO_LOG.test(file.name)) await openFile(file);
@@ -118,12 +118,12 @@ export const useLibraryStore = defineStore('library', () => {
    * Opens a file according to its content: a trace, a file to import, a scenario, an experiment, an exercise
    * pack or exercise results.
    */
-  async function openFile(file: WindowFile, stopAtFinding = false): Promise<void> {
+  async function openFile(file: BrowserFile, stopAtFinding = false): Promise<void> {
     const isYaml = /\.ya?ml$/i.test(file.name);
     if (isYaml || /\.json$/i.test(file.name)) {
       // Do not read an oversized file here. The backend reports the error for it.
       const read =
-        file.size > WORKSHOP_CHARS_MAX ? '' : await readTextFile(file).catch((cause: Error) => cause);
+        file.size > MAX_EXERCISE_FILE_CHARS ? '' : await readTextFile(file).catch((cause: Error) => cause);
       if (read instanceof Error) {
         // Errors are displayed on Home.
         view.show('home');

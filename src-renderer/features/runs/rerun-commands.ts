@@ -4,7 +4,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRerunStore } from './rerun-store.ts';
 
 /** Returns the command that repeats the open run with different settings. */
-export function rerunCommands(): CommandDefinition[] {
+export function createRerunCommands(): CommandDefinition[] {
   const run = useRunStore();
   const again = useRerunStore();
   const connection = useConnectionStore();

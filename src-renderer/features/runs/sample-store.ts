@@ -4,14 +4,14 @@ import type { RunId } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
-import { useLibraryStore } from './library-store.ts';
+import { useRunLibraryStore } from './library-store.ts';
 
 /**
  * The bundled sample recording of a leader crash. While it is open, its bookmarks serve as captions, and the
  * UI shows the latest one before the playback cursor.
  */
 export const useSampleStore = defineStore('sample', () => {
-  const library = useLibraryStore();
+  const library = useRunLibraryStore();
   const run = useRunStore();
   const cursor = useCursorStore();
   const bookmarks = useBookmarksStore();

@@ -5,7 +5,12 @@
 import type { ComputedRef } from 'vue';
 import { computed } from 'vue';
 import { rankMatches } from '../../commands/match.ts';
-import { COMMAND_GROUPS, commandState, listedCommands, runCommand } from '../../commands/registry.ts';
+import {
+  COMMAND_GROUPS,
+  getCommandAvailability,
+  registeredCommands,
+  runCommand,
+} from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -14,11 +19,11 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatDateTime } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { useFindingOnTimeline } from '../checks/finding-on-timeline.ts';
+import { useShowFindingOnTimeline } from '../checks/finding-on-timeline.ts';
 import { useHelpStore } from '../help/help-store.ts';
-import { useLibraryStore } from '../runs/library-store.ts';
+import { useRunLibraryStore } from '../runs/library-store.ts';
 
-export interface PaletteItem {
+export interface CommandPaletteItem {
   readonly id: string;
   readonly title: string;
   readonly kind: string;
@@ -35,7 +40,7 @@ const HELP_MAX = 8;
 const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Maximum trace size'];
 
 /** Returns the items that match the query, best match first. Unavailable items come last. */
-export function usePaletteItems(typed: () => string): ComputedRef<PaletteItem[]> {
+export function useCommandPaletteItems(typed: () => string): ComputedRef<CommandPaletteItem[]> {
   const help = useHelpStore();
   const view = useViewStore();
   const named = useNamedItems();
@@ -47,7 +52,7 @@ export function usePaletteItems(typed: () => string): ComputedRef<PaletteItem[]>
     const fitting = rankMatches(wanted, items, ({ title, kind }) => `${title} ${kind}`);
     const pages = help
       .find(wanted, HELP_MAX)
-      .map(({ id, title, pageTitle, page, section, around }): PaletteItem => ({
+      .map(({ id, title, pageTitle, page, section, around }): CommandPaletteItem => ({
         id: `help:${id}`,
         title: section === undefined ? pageTitle : `${title}, in ${pageTitle}`,
         kind: 'Help',
@@ -60,38 +65,38 @@ export function usePaletteItems(typed: () => string): ComputedRef<PaletteItem[]>
   });
 }
 
-function currentCommandItems(): PaletteItem[] {
-  return [...listedCommands.value]
+function currentCommandItems(): CommandPaletteItem[] {
+  return [...registeredCommands.value]
     .sort((a, b) => COMMAND_GROUPS.indexOf(a.group) - COMMAND_GROUPS.indexOf(b.group))
     .filter(({ id }) => id !== 'window.palette')
-    .flatMap(({ id, title, group, keys }): PaletteItem[] => {
-      const state = commandState(id);
+    .flatMap(({ id, title, group, keys }): CommandPaletteItem[] => {
+      const state = getCommandAvailability(id);
       if (state === false) return [];
       const command = { id: `command:${id}`, title, kind: group, keys, choose: () => runCommand(id) };
       return [state === true ? command : { ...command, notNow: state }];
     });
 }
 
-function useNamedItems(): ComputedRef<PaletteItem[]> {
+function useNamedItems(): ComputedRef<CommandPaletteItem[]> {
   const runs = useRunsStore();
   const run = useRunStore();
-  const library = useLibraryStore();
+  const library = useRunLibraryStore();
   const connection = useConnectionStore();
   const cluster = useClusterState();
   const selection = useSelectionStore();
   const checks = useChecksStore();
   const view = useViewStore();
-  const showFinding = useFindingOnTimeline();
+  const showFinding = useShowFindingOnTimeline();
   const openRuns = computed(() =>
     runs.runs
       .filter(({ status, runId }) => status !== 'refused' && runId !== run.runId)
-      .map(({ runId, title, startedAt }): PaletteItem => {
+      .map(({ runId, title, startedAt }): CommandPaletteItem => {
         const more = `started ${formatDateTime(startedAt)}`;
         return { id: `run:${runId}`, title, kind: 'Run', more, choose: () => library.open(runId) };
       }),
   );
   const scenarios = computed(() =>
-    runs.scenarios.map(({ name, title, description }): PaletteItem => {
+    runs.scenarios.map(({ name, title, description }): CommandPaletteItem => {
       const scenario = {
         id: `scenario:${name}`,
         title: `Run “${title}”`,
@@ -105,7 +110,7 @@ function useNamedItems(): ComputedRef<PaletteItem[]> {
     }),
   );
   const nodes = computed(() =>
-    cluster.nodes.map(({ id }): PaletteItem => ({
+    cluster.nodes.map(({ id }): CommandPaletteItem => ({
       id: `node:${id}`,
       title: id,
       kind: 'Node',
@@ -116,14 +121,14 @@ function useNamedItems(): ComputedRef<PaletteItem[]> {
     })),
   );
   const findings = computed(() =>
-    checks.findings.map((finding, at): PaletteItem => ({
+    checks.findings.map((finding, at): CommandPaletteItem => ({
       id: `finding:${at}`,
       title: finding.text,
       kind: 'Finding',
       choose: () => showFinding(finding),
     })),
   );
-  const settings = SETTINGS.map((title): PaletteItem => ({
+  const settings = SETTINGS.map((title): CommandPaletteItem => ({
     id: `setting:${title}`,
     title,
     kind: 'Settings',

@@ -2,7 +2,7 @@
 import { X } from '@lucide/vue';
 import { computed, nextTick, onUnmounted, ref, useId, useTemplateRef } from 'vue';
 import { defineCommands } from '../../commands/registry.ts';
-import { completionsAt } from '../../stores/filter-line.ts';
+import { getFilterCompletions } from '../../stores/filter-line.ts';
 import type { FilterCompletion } from '../../stores/filter-line.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
@@ -22,7 +22,9 @@ const at = ref(-1);
 const listId = useId();
 const errorId = useId();
 
-const offered = computed(() => (open.value ? completionsAt(store.line, caret.value, store.known) : []));
+const offered = computed(() =>
+  open.value ? getFilterCompletions(store.line, caret.value, store.known) : [],
+);
 
 /** The filter error. It is hidden while completions are offered, because the word may be unfinished. */
 const visibleError = computed(() => (offered.value.length === 0 ? store.error : null));

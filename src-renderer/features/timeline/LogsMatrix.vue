@@ -2,22 +2,22 @@
 import { computed, onUnmounted, ref } from 'vue';
 import { hasBallots } from '../../../src-main/api/index.ts';
 import { defineCommands } from '../../commands/registry.ts';
-import { useSurfaceSize } from '../../components/surface.ts';
-import { makePalette } from '../../drawing/palette.ts';
+import { useCanvasSize } from '../../components/surface.ts';
+import { createPalette } from '../../drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { formatCount as grouped } from '../../wording/format.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import { useLogsAtCursor } from './logs-at-cursor.ts';
 import LogsPager from './LogsPager.vue';
-import { findAdjacentCell, followableTerm, buildMatrixRows } from './matrix-rows.ts';
-import type { MatrixCell } from './matrix-rows.ts';
-import { GUTTER_PX } from './picture/layout.ts';
+import { findAdjacentCell, getCellEntryTerm, buildLogMatrixRows } from './matrix-rows.ts';
+import type { LogMatrixCell } from './matrix-rows.ts';
+import { ROW_LABEL_WIDTH_PX } from './picture/layout.ts';
 import { watchSelectedEntry } from './selected-entry.ts';
-import { chosenValue } from './describe-slots.ts';
+import { getChosenValue } from './describe-slots.ts';
 import SlotLegend from './SlotLegend.vue';
 import SlotsTable from './SlotsTable.vue';
 
@@ -30,9 +30,9 @@ const run = useRunStore();
 const cursor = useCursorStore();
 const clusterState = useClusterState();
 const appearance = useAppearanceStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const timeline = useTimelineStore();
-const palette = computed(() => makePalette(appearance.tokens, run.words));
+const palette = computed(() => createPalette(appearance.tokens, run.words));
 
 /** The minimum cell width, including the gap next to it. */
 const CELL_PX = 36;
@@ -43,29 +43,29 @@ const cellPx = computed(() => {
   return Math.max(CELL_PX, Math.ceil(digits * DIGIT_PX) + 6);
 });
 const frame = ref<HTMLElement | null>(null);
-const size = useSurfaceSize(frame);
+const size = useCanvasSize(frame);
 const count = computed(() =>
-  Math.min(Math.max(Math.floor((size.value.widthPx - GUTTER_PX - 12) / cellPx.value), 1), 200),
+  Math.min(Math.max(Math.floor((size.value.widthPx - ROW_LABEL_WIDTH_PX - 12) / cellPx.value), 1), 200),
 );
 const { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds } = useLogsAtCursor(count);
 watchSelectedEntry(reveal);
-const rows = computed(() => (answer.value ? buildMatrixRows(answer.value, indexes.value, run.words) : []));
+const rows = computed(() => (answer.value ? buildLogMatrixRows(answer.value, indexes.value, run.words) : []));
 /** True for Paxos, where each slot is accepted, chosen and learned independently. */
 const isSlots = computed(() => hasBallots(run.protocol));
 const values = computed(() => {
   const given = answer.value;
-  return given && isSlots.value ? indexes.value.map((_, at) => chosenValue(given, at)) : [];
+  return given && isSlots.value ? indexes.value.map((_, at) => getChosenValue(given, at)) : [];
 });
 const commitMax = computed(() => Math.max(0, ...rows.value.map((row) => row.commit)));
 
-function styleOf(cell: MatrixCell): Record<string, string> {
+function styleOf(cell: LogMatrixCell): Record<string, string> {
   if (cell.ballot === null) return {};
   const fills = palette.value.term(cell.ballot);
   const { fill, ink } = cell.committed ? fills.solid : fills.tint;
   return { background: fill, color: ink };
 }
 
-function textOf({ ballot, removed }: MatrixCell): string {
+function textOf({ ballot, removed }: LogMatrixCell): string {
   if (ballot === null) return removed ? run.words.number(removed.term) : '';
   return ballot === 0 ? '?' : run.words.number(ballot);
 }
@@ -74,18 +74,18 @@ function textOf({ ballot, removed }: MatrixCell): string {
  * Returns the term of the overwritten entry to show in a cell, or an empty string if there is none or it does
  * not fit next to the current term.
  */
-function replacedIn(cell: MatrixCell): string {
+function replacedIn(cell: LogMatrixCell): string {
   const before = cell.term !== null && cell.removed ? run.words.number(cell.removed.term) : '';
   return before.length + textOf(cell).length > 3 ? '' : before;
 }
 
 /** Starts following the cell's log entry, which shows how it was replicated across the cluster. */
-function follow(cell: MatrixCell): void {
-  const term = followableTerm(cell);
+function follow(cell: LogMatrixCell): void {
+  const term = getCellEntryTerm(cell);
   if (term !== null) void following.follow({ kind: 'entry', index: cell.index, term });
 }
-function isFollowed(cell: MatrixCell): boolean {
-  const term = followableTerm(cell);
+function isFollowed(cell: LogMatrixCell): boolean {
+  const term = getCellEntryTerm(cell);
   return term !== null && following.isFollowed({ kind: 'entry', index: cell.index, term });
 }
 
@@ -93,7 +93,7 @@ function isFollowed(cell: MatrixCell): boolean {
 const focused = ref('');
 const stop = computed(() => {
   const cells = rows.value.flatMap(({ node, cells: ofNode }) =>
-    ofNode.filter((cell) => followableTerm(cell) !== null).map(({ index }) => `${node} ${index}`),
+    ofNode.filter((cell) => getCellEntryTerm(cell) !== null).map(({ index }) => `${node} ${index}`),
   );
   return cells.includes(focused.value) ? focused.value : cells.at(-1);
 });
@@ -211,7 +211,7 @@ onUnmounted(dispose);
               {{ textOf(cell) }}
               <span v-if="cell.term === null && cell.title" class="sr-only">{{ cell.title }}</span>
               <button
-                v-if="followableTerm(cell) !== null && !cursor.playing"
+                v-if="getCellEntryTerm(cell) !== null && !cursor.playing"
                 type="button"
                 class="absolute inset-0 cursor-pointer"
                 :tabindex="stop === `${row.node} ${cell.index}` ? 0 : -1"

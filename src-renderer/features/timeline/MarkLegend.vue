@@ -2,16 +2,21 @@
 import { Shapes } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed } from 'vue';
-import { whyUnsupported } from '../../../src-main/api/index.ts';
+import { getUnsupportedCommandReason } from '../../../src-main/api/index.ts';
 import RoleLegend from '../../components/RoleLegend.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { BALLOT_SYMBOLS, laneSymbols, TIMELINE_SYMBOLS } from '../../wording/legend-symbols.ts';
+import { BALLOT_SYMBOLS, getLaneLegendSymbols, TIMELINE_SYMBOLS } from '../../wording/legend-symbols.ts';
 
 /** A popover legend for the bars and markers on the lanes, in the same colours and shapes as the Timeline. */
 const run = useRunStore();
 const forms = computed(() =>
-  [...(run.words.isLed ? [] : BALLOT_SYMBOLS), ...TIMELINE_SYMBOLS, ...laneSymbols(run.words)].filter(
-    ({ command }) => command === undefined || whyUnsupported(run.protocol, command) === undefined,
+  [
+    ...(run.words.isLed ? [] : BALLOT_SYMBOLS),
+    ...TIMELINE_SYMBOLS,
+    ...getLaneLegendSymbols(run.words),
+  ].filter(
+    ({ command }) =>
+      command === undefined || getUnsupportedCommandReason(run.protocol, command) === undefined,
   ),
 );
 </script>

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { LogIndex, LogWindow } from '../../../src-main/api/index.ts';
+import type { LogIndex, NodeLogsSlice } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
-import { useFollowingStore } from '../following/following-store.ts';
-import type { MatrixRow } from './matrix-rows.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
+import type { LogMatrixRow } from './matrix-rows.ts';
 import { describeSlots } from './describe-slots.ts';
 
 /** The table version of the slot grid, with one row per slot and one column per node. */
 const props = defineProps<{
-  window: LogWindow;
-  rows: readonly MatrixRow[];
+  window: NodeLogsSlice;
+  rows: readonly LogMatrixRow[];
   indexes: readonly LogIndex[];
 }>();
 
 const run = useRunStore();
-const following = useFollowingStore();
+const following = useFollowedItemStore();
 const slots = computed(() => describeSlots(props.window, props.rows, props.indexes, run.words));
 </script>
 

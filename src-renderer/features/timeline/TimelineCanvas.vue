@@ -1,32 +1,32 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
-import { useDrawingScale, useSurface, useSurfaceSize } from '../../components/surface.ts';
-import { makePalette } from '../../drawing/palette.ts';
+import { useDrawingScale, useCanvasRedraw, useCanvasSize } from '../../components/surface.ts';
+import { createPalette } from '../../drawing/palette.ts';
 import { createTimeScale, formatTimeAtZoom } from '../../drawing/ruler.ts';
-import { stackSpans } from '../../drawing/spans.ts';
-import { viewportSpan } from '../../drawing/viewport.ts';
+import { assignSpansToRows } from '../../drawing/spans.ts';
+import { getViewportDurationNs } from '../../drawing/viewport.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { isFrameLogEnabled, logFrame } from './frame-log.ts';
 import HiddenRows from './HiddenRows.vue';
-import { drawHighlight, findSelectedHit } from './highlight.ts';
-import { matchesView } from './picture/loaded-ranges.ts';
+import { drawHighlight, findSelectedTimelineItem } from './highlight.ts';
+import { isLoadedAtCurrentZoom } from './picture/loaded-ranges.ts';
 import { computeLogicalClocks } from './picture/causal.ts';
 import { drawGutter, buildGutterLabels } from './picture/draw-gutter.ts';
-import { drawCursor, drawEventMark, drawRangeSelection } from './picture/draw-overlay.ts';
-import type { PlacedLabel } from './picture/draw-spans.ts';
+import { drawCursor, drawSelectedEventMarker, drawRangeSelection } from './picture/draw-overlay.ts';
+import type { PositionedLabel } from './picture/draw-spans.ts';
 import { hitTest } from './picture/hit-test.ts';
 import { layoutTimeline } from './picture/layout.ts';
 import type { TimelineData } from './picture/load-timeline.ts';
-import { paintTimeline, layOutPicture } from './picture/paint.ts';
+import { paintTimeline, layoutTimelineDrawing } from './picture/paint.ts';
 import { createPlotGestures } from './pointer-actions.ts';
 import { usePlotPointer } from './pointer.ts';
 import { useTimelineScope } from './scope.ts';
-import { throttledRef } from './throttled-ref.ts';
+import { useThrottledRef } from './throttled-ref.ts';
 import { describeMessageDrawing } from './omitted-messages.ts';
-import { tooltipText } from './tooltip.ts';
+import { buildTooltipText } from './tooltip.ts';
 
 /**
  * The Timeline drawing. It uses three canvases so that each is redrawn only when needed: the main one changes
@@ -48,13 +48,13 @@ const stage = ref<HTMLElement | null>(null);
 const sceneCanvas = ref<HTMLCanvasElement | null>(null);
 const overlayCanvas = ref<HTMLCanvasElement | null>(null);
 const gutterCanvas = ref<HTMLCanvasElement | null>(null);
-const visible = useSurfaceSize(frame);
+const visible = useCanvasSize(frame);
 const scale = useDrawingScale();
-const palette = computed(() => makePalette(appearance.tokens, run.words, run.coverage));
+const palette = computed(() => createPalette(appearance.tokens, run.words, run.coverage));
 
 const faultRows = computed(() => props.data?.faults ?? []);
 const faults = computed(() =>
-  stackSpans(
+  assignSpansToRows(
     faultRows.value,
     (fault) => fault.fromNs,
     (fault) => fault.toNs ?? Infinity,
@@ -99,7 +99,7 @@ const timeScale = computed(() =>
   }),
 );
 const picture = computed(() =>
-  layOutPicture({
+  layoutTimelineDrawing({
     layout: layout.value,
     view: timeline.view,
     data: props.data,
@@ -111,7 +111,7 @@ const picture = computed(() =>
   }),
 );
 
-const names = shallowRef<readonly PlacedLabel[]>([]);
+const names = shallowRef<readonly PositionedLabel[]>([]);
 /** The Timeline layout together with the label positions found while painting it, for hit testing. */
 const scene = computed(() => ({ ...picture.value, names: names.value }));
 
@@ -126,14 +126,14 @@ const rowWords = computed(() => ({
 }));
 const rowWordsText = computed(() => JSON.stringify(rowWords.value));
 
-useSurface(
+useCanvasRedraw(
   gutterCanvas,
   computed(() => ({ widthPx: layout.value.gutterPx, heightPx: layout.value.heightPx })),
   () => [layout.value, palette.value, rowWordsText.value],
   (context) => drawGutter(context, layout.value, rowWords.value, palette.value),
 );
 
-useSurface(
+useCanvasRedraw(
   sceneCanvas,
   size,
   () => [picture.value, palette.value, following.followed],
@@ -152,7 +152,7 @@ useSurface(
       ...painted,
       atMs,
       drawMs: performance.now() - atMs,
-      isRight: data !== null && matchesView(data.loaded, view, layout.value.plotPx, run.endNs),
+      isRight: data !== null && isLoadedAtCurrentZoom(data.loaded, view, layout.value.plotPx, run.endNs),
     });
   },
 );
@@ -172,7 +172,13 @@ const hovered = computed(() =>
 );
 const tip = computed(() =>
   hovered.value
-    ? tooltipText(hovered.value, props.data?.buckets ?? [], timeScale.value.write, run.words, run.coverage)
+    ? buildTooltipText(
+        hovered.value,
+        props.data?.buckets ?? [],
+        timeScale.value.write,
+        run.words,
+        run.coverage,
+      )
     : null,
 );
 /** Positions the tooltip next to the pointer, on the side with more room. */
@@ -191,8 +197,8 @@ const tipPlace = computed(() => {
       : { top: `${y + 14}px` }),
   };
 });
-const selected = computed(() => findSelectedHit(picture.value, selection.item));
-const nsPerPx = computed(() => viewportSpan(timeline.view) / layout.value.plotPx);
+const selected = computed(() => findSelectedTimelineItem(picture.value, selection.item));
+const nsPerPx = computed(() => getViewportDurationNs(timeline.view) / layout.value.plotPx);
 const cursorText = computed(() =>
   timeline.rulerMode === 'relative' && timeline.originNs === null
     ? formatTimeAtZoom(
@@ -203,7 +209,7 @@ const cursorText = computed(() =>
     : formatTimeAtZoom(timeScale.value, cursorNs.value, nsPerPx.value),
 );
 
-useSurface(
+useCanvasRedraw(
   overlayCanvas,
   size,
   () => [
@@ -230,7 +236,7 @@ useSurface(
     const lane =
       selection.item?.kind === 'event' &&
       plan.lanes.find(({ node }) => selection.item?.id.startsWith(`${node}/`));
-    if (lane) drawEventMark(context, lane, axis.x(atNs, lane.node), palette.value);
+    if (lane) drawSelectedEventMarker(context, lane, axis.x(atNs, lane.node), palette.value);
     drawCursor(context, plan, axis, { atNs, text: cursorText.value, ticks }, palette.value);
     if (selectedRange.value) {
       const { fromX, toX } = selectedRange.value;
@@ -244,7 +250,7 @@ useSurface(
 const viewed = (): Viewport => timeline.view;
 
 /** The accessible name of the drawing. */
-const summary = throttledRef(() => {
+const summary = useThrottledRef(() => {
   const write = (atNs: number): string => formatTimeAtZoom(timeScale.value, atNs, nsPerPx.value);
   const { fromNs, toNs } = timeline.view;
   const how = clocks.value ? ' in causal order' : '';

@@ -12,8 +12,8 @@ import {
 } from 'reka-ui';
 import { computed } from 'vue';
 import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
-import { keyLabel } from '../../commands/keys.ts';
-import { commandKey, commandState, runCommand } from '../../commands/registry.ts';
+import { formatShortcut } from '../../commands/keys.ts';
+import { getCommandShortcut, getCommandAvailability, runCommand } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 
@@ -47,11 +47,11 @@ const groupsOf = ({ term, entry, contest }: ProtocolVocabulary): readonly (reado
 ];
 /** Hide the commands that do not apply here, as the command palette does. */
 const groups = computed(() =>
-  groupsOf(run.words).map((group) => group.filter(({ id }) => commandState(id) !== false)),
+  groupsOf(run.words).map((group) => group.filter(({ id }) => getCommandAvailability(id) !== false)),
 );
 const keyOf = (id: string): string | undefined => {
-  const key = commandKey(id);
-  return key === undefined ? undefined : keyLabel(key);
+  const key = getCommandShortcut(id);
+  return key === undefined ? undefined : formatShortcut(key);
 };
 </script>
 

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { useDocumentVisibility, useEventListener } from '@vueuse/core';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { DensityBucket, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
+import type { EventDensityBucket, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
-import { useDrawingScale, useSurface, useSurfaceSize } from '../../components/surface.ts';
-import { makePalette } from '../../drawing/palette.ts';
-import { clampViewport, viewportSpan, xToTime } from '../../drawing/viewport.ts';
+import { useDrawingScale, useCanvasRedraw, useCanvasSize } from '../../components/surface.ts';
+import { createPalette } from '../../drawing/palette.ts';
+import { clampViewport, getViewportDurationNs, xToTime } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { drawOverview } from './picture/draw-overview.ts';
-import { GUTTER_PX } from './picture/layout.ts';
-import { throttledRef } from './throttled-ref.ts';
+import { ROW_LABEL_WIDTH_PX } from './picture/layout.ts';
+import { useThrottledRef } from './throttled-ref.ts';
 
 /**
  * A minimap that shows the whole run and highlights the visible time range. Drag the range, or click
@@ -33,12 +33,12 @@ const timeline = useTimelineStore();
 const visibility = useDocumentVisibility();
 const frame = ref<HTMLElement | null>(null);
 const canvas = ref<HTMLCanvasElement | null>(null);
-const size = useSurfaceSize(frame);
+const size = useCanvasSize(frame);
 const scale = useDrawingScale();
-const palette = computed(() => makePalette(appearance.tokens, run.words));
-const density = shallowRef<readonly DensityBucket[]>([]);
+const palette = computed(() => createPalette(appearance.tokens, run.words));
+const density = shallowRef<readonly EventDensityBucket[]>([]);
 const bucketNs = ref(1);
-const plotPx = computed(() => Math.max(1, size.value.widthPx - GUTTER_PX));
+const plotPx = computed(() => Math.max(1, size.value.widthPx - ROW_LABEL_WIDTH_PX));
 /**
  * In a live run, the minimap is extended only when its data is reloaded, instead of on every state update (30
  * times per second).
@@ -98,17 +98,17 @@ onScopeDispose(() => clearTimeout(timer));
  */
 const places = computed(() => {
   const { fromNs, toNs } = timeline.view;
-  const perQuarterNs = viewportSpan(whole.value) / (plotPx.value * 4);
+  const perQuarterNs = getViewportDurationNs(whole.value) / (plotPx.value * 4);
   return [fromNs, toNs, cursorNs.value].map((ns) => Math.round(ns / perQuarterNs)).join(' ');
 });
 
-useSurface(
+useCanvasRedraw(
   canvas,
   size,
   () => [density.value, places.value, shownEndNs.value, props.faults, props.elections, palette.value],
   (context, { heightPx }) => {
     drawOverview(context, {
-      gutterPx: GUTTER_PX,
+      gutterPx: ROW_LABEL_WIDTH_PX,
       plotPx: plotPx.value,
       heightPx,
       whole: whole.value,
@@ -128,11 +128,11 @@ let grip: number | null = null;
 
 function timeAt(event: PointerEvent): number {
   const left = canvas.value?.getBoundingClientRect().left ?? 0;
-  const x = (event.clientX - left) / scale.value - GUTTER_PX;
+  const x = (event.clientX - left) / scale.value - ROW_LABEL_WIDTH_PX;
   return xToTime(whole.value, plotPx.value, Math.min(Math.max(x, 0), plotPx.value));
 }
 function moveTo(centerNs: number): void {
-  const span = viewportSpan(timeline.view);
+  const span = getViewportDurationNs(timeline.view);
   timeline.look(clampViewport({ fromNs: centerNs - span / 2, toNs: centerNs + span / 2 }, run.endNs));
 }
 useEventListener(canvas, 'pointerdown', (event) => {
@@ -160,7 +160,7 @@ function onKeydown(event: KeyboardEvent): void {
   timeline.pan(share);
 }
 /** The accessible value of the slider. */
-const sliderValue = throttledRef(() => {
+const sliderValue = useThrottledRef(() => {
   const { fromNs, toNs } = timeline.view;
   const percent = Math.round((100 * (fromNs + toNs)) / 2 / Math.max(run.endNs, 1));
   return {
@@ -185,7 +185,12 @@ const sliderValue = throttledRef(() => {
     >
       <canvas ref="canvas" class="h-full w-full cursor-ew-resize touch-none" />
     </div>
-    <BookmarkFlags :range="() => whole" :left-px="GUTTER_PX * scale" :width-px="plotPx * scale" :top-px="0" />
+    <BookmarkFlags
+      :range="() => whole"
+      :left-px="ROW_LABEL_WIDTH_PX * scale"
+      :width-px="plotPx * scale"
+      :top-px="0"
+    />
     <p
       class="pointer-events-none absolute right-20 bottom-0 left-36 truncate text-center text-t3"
       role="status"

@@ -15,7 +15,7 @@ import { getMessageIdOfEvent } from '../../wording/events.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { formatOperation } from '../following/followed-story.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
-import { describeFate, messageEndNs } from './picture/arrows.ts';
+import { describeDeliveryStatus, getMessageEndNs } from './picture/arrows.ts';
 
 /** The table view of the Timeline: the events, messages, operations or ballots in the visible time range. */
 const run = useRunStore();
@@ -134,7 +134,7 @@ const rows = computed<Row[]>(() => {
   return [...(messages.answer.value?.rows ?? [])]
     .sort((a, b) => a.sentNs - b.sentNs)
     .map((row) => {
-      const endNs = messageEndNs(row);
+      const endNs = getMessageEndNs(row);
       const took = endNs === null ? '' : ` after ${formatDuration(endNs - row.sentNs)}`;
       const entries =
         row.entries > 0 ? `, ${pluralize(row.entries, run.words.entry, run.words.entries)}` : '';
@@ -144,7 +144,7 @@ const rows = computed<Row[]>(() => {
         atNs: row.sentNs,
         where: `${row.from} → ${row.to}`,
         kind: row.type,
-        words: `${run.words.named(row.term)}${entries}${granted}, ${describeFate(row.fate)}${took}${row.reason ? `: ${row.reason}` : ''}`,
+        words: `${run.words.named(row.term)}${entries}${granted}, ${describeDeliveryStatus(row.fate)}${took}${row.reason ? `: ${row.reason}` : ''}`,
         message: row.id,
       };
     });

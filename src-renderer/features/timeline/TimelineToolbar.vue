@@ -3,7 +3,7 @@ import { ChevronsLeftRight, Minus, Plus, Table2 } from '@lucide/vue';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import CommandButton from '../../components/CommandButton.vue';
 import RoleLegend from '../../components/RoleLegend.vue';
-import { useLegendFits } from '../../components/window-width.ts';
+import { useHasRoomForLegend } from '../../components/window-width.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import FilterField from './FilterField.vue';
@@ -18,7 +18,7 @@ defineProps<{
 const run = useRunStore();
 const timeline = useTimelineStore();
 const ICON = { class: 'size-4', 'stroke-width': 1.5, 'aria-hidden': true };
-const hasRoomForLegend = useLegendFits();
+const hasRoomForLegend = useHasRoomForLegend();
 </script>
 
 <template>

@@ -1,7 +1,13 @@
 /** Describes Paxos slots as text: the chosen values, and what each node knows about them. */
-import type { LogIndex, LogWindow, NodeId, ProtocolVocabulary, Term } from '../../../src-main/api/index.ts';
+import type {
+  LogIndex,
+  NodeLogsSlice,
+  NodeId,
+  ProtocolVocabulary,
+  Term,
+} from '../../../src-main/api/index.ts';
 import { stripPadding } from '../../wording/values.ts';
-import type { MatrixCell, MatrixRow } from './matrix-rows.ts';
+import type { LogMatrixCell, LogMatrixRow } from './matrix-rows.ts';
 
 export interface ChosenValue {
   /** A short form for a narrow column: the written value, or else the name of the operation. */
@@ -14,7 +20,7 @@ export interface ChosenValue {
  * Returns the value chosen in the Paxos slot at array position `at`, or undefined if none has been chosen or
  * the trace does not record it.
  */
-export function chosenValue({ chosen, commands }: LogWindow, at: number): ChosenValue | undefined {
+export function getChosenValue({ chosen, commands }: NodeLogsSlice, at: number): ChosenValue | undefined {
   const whole = commands[at];
   if (!chosen?.[at] || whole === undefined || whole === null) return undefined;
   const [call = '', , ...rest] = whole.split(' ');
@@ -36,8 +42,8 @@ export interface SlotDescription {
 
 /** Returns a text version of the slot grid, with one row per slot, newest first. */
 export function describeSlots(
-  window: LogWindow,
-  rows: readonly MatrixRow[],
+  window: NodeLogsSlice,
+  rows: readonly LogMatrixRow[],
   indexes: readonly LogIndex[],
   words: ProtocolVocabulary,
 ): SlotDescription[] {
@@ -50,7 +56,7 @@ export function describeSlots(
       return [
         {
           index,
-          value: chosenValue(window, at)?.whole ?? (chosen === null ? 'none yet' : 'unknown'),
+          value: getChosenValue(window, at)?.whole ?? (chosen === null ? 'none yet' : 'unknown'),
           term: chosen !== null && chosen > 0 ? chosen : (held[0] ?? null),
           nodes: rows.map(({ node, promise }, of) => ({
             node,
@@ -63,7 +69,7 @@ export function describeSlots(
 }
 
 function describeCell(
-  cell: MatrixCell | undefined,
+  cell: LogMatrixCell | undefined,
   promise: Term | undefined,
   words: ProtocolVocabulary,
 ): string {

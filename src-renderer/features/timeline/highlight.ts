@@ -1,20 +1,20 @@
 /** Highlights the hovered and the selected item on top of the Timeline. */
 import type { Palette } from '../../drawing/palette.ts';
-import { electionEndNs, findElection, findFault } from '../../drawing/spans.ts';
+import { getElectionEndNs, findElection, findFault } from '../../drawing/spans.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
-import { placeOperations } from './picture/clients.ts';
-import { drawArrowHighlight, drawBoxHighlight, spanBox } from './picture/draw-overlay.ts';
-import { ballotBox } from './picture/ballots.ts';
-import type { TimelineHit } from './picture/hit-test.ts';
-import { drawMark } from './picture/lane-marks.ts';
-import { FAULT_ROWS_MAX, SPAN_ROW_PX } from './picture/layout.ts';
-import type { TimelinePicture } from './picture/paint.ts';
+import { layoutOperations } from './picture/clients.ts';
+import { drawArrowHighlight, drawBoxHighlight, getTimeSpanBounds } from './picture/draw-overlay.ts';
+import { getBallotBounds } from './picture/ballots.ts';
+import type { TimelineHitTestResult } from './picture/hit-test.ts';
+import { drawLaneMarker } from './picture/lane-marks.ts';
+import { FAULT_ROWS_MAX, SPAN_ROW_HEIGHT_PX } from './picture/layout.ts';
+import type { TimelineDrawing } from './picture/paint.ts';
 
 /** Finds the selected item among the things drawn on the Timeline. Returns undefined if it is not drawn. */
-export function findSelectedHit(
-  picture: TimelinePicture,
+export function findSelectedTimelineItem(
+  picture: TimelineDrawing,
   item: SelectedItem | null,
-): TimelineHit | undefined {
+): TimelineHitTestResult | undefined {
   const { data } = picture;
   if (!item || !data) return undefined;
   if (item.kind === 'message') {
@@ -46,8 +46,8 @@ export function findSelectedHit(
 
 export function drawHighlight(
   context: CanvasRenderingContext2D,
-  picture: TimelinePicture,
-  hit: TimelineHit,
+  picture: TimelineDrawing,
+  hit: TimelineHitTestResult,
   selected: boolean,
   palette: Palette,
 ): void {
@@ -56,27 +56,37 @@ export function drawHighlight(
     drawArrowHighlight(context, hit.arrow, selected, palette);
   } else if (hit.kind === 'mark') {
     const { mark, x, y } = hit.placed;
-    drawMark(context, mark.kind, x, y, selected ? 8 : 7, palette);
+    drawLaneMarker(context, mark.kind, x, y, selected ? 8 : 7, palette);
   } else if (hit.kind === 'election') {
     const { startedNs } = hit.election;
-    const box = spanBox(axis, startedNs, electionEndNs(hit.election), layout.electionsPx);
+    const box = getTimeSpanBounds(axis, startedNs, getElectionEndNs(hit.election), layout.electionsPx);
     drawBoxHighlight(context, box, selected, palette);
   } else if (hit.kind === 'interruption') {
     const { fromNs, toNs } = hit.stretch;
-    drawBoxHighlight(context, spanBox(axis, fromNs, toNs ?? fromNs, layout.electionsPx), selected, palette);
+    drawBoxHighlight(
+      context,
+      getTimeSpanBounds(axis, fromNs, toNs ?? fromNs, layout.electionsPx),
+      selected,
+      palette,
+    );
   } else if (hit.kind === 'contest') {
     const { fromNs, toNs } = hit.contest;
-    drawBoxHighlight(context, spanBox(axis, fromNs, toNs ?? Infinity, layout.electionsPx), selected, palette);
+    drawBoxHighlight(
+      context,
+      getTimeSpanBounds(axis, fromNs, toNs ?? Infinity, layout.electionsPx),
+      selected,
+      palette,
+    );
   } else if (hit.kind === 'ballot') {
     const placed = picture.ballots.single.find(({ row }) => row.ballot === hit.ballot.ballot);
-    if (placed) drawBoxHighlight(context, ballotBox(placed), selected, palette);
+    if (placed) drawBoxHighlight(context, getBallotBounds(placed), selected, palette);
   } else if (hit.kind === 'fault') {
     const row = picture.faults.find(({ item }) => item === hit.fault)?.row ?? 0;
-    const y = layout.faultsPx + Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1) * SPAN_ROW_PX;
-    const box = spanBox(axis, hit.fault.fromNs, hit.fault.toNs ?? Infinity, y);
+    const y = layout.faultsPx + Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1) * SPAN_ROW_HEIGHT_PX;
+    const box = getTimeSpanBounds(axis, hit.fault.fromNs, hit.fault.toNs ?? Infinity, y);
     drawBoxHighlight(context, box, selected, palette);
   } else if (hit.kind === 'operation') {
-    const placed = placeOperations(picture.data?.operations ?? [], layout, axis);
+    const placed = layoutOperations(picture.data?.operations ?? [], layout, axis);
     const box = placed.find(({ row }) => row.id === hit.operation.id);
     if (box) drawBoxHighlight(context, box, selected, palette);
   }

@@ -1,6 +1,6 @@
 /** Chooses the range of log indexes that the log matrix shows. */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
-import type { LogIndex, LogWindow, ProtocolVocabulary } from '../../../src-main/api/index.ts';
+import type { LogIndex, NodeLogsSlice, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../wording/format.ts';
 
 /**
@@ -8,7 +8,7 @@ import { formatCount } from '../../wording/format.ts';
  * with some empty columns after them. The result changes in steps of a quarter of `count`, so that the cells
  * do not shift with every appended entry.
  */
-export function firstIndexAtTail(lastIndex: LogIndex, count: number): LogIndex {
+export function getPageStartForLogTail(lastIndex: LogIndex, count: number): LogIndex {
   const step = Math.max(1, Math.floor(count / 4));
   const room = Math.max(2, Math.floor(count / 4));
   const wanted = lastIndex + room - count + 1;
@@ -19,14 +19,14 @@ export function firstIndexAtTail(lastIndex: LogIndex, count: number): LogIndex {
  * Returns the first log index to display so that `index` is visible. It shows the ends of the logs if that
  * includes `index`, and otherwise puts `index` near the left edge.
  */
-export function firstIndexAround(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
-  const first = firstIndexAtTail(lastIndex, count);
+export function getPageStartForIndex(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
+  const first = getPageStartForLogTail(lastIndex, count);
   if (index === null || (index >= first && index < first + count)) return first;
   return Math.max(1, index - Math.floor(count / 4));
 }
 
 /** Returns the first index after moving by `pages` pages, clamped to the log. */
-export function firstIndexAfterPaging(
+export function getPageStartAfterPaging(
   first: LogIndex,
   count: number,
   pages: number,
@@ -45,8 +45,8 @@ export interface SnapshotBlock {
 }
 
 /** Returns the snapshot block of a node, or undefined if none of the visible entries has been compacted. */
-export function snapshotBlock(
-  { node, compacted, snapshot }: Pick<LogWindow['nodes'][number], 'node' | 'compacted' | 'snapshot'>,
+export function getSnapshotBlock(
+  { node, compacted, snapshot }: Pick<NodeLogsSlice['nodes'][number], 'node' | 'compacted' | 'snapshot'>,
   indexes: readonly LogIndex[],
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): SnapshotBlock | undefined {

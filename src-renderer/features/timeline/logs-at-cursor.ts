@@ -1,17 +1,17 @@
 import { computed, ref, watch } from 'vue';
 import type { ComputedRef, Ref, ShallowRef } from 'vue';
-import type { LogIndex, LogWindow } from '../../../src-main/api/index.ts';
+import type { LogIndex, NodeLogsSlice } from '../../../src-main/api/index.ts';
 import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { firstIndexAround, firstIndexAtTail, firstIndexAfterPaging } from './log-window.ts';
+import { getPageStartForIndex, getPageStartForLogTail, getPageStartAfterPaging } from './log-window.ts';
 
 /** The minimum time between reloads in a live run or during playback. Faster changes would be unreadable. */
 const RUNNING_MS = 400;
 
 export interface LogsAtCursor {
-  readonly answer: ShallowRef<LogWindow | null>;
+  readonly answer: ShallowRef<NodeLogsSlice | null>;
   readonly error: Ref<string | null>;
   /** The visible log indexes, whether or not they hold an entry. */
   readonly indexes: ComputedRef<readonly LogIndex[]>;
@@ -34,7 +34,9 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
   const pinned = ref<LogIndex | null>(null);
   /** The entry to keep in view until the user pages away. */
   const wanted = ref<LogIndex | null>(null);
-  const first = computed(() => pinned.value ?? firstIndexAround(wanted.value, lastIndex.value, count.value));
+  const first = computed(
+    () => pinned.value ?? getPageStartForIndex(wanted.value, lastIndex.value, count.value),
+  );
   const { answer, error } = useQueryAtCursor(
     'logs',
     () =>
@@ -53,12 +55,12 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
     if (index !== null) pinned.value = null;
   }
   function turn(pages: number): void {
-    pinned.value = firstIndexAfterPaging(first.value, count.value, pages, lastIndex.value);
+    pinned.value = getPageStartAfterPaging(first.value, count.value, pages, lastIndex.value);
   }
   function toEnds(): void {
     pinned.value = null;
     wanted.value = null;
   }
-  const atEnds = computed(() => first.value === firstIndexAtTail(lastIndex.value, count.value));
+  const atEnds = computed(() => first.value === getPageStartForLogTail(lastIndex.value, count.value));
   return { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds };
 }

@@ -4,16 +4,16 @@
 import { formatTimestamp, RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
   LogIndex,
-  LogWindow,
+  NodeLogsSlice,
   NodeId,
   ProtocolVocabulary,
   RemovedEntry,
   Term,
 } from '../../../src-main/api/index.ts';
 import type { SnapshotBlock } from './log-window.ts';
-import { snapshotBlock } from './log-window.ts';
+import { getSnapshotBlock } from './log-window.ts';
 
-export interface MatrixCell {
+export interface LogMatrixCell {
   readonly index: LogIndex;
   /** The term of the entry, or null if the node has no entry at this index. */
   readonly term: Term | null;
@@ -38,41 +38,41 @@ export interface MatrixCell {
   readonly title: string;
 }
 
-export interface MatrixRow {
+export interface LogMatrixRow {
   readonly node: NodeId;
   readonly commit: LogIndex;
   /** The highest ballot that the node has promised. Undefined for protocols without ballots. */
   readonly promise: Term | undefined;
   /** Undefined if none of the visible entries has been compacted. */
   readonly snapshot: SnapshotBlock | undefined;
-  readonly cells: readonly MatrixCell[];
+  readonly cells: readonly LogMatrixCell[];
 }
 
-export function buildMatrixRows(
-  window: LogWindow,
+export function buildLogMatrixRows(
+  window: NodeLogsSlice,
   indexes: readonly LogIndex[],
   words: ProtocolVocabulary = RAFT_VOCABULARY,
-): MatrixRow[] {
+): LogMatrixRow[] {
   return window.nodes.map((node) => ({
     node: node.node,
     commit: node.commit,
     promise: node.promise,
-    snapshot: snapshotBlock(node, indexes, words),
+    snapshot: getSnapshotBlock(node, indexes, words),
     cells: indexes.flatMap((index, at) =>
       index <= node.compacted ? [] : [cellOf(node, index, at, window, words)],
     ),
   }));
 }
 
-type ShownNode = LogWindow['nodes'][number];
+type ShownNode = NodeLogsSlice['nodes'][number];
 
 function cellOf(
   node: ShownNode,
   index: LogIndex,
   at: number,
-  window: LogWindow,
+  window: NodeLogsSlice,
   words: ProtocolVocabulary,
-): MatrixCell {
+): LogMatrixCell {
   const term = node.cells[at] ?? null;
   const chosen = window.chosen?.[at] ?? null;
   const committed = term !== null && (node.known?.[at] ?? index <= node.commit);
@@ -95,7 +95,7 @@ function cellOf(
 
 function titleOf(
   node: ShownNode,
-  cell: Omit<MatrixCell, 'title'>,
+  cell: Omit<LogMatrixCell, 'title'>,
   command: string | null,
   words: ProtocolVocabulary,
 ): string {
@@ -129,7 +129,7 @@ function titleOf(
  */
 export function findAdjacentCell(
   key: string,
-  rows: readonly Pick<MatrixRow, 'node' | 'cells'>[],
+  rows: readonly Pick<LogMatrixRow, 'node' | 'cells'>[],
   node: NodeId,
   index: LogIndex,
 ): { node: NodeId; index: LogIndex } | null | undefined {
@@ -141,7 +141,7 @@ export function findAdjacentCell(
     const row = rows[at];
     const cell = row?.cells.find((one) => one.index === to);
     if (row === undefined || (cell === undefined && down === 0)) return null;
-    if (cell !== undefined && followableTerm(cell) !== null) return { node: row.node, index: to };
+    if (cell !== undefined && getCellEntryTerm(cell) !== null) return { node: row.node, index: to };
   }
 }
 
@@ -149,7 +149,7 @@ export function findAdjacentCell(
  * Returns the term of the entry to follow when a cell is clicked: that of its current entry or, if it is
  * empty, of the entry that was removed from it.
  */
-export function followableTerm({ term, removed }: Pick<MatrixCell, 'term' | 'removed'>): Term | null {
+export function getCellEntryTerm({ term, removed }: Pick<LogMatrixCell, 'term' | 'removed'>): Term | null {
   return term ?? removed?.term ?? null;
 }
 

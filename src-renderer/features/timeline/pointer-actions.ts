@@ -1,10 +1,10 @@
 /** Maps pointer gestures on the plot to changes of the viewport, the cursor and the selection. */
-import { electionEndNs } from '../../drawing/spans.ts';
-import { viewportSpan } from '../../drawing/viewport.ts';
-import { messageEndNs } from './picture/arrows.ts';
-import type { TimelineHit } from './picture/hit-test.ts';
+import { getElectionEndNs } from '../../drawing/spans.ts';
+import { getViewportDurationNs } from '../../drawing/viewport.ts';
+import { getMessageEndNs } from './picture/arrows.ts';
+import type { TimelineHitTestResult } from './picture/hit-test.ts';
 import { hitTest } from './picture/hit-test.ts';
-import type { TimelinePicture } from './picture/paint.ts';
+import type { TimelineDrawing } from './picture/paint.ts';
 import type { PlotGestures } from './pointer.ts';
 import type { TimelineScope } from './scope.ts';
 
@@ -14,7 +14,7 @@ const ZOOM_IN = 0.25;
  * Creates the gesture handlers. The `picture` callback returns the layout and data that are currently on
  * screen.
  */
-export function createPlotGestures(scope: TimelineScope, picture: () => TimelinePicture): PlotGestures {
+export function createPlotGestures(scope: TimelineScope, picture: () => TimelineDrawing): PlotGestures {
   const { run, cursor, selection, timeline } = scope;
 
   /** Sets the viewport to the range between two x positions. */
@@ -62,7 +62,7 @@ export function createPlotGestures(scope: TimelineScope, picture: () => Timeline
    */
   async function chooseOperation(atNs: number): Promise<void> {
     const fromNs = Math.floor(Math.max(atNs, 0));
-    const reach = Math.ceil(viewportSpan(timeline.view) / 50);
+    const reach = Math.ceil(getViewportDurationNs(timeline.view) / 50);
     const answer = await run
       .query('operations', { fromNs, toNs: fromNs + reach, limit: 200 })
       .catch(() => null);
@@ -72,7 +72,7 @@ export function createPlotGestures(scope: TimelineScope, picture: () => Timeline
     else selection.clear();
   }
 
-  function choose(hit: TimelineHit): void {
+  function choose(hit: TimelineHitTestResult): void {
     if (hit.kind === 'message') selection.select('message', hit.message.id);
     else if (hit.kind === 'election') selection.select('election', String(hit.election.number));
     else if (hit.kind === 'ballot') selection.select('ballot', String(hit.ballot.ballot));
@@ -89,7 +89,7 @@ export function createPlotGestures(scope: TimelineScope, picture: () => Timeline
 }
 
 /** Returns the time to move the cursor to when an item is clicked at `x`. */
-function cursorTimeForHit(hit: TimelineHit, x: number, { axis }: TimelinePicture): number {
+function cursorTimeForHit(hit: TimelineHitTestResult, x: number, { axis }: TimelineDrawing): number {
   // A label may extend beyond its item. A click there goes to the start of the item.
   const momentIn = (fromNs: number, toNs: number | null): number => {
     const atNs = axis.timeAt(x);
@@ -99,7 +99,7 @@ function cursorTimeForHit(hit: TimelineHit, x: number, { axis }: TimelinePicture
     case 'message': {
       // A click near the arrowhead goes to the arrival time, and one near the tail goes to the send time.
       const { arrow, message } = hit;
-      const endNs = messageEndNs(message);
+      const endNs = getMessageEndNs(message);
       return endNs !== null && Math.abs(x - arrow.x2) <= Math.abs(x - arrow.x1) ? endNs : message.sentNs;
     }
     case 'refused':
@@ -111,7 +111,7 @@ function cursorTimeForHit(hit: TimelineHit, x: number, { axis }: TimelinePicture
     case 'segment':
       return axis.timeAt(x, hit.segment.node);
     case 'election':
-      return momentIn(hit.election.startedNs, electionEndNs(hit.election));
+      return momentIn(hit.election.startedNs, getElectionEndNs(hit.election));
     case 'interruption':
       return momentIn(hit.stretch.fromNs, hit.stretch.toNs);
     case 'contest':
@@ -127,18 +127,18 @@ function cursorTimeForHit(hit: TimelineHit, x: number, { axis }: TimelinePicture
 
 /** Returns the time range of an item and the margin to show around it, or undefined if it has no duration. */
 function timeRangeOf(
-  hit: TimelineHit,
+  hit: TimelineHitTestResult,
   endNs: number,
 ): { fromNs: number; toNs: number; margin: number } | undefined {
   switch (hit.kind) {
     case 'message':
       return {
         fromNs: hit.message.sentNs,
-        toNs: messageEndNs(hit.message) ?? hit.message.sentNs + 1_000,
+        toNs: getMessageEndNs(hit.message) ?? hit.message.sentNs + 1_000,
         margin: 1,
       };
     case 'election':
-      return { fromNs: hit.election.startedNs, toNs: electionEndNs(hit.election), margin: 0.3 };
+      return { fromNs: hit.election.startedNs, toNs: getElectionEndNs(hit.election), margin: 0.3 };
     case 'interruption':
       return { fromNs: hit.stretch.fromNs, toNs: hit.stretch.toNs ?? endNs, margin: 0.3 };
     case 'fault':

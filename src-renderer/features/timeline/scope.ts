@@ -24,11 +24,11 @@ import type { SelectedItem, SelectionKind } from '../../stores/selection.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import type { FollowMode, ViewedCursor, ViewedRun } from '../../stores/viewport-controller.ts';
+import type { FollowMode, ViewportCursorState, ViewportRunState } from '../../stores/viewport-controller.ts';
 import type { FollowedItem } from '../following/followed-story.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 
-export interface ScopedRun extends ViewedRun {
+export interface TimelineRunState extends ViewportRunState {
   readonly nodes: readonly NodeId[];
   /** The start of the run in ISO 8601 format, or null until the run has loaded. */
   readonly startedAt: string | null;
@@ -37,12 +37,12 @@ export interface ScopedRun extends ViewedRun {
   query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryResult<Q>>;
 }
 
-export interface ScopedCursor extends ViewedCursor {
+export interface TimelineCursorState extends ViewportCursorState {
   seek(atNs: number): void;
   pause(): void;
 }
 
-export interface ScopedSelection {
+export interface TimelineSelectionState {
   readonly item: SelectedItem | null;
   select(kind: SelectionKind, id: string): void;
   clear(): void;
@@ -51,7 +51,7 @@ export interface ScopedSelection {
 /**
  * The viewport state and display options of one timeline. It is a `ViewportController` wrapped in `reactive`.
  */
-export interface ScopedTimeline {
+export interface TimelineViewState {
   view: Viewport;
   readonly follow: FollowMode;
   readonly heartbeats: boolean;
@@ -69,10 +69,10 @@ export interface ScopedTimeline {
  * The dependencies of a timeline. Every member must be reactive: a store, or an object made by `reactive`.
  */
 export interface TimelineScope {
-  readonly run: ScopedRun;
-  readonly cursor: ScopedCursor;
-  readonly selection: ScopedSelection;
-  readonly timeline: ScopedTimeline;
+  readonly run: TimelineRunState;
+  readonly cursor: TimelineCursorState;
+  readonly selection: TimelineSelectionState;
+  readonly timeline: TimelineViewState;
   /** The node states and the number of active clients at the cursor. */
   readonly moment: { readonly nodes: readonly NodeState[]; readonly clients: number };
   readonly following: { readonly followed: FollowedItem | null };
@@ -129,7 +129,7 @@ function windowScope(): TimelineScope {
         return clusterState.state?.clients ?? 0;
       },
     },
-    following: useFollowingStore(),
+    following: useFollowedItemStore(),
     filter: useTimelineFilterStore(),
   };
 }

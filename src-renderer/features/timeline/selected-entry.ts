@@ -3,8 +3,8 @@ import type { LogIndex, TraceEvent } from '../../../src-main/api/index.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { getCarriedEntries } from '../../wording/messages.ts';
-import { useFollowingStore } from '../following/following-store.ts';
+import { getMessageEntryRanges } from '../../wording/messages.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 
 /**
  * Calls `onChange` with the log index of the item that the user has just selected or started to follow. Calls it
@@ -12,7 +12,7 @@ import { useFollowingStore } from '../following/following-store.ts';
  */
 export function watchSelectedEntry(onChange: (index: LogIndex | null) => void): void {
   const selection = useSelectionStore();
-  const following = useFollowingStore();
+  const following = useFollowedItemStore();
   const cursor = useCursorStore();
   const idOf = (kind: string): { id: string } | null =>
     selection.item?.kind === kind ? { id: selection.item.id } : null;
@@ -23,7 +23,7 @@ export function watchSelectedEntry(onChange: (index: LogIndex | null) => void): 
   function selected(): LogIndex | null | undefined {
     if (asksEvent.value || asksMessage.value) return undefined;
     if (event.value) return entryOfEvent(event.value.event);
-    return message.value ? (getCarriedEntries(message.value)[0]?.first ?? null) : null;
+    return message.value ? (getMessageEntryRanges(message.value)[0]?.first ?? null) : null;
   }
   watch(
     () => [selection.item?.id, selected()] as const,

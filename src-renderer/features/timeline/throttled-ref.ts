@@ -6,7 +6,7 @@ import type { ShallowRef } from 'vue';
  * always ending on the latest value. Use it for text that describes values that change every frame. It keeps
  * one timer running, because resetting a timer in every frame would cost more than updating the text.
  */
-export function throttledRef<T>(newest: () => T, everyMs: number): Readonly<ShallowRef<T>> {
+export function useThrottledRef<T>(newest: () => T, everyMs: number): Readonly<ShallowRef<T>> {
   const shown = shallowRef(newest());
   let timer: ReturnType<typeof setTimeout> | undefined;
   watch(newest, () => {

@@ -1,7 +1,7 @@
 import type { BallotRow } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { RULER_MODES, RULER_MODE_LABELS } from '../../drawing/ruler.ts';
-import { electionEndNs, findElection, findFault } from '../../drawing/spans.ts';
+import { getElectionEndNs, findElection, findFault } from '../../drawing/spans.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -11,7 +11,7 @@ const ZOOM_IN = 0.6;
 const PAN_SHARE = 0.25;
 
 /** Returns the commands that are specific to the Timeline. Playback and stepping are shared by all views. */
-export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
+export function createTimelineCommands(toggleLogs: () => void): CommandDefinition[] {
   const run = useRunStore();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
@@ -36,7 +36,7 @@ export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
     } else if (item?.kind === 'election') {
       const { elections } = await run.query('elections', {});
       const election = findElection(elections, item.id);
-      if (election) timeline.show(election.startedNs, electionEndNs(election));
+      if (election) timeline.show(election.startedNs, getElectionEndNs(election));
     } else if (item?.kind === 'ballot') {
       const row = await ballotNumbered(item.id);
       if (row) timeline.show(row.begunNs, row.endedNs ?? run.endNs, 1);

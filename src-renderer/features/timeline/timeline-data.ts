@@ -2,7 +2,7 @@ import { useDocumentVisibility } from '@vueuse/core';
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
 import { getErrorMessage } from '../../wording/format.ts';
-import { findBestCached, matchesView, needsReload } from './picture/loaded-ranges.ts';
+import { findBestCachedRange, isLoadedAtCurrentZoom, needsReload } from './picture/loaded-ranges.ts';
 import type { RunWideData, TimelineData } from './picture/load-timeline.ts';
 import { loadRunWideData, loadTimelineData } from './picture/load-timeline.ts';
 import type { TimelineScope } from './scope.ts';
@@ -43,7 +43,7 @@ export function useTimelineData(
   }
 
   function choose(): void {
-    const best = findBestCached(cache, timeline.view, plotPx.value, run.endNs);
+    const best = findBestCachedRange(cache, timeline.view, plotPx.value, run.endNs);
     if (best && best !== data.value) data.value = best;
   }
 
@@ -104,7 +104,7 @@ export function useTimelineData(
     const view = timeline.viewAt(run.endNs);
     const shown = data.value?.loaded;
     if (!needsReload(shown ?? null, view, plotPx.value, run.endNs)) return;
-    const isOnlyOlder = shown && run.live && matchesView(shown, view, plotPx.value, shown.edgeNs);
+    const isOnlyOlder = shown && run.live && isLoadedAtCurrentZoom(shown, view, plotPx.value, shown.edgeNs);
     scheduleLoad(isOnlyOlder ? lastMs + LIVE_MS - performance.now() : 0);
   }
 

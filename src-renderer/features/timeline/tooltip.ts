@@ -8,15 +8,19 @@ import {
   RAFT_VOCABULARY,
 } from '../../../src-main/api/index.ts';
 import type { Coverage, OperationBucket, ProtocolVocabulary } from '../../../src-main/api/index.ts';
-import { electionTitle, interruptionTitle } from '../../drawing/spans.ts';
-import { formatElectionBreakdown, formatInterruption } from '../../wording/election-times.ts';
-import { describeBallotOutcome, describeBallotHistory, slotContestTitles } from '../../wording/ballots.ts';
-import { faultTitle, faultParameterLines } from '../../wording/faults.ts';
+import { formatElectionTitle, formatQuorumLossTitle } from '../../drawing/spans.ts';
+import { formatElectionBreakdown, formatQuorumLossDuration } from '../../wording/election-times.ts';
+import {
+  describeBallotOutcome,
+  describeBallotHistory,
+  getSlotTitleAlternatives,
+} from '../../wording/ballots.ts';
+import { formatFaultTitle, formatFaultParameterLines } from '../../wording/faults.ts';
 import { pluralize } from '../../wording/format.ts';
-import { ruleName } from '../../wording/verdicts.ts';
-import type { TimelineHit } from './picture/hit-test.ts';
-import { describeFate } from './picture/arrows.ts';
-import { LANE_MARK_LABELS } from './picture/lane-marks.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
+import type { TimelineHitTestResult } from './picture/hit-test.ts';
+import { describeDeliveryStatus } from './picture/arrows.ts';
+import { LANE_MARKER_LABELS } from './picture/lane-marks.ts';
 import { describeSegment } from './picture/segments.ts';
 
 export interface TooltipText {
@@ -25,8 +29,8 @@ export interface TooltipText {
 }
 
 /** Returns the tooltip for an item, or null if it has none. `write` formats timestamps as the ruler does. */
-export function tooltipText(
-  hit: TimelineHit,
+export function buildTooltipText(
+  hit: TimelineHitTestResult,
   buckets: readonly OperationBucket[],
   write: (atNs: number, decimals: number) => string = formatTimestamp,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
@@ -39,7 +43,7 @@ export function tooltipText(
       const entries =
         message.entries > 0 ? ` · ${pluralize(message.entries, words.entry, words.entries)}` : '';
       const granted = message.granted === null ? '' : message.granted ? ' · granted' : ' · rejected';
-      const fate = `${describeFate(message.fate)}${message.reason ? `: ${message.reason}` : ''}`;
+      const fate = `${describeDeliveryStatus(message.fate)}${message.reason ? `: ${message.reason}` : ''}`;
       return {
         title: `${message.type} ${message.from} → ${message.to}`,
         lines: [
@@ -51,17 +55,17 @@ export function tooltipText(
     }
     case 'election':
       return {
-        title: electionTitle(hit.election, words),
+        title: formatElectionTitle(hit.election, words),
         lines: [formatElectionBreakdown(hit.election, words, coverage)],
       };
     case 'interruption':
       return {
-        title: interruptionTitle(hit.stretch, words),
-        lines: [formatInterruption(hit.stretch, words, coverage)],
+        title: formatQuorumLossTitle(hit.stretch, words),
+        lines: [formatQuorumLossDuration(hit.stretch, words, coverage)],
       };
     case 'contest':
       return {
-        title: slotContestTitles(hit.contest, words)[0] ?? '',
+        title: getSlotTitleAlternatives(hit.contest, words)[0] ?? '',
         lines:
           hit.contest.toNs === null ? [] : [`took ${formatDuration(hit.contest.toNs - hit.contest.fromNs)}`],
       };
@@ -84,8 +88,8 @@ export function tooltipText(
       const length =
         fault.toNs === null ? 'still active' : `lasted ${formatDuration(fault.toNs - fault.fromNs)}`;
       return {
-        title: faultTitle(fault),
-        lines: [`from ${write(fault.fromNs, 3)}`, length, ...faultParameterLines(fault.parameters)],
+        title: formatFaultTitle(fault),
+        lines: [`from ${write(fault.fromNs, 3)}`, length, ...formatFaultParameterLines(fault.parameters)],
       };
     }
     case 'refused': {
@@ -96,7 +100,7 @@ export function tooltipText(
       const { mark } = hit.placed;
       const more = mark.count > 1 ? [`and ${mark.count - 1} more: zoom in to see them`] : [];
       return {
-        title: `${mark.node}: ${LANE_MARK_LABELS[mark.kind]}`,
+        title: `${mark.node}: ${LANE_MARKER_LABELS[mark.kind]}`,
         lines: [`at ${write(mark.atNs, 3)}`, mark.text, ...more],
       };
     }
@@ -107,7 +111,7 @@ export function tooltipText(
     }
     case 'finding':
       return {
-        title: ruleName(hit.finding.rule),
+        title: getRuleName(hit.finding.rule),
         lines: [`at ${write(hit.finding.atNs, 3)}`, hit.finding.text],
       };
     case 'operation': {

@@ -1,5 +1,5 @@
 /** Reads and validates the timer values of a form, and converts them to run options. */
-import type { Timers } from '../../../src-main/api/index.ts';
+import type { TimerOptions } from '../../../src-main/api/index.ts';
 
 export interface TimerValues {
   /** The bounds of the random election timeout, in milliseconds. */
@@ -11,7 +11,7 @@ export interface TimerValues {
 export const TIMEOUT_LIMITS_MS = { min: 10, max: 600_000 } as const;
 
 /** Reads the timers from a run's options. A missing value defaults to that of the Raft paper. */
-export function readTimerValues({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): TimerValues {
+export function readTimerValues({ electionTimeoutMs, heartbeatMs }: Partial<TimerOptions>): TimerValues {
   return {
     min: electionTimeoutMs?.min ?? 150,
     max: electionTimeoutMs?.max ?? 300,
@@ -34,10 +34,10 @@ export function validateTimers({ min, max, heartbeat }: TimerValues, isLed: bool
 }
 
 /** Returns the options that set the timers, or an empty object if they are unchanged. */
-export function changedTimers(
+export function getChangedTimerOptions(
   before: TimerValues,
   { min, max, heartbeat }: TimerValues,
-): { options?: Timers } {
+): { options?: TimerOptions } {
   const isSame = min === before.min && max === before.max && heartbeat === before.heartbeat;
   return isSame ? {} : { options: { electionTimeoutMs: { min, max }, heartbeatMs: heartbeat } };
 }

@@ -4,8 +4,8 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sized } from '../../full-size.ts';
-import { openingLimits } from '../../../src-main/cluster/reader-process.ts';
-import { createLab, type Lab } from '../../../src-main/lab/lab.ts';
+import { getTraceOpenLimits } from '../../../src-main/cluster/reader-process.ts';
+import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
 import type { QueryName } from '../../../src-main/trace/model/queries.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, writeSampleRun } from '../../unit/trace/sample-run.ts';
@@ -23,7 +23,7 @@ const LOOKS_MS = 100;
 const RSS_KIB_MAX = 256 * 1024;
 
 let folder: string;
-let lab: Lab;
+let lab: AppBackend;
 let good: string;
 let goodRun: string;
 let goodState: unknown;
@@ -42,7 +42,7 @@ beforeAll(async () => {
   database.pragma('page_size = 1024');
   database.exec('VACUUM');
   database.close();
-  lab = createLab({ kind: 'browser', log: () => undefined });
+  lab = createAppBackend({ kind: 'browser', log: () => undefined });
   peaks = new PeakMemory();
   goodRun = await lab.openFile(good);
   goodState = await ask(goodRun, 'stateAt', { atNs: 800e6 });
@@ -208,9 +208,9 @@ describe('damaged and malicious traces', () => {
       expect(outcomes.filter(({ complaints }) => complaints.length > 0)).toEqual([]);
       // The deadline is measured in CPU time, so that a busy machine does not cause a valid trace to be
       // rejected.
-      expect(openingLimits(Infinity).cpuMsMax + LOOKS_MS).toBeLessThan(OPEN_MS_MAX);
+      expect(getTraceOpenLimits(Infinity).cpuMsMax + LOOKS_MS).toBeLessThan(OPEN_MS_MAX);
       expect(outcomes.find(({ what }) => what === ENDLESS)?.refusal).toContain(
-        `used more than ${openingLimits(0).cpuMsMax / 1_000} s of CPU time`,
+        `used more than ${getTraceOpenLimits(0).cpuMsMax / 1_000} s of CPU time`,
       );
       expect(outcomes.filter((took) => took.openMs - took.stalledMs > OPEN_MS_MAX)).toEqual([]);
       // Malicious files must be rejected, but some truncated or slightly damaged files must still open.

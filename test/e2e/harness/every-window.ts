@@ -2,8 +2,14 @@
 import { afterEach, beforeEach, describe, expect } from 'vitest';
 import { isFullSize } from '../../full-size.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { closeAsked } from './close.ts';
-import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
+import { closeAndCollectProblems } from './close.ts';
+import {
+  launch,
+  findMissingRequirement,
+  type LabWindow,
+  type LaunchOptions,
+  type WindowKind,
+} from './launch.ts';
 
 /** Opens a window. When the test ends, the window is checked for problems and closed. */
 export type Open = (options?: LaunchOptions) => Promise<LabWindow>;
@@ -21,7 +27,7 @@ export function inEveryWindow(title: string, body: (open: Open, kind: WindowKind
  */
 export function inAnyWindow(title: string, body: (open: Open, kind: WindowKind) => void): void {
   if (isFullSize) inEveryWindow(title, body);
-  else inWindow(obstacleTo('desktop') === undefined ? 'desktop' : 'browser', title, body);
+  else inWindow(findMissingRequirement('desktop') === undefined ? 'desktop' : 'browser', title, body);
 }
 
 /** Runs the tests that `body` declares in one kind of window, for behaviour that is specific to it. */
@@ -32,11 +38,11 @@ export function inWindow(
 ): void {
   describe(`${title} (${kind})`, () => {
     const opened: LabWindow[] = [];
-    beforeEach((context) => skipIfMissing(context, obstacleTo(kind)));
+    beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async () => {
       const windows = opened.splice(0);
       const complaints: string[] = [];
-      for (const window of windows) complaints.push(...(await closeAsked(window)));
+      for (const window of windows) complaints.push(...(await closeAndCollectProblems(window)));
       expect(complaints, 'a window reported problems').toEqual([]);
     });
     body(async (options) => {

@@ -4,7 +4,7 @@ import type { Page } from 'playwright';
  * Resolves after the page has drawn `count` frames. An action is drawn in the next frame, which can take a
  * long time on a busy machine.
  */
-export function framesPass(page: Page, count: number): Promise<void> {
+export function waitForFrames(page: Page, count: number): Promise<void> {
   return page.evaluate(
     (frames) =>
       new Promise<void>((resolve) => {

@@ -6,7 +6,7 @@ import type { LabWindow } from './launch.ts';
  *
  * @returns The file name that the window suggested.
  */
-export async function keepHandedOut(
+export async function saveDownload(
   { page, electron }: LabWindow,
   act: () => Promise<unknown>,
   file: string,

@@ -6,13 +6,13 @@ import { FaultWindow } from './fault-window.ts';
 import { inSharedWindow } from './shared-window.ts';
 
 /** Returns the shared window, with a healthy cluster and the given number of writing clients. */
-export type WholeCluster = (clients?: 0 | 8) => Promise<FaultWindow>;
+export type GetHealthyCluster = (clients?: 0 | 8) => Promise<FaultWindow>;
 
 /**
  * Runs the tests that `body` declares on a shared cluster. After a failure, the next test gets a new window
  * and cluster.
  */
-export function inCluster(title: string, body: (whole: WholeCluster) => void): void {
+export function inCluster(title: string, body: (whole: GetHealthyCluster) => void): void {
   inSharedWindow('desktop', title, (share) =>
     body(async (clients = 0) => {
       const { window, isNew } = await share();

@@ -58,7 +58,7 @@ const DRIVER = path.join(
 );
 
 /** Returns the reason why this kind of window cannot be opened on this machine, or undefined if it can. */
-export function obstacleTo(kind: WindowKind): Missing | undefined {
+export function findMissingRequirement(kind: WindowKind): Missing | undefined {
   const found = inject(kind === 'desktop' ? 'electron' : 'chromium');
   return found.available ? undefined : found;
 }
@@ -224,11 +224,11 @@ interface Served {
  * Starts `quorum-lab serve` on a free port. Uses the build, which starts in half the CPU time of the sources.
  */
 export function serveLab(home: string, open: readonly string[]): Promise<Served> {
-  return serving(home, ['out/main/cli.js', 'serve', ...open]);
+  return startServer(home, ['out/main/cli.js', 'serve', ...open]);
 }
 
 /** Starts a server and resolves once it has printed its URL. */
-export function serving(home: string, [file = '', ...args]: readonly string[]): Promise<Served> {
+export function startServer(home: string, [file = '', ...args]: readonly string[]): Promise<Served> {
   const child = spawn(process.execPath, [path.join(root, file), ...args], {
     cwd: root,
     env: { ...process.env, QUORUM_LAB_HOME: home },

@@ -9,9 +9,15 @@ import { v7 as uuid } from 'uuid';
 import { resolvePaxosOptions } from '../../../src-main/consensus/paxos/options.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
-import { eventId, type EventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { initialState, reduce } from '../../../src-main/trace/model/reducer.ts';
-import { createFaultAction, MS, plainSchedule, watch, writer } from '../../unit/simulation/plain-schedule.ts';
+import { formatEventId, type EventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
+import { createInitialClusterState, reduceClusterState } from '../../../src-main/trace/model/reducer.ts';
+import {
+  createFaultAction,
+  MS,
+  plainSchedule,
+  runWithTrace,
+  writer,
+} from '../../unit/simulation/plain-schedule.ts';
 import { sampleHeader } from '../../unit/trace/sample-run.ts';
 
 export interface Hole {
@@ -53,23 +59,23 @@ export async function paxosTrace(): Promise<PaxosTrace> {
   };
   const header = { ...sampleHeader(), runId: uuid(), title: 'Paxos, a leader killed', protocol: 'paxos' };
   await writeSimulatedTrace(schedule, file, { ...header, options: schedule.options });
-  const { trace } = watch(schedule);
+  const { trace } = runWithTrace(schedule);
   return { file, hole: longestHole(trace), adopted: firstAdopted(trace) };
 }
 
 function firstAdopted(trace: readonly TraceEvent[]): Adopted {
   for (const event of trace)
     if (event.kind === 'accept' && event.ballot > event.term && event.source === `n${event.ballot % 100}`)
-      return { slot: event.first, atNs: event.atNs, proposer: event.source, event: eventId(event) };
+      return { slot: event.first, atNs: event.atNs, proposer: event.source, event: formatEventId(event) };
   throw new Error('no value was adopted by a later ballot');
 }
 
 function longestHole(trace: readonly TraceEvent[]): Hole {
-  const state = initialState(['n1', 'n2', 'n3']);
+  const state = createInitialClusterState(['n1', 'n2', 'n3']);
   const open = new Map<string, Hole>();
   let longest: Hole = { node: '', slot: 0, fromNs: 0, toNs: 0 };
   for (const event of [...trace].sort((a, b) => a.atNs - b.atNs)) {
-    const node = reduce(state, event).nodes.find(({ id }) => id === event.source);
+    const node = reduceClusterState(state, event).nodes.find(({ id }) => id === event.source);
     if (node === undefined) continue;
     const gap = node.log.findIndex(({ first }, at) => at > 0 && first > (node.log[at - 1]?.last ?? 0) + 1);
     const slot = gap < 0 ? undefined : (node.log[gap - 1]?.last ?? 0) + 1;

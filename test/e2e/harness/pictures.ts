@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect } from 'vitest';
-import { framesPass } from './frames.ts';
+import { waitForFrames } from './frames.ts';
 import type { LabWindow } from './launch.ts';
 
 const picturesFolder = path.resolve(import.meta.dirname, '../../.results/screenshots');
@@ -18,14 +18,14 @@ const SIZES = [
 
 const LOOKS_MAX = 3;
 /** A live view never stops changing, but the second screenshot already shows the requested theme and size. */
-export const LIVE_LOOKS_MAX = 2;
+export const LIVE_ATTEMPTS_MAX = 2;
 
 /**
  * Saves a screenshot as `<name>-<kind>.png` in {@link picturesFolder}, if screenshots are enabled. Retries
  * until two consecutive screenshots are identical, because pending responses and changes of theme or size
  * take a few frames to appear.
  */
-export async function shoot(window: LabWindow, name: string, looksMax = LOOKS_MAX): Promise<void> {
+export async function takeScreenshot(window: LabWindow, name: string, looksMax = LOOKS_MAX): Promise<void> {
   if (!areWanted) return;
   mkdirSync(picturesFolder, { recursive: true });
   let before = await nextPicture(window);
@@ -38,7 +38,7 @@ export async function shoot(window: LabWindow, name: string, looksMax = LOOKS_MA
 }
 
 /** Saves a full-length screenshot of a page that is not a lab window, if screenshots are enabled. */
-export async function shootPage(page: Page, name: string): Promise<void> {
+export async function takePageScreenshot(page: Page, name: string): Promise<void> {
   if (!areWanted) return;
   await page.screenshot({ path: path.join(picturesFolder, `${name}.png`), fullPage: true });
 }
@@ -47,7 +47,7 @@ export async function shootPage(page: Page, name: string): Promise<void> {
  * Takes a large light screenshot and a small dark one, which together show most of what all four combinations
  * would.
  */
-export async function shootThemes(window: LabWindow, name: string): Promise<void> {
+export async function takeThemeScreenshots(window: LabWindow, name: string): Promise<void> {
   if (!areWanted) return;
   for (const { theme, width, height } of [
     { theme: 'light', width: 1920, height: 1080 },
@@ -55,7 +55,7 @@ export async function shootThemes(window: LabWindow, name: string): Promise<void
   ] as const) {
     await window.resize(width, height);
     await window.page.emulateMedia({ colorScheme: theme });
-    await shoot(window, `${name}-${theme}`);
+    await takeScreenshot(window, `${name}-${theme}`);
   }
 }
 
@@ -63,17 +63,17 @@ export async function shootThemes(window: LabWindow, name: string): Promise<void
  * Asserts that nothing overflows the window at any common size, and takes screenshots of each size in both
  * themes.
  */
-export async function shootAll(window: LabWindow, name: string, looksMax?: number): Promise<void> {
+export async function checkAllSizes(window: LabWindow, name: string, looksMax?: number): Promise<void> {
   for (const size of SIZES) {
     await window.resize(size.width, size.height);
     await window.zoom(size.zoom);
     await expect
-      .poll(() => hangingOut(window.page, size.width / size.zoom), { message: `${name} ${size.name} fits` })
+      .poll(() => findOverflow(window.page, size.width / size.zoom), { message: `${name} ${size.name} fits` })
       .toEqual([]);
     if (!areWanted) continue;
     for (const theme of ['light', 'dark'] as const) {
       await window.page.emulateMedia({ colorScheme: theme });
-      await shoot(window, `${name}-${theme}-${size.name}`, looksMax);
+      await takeScreenshot(window, `${name}-${theme}-${size.name}`, looksMax);
     }
   }
   await window.zoom(1);
@@ -85,7 +85,7 @@ export async function shootAll(window: LabWindow, name: string, looksMax?: numbe
  * control may be outside the window unless it is in a scrollable list. A page that has not reached this width
  * yet also counts as a problem.
  */
-function hangingOut(page: Page, width: number): Promise<string[]> {
+function findOverflow(page: Page, width: number): Promise<string[]> {
   return page.evaluate((wanted) => {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = document.documentElement;
     const problems: string[] = [];
@@ -110,6 +110,6 @@ function hangingOut(page: Page, width: number): Promise<string[]> {
 }
 
 async function nextPicture(window: LabWindow): Promise<Buffer> {
-  await framesPass(window.page, 3);
+  await waitForFrames(window.page, 3);
   return window.screenshot();
 }

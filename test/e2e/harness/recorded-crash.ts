@@ -5,8 +5,8 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { inject } from 'vitest';
-import { shippedScenario } from '../../../src-main/scenarios/scenario.ts';
-import { paced } from '../../cluster/a-scenario.ts';
+import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
+import { withRateLimit } from '../../cluster/a-scenario.ts';
 import './provided.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -35,7 +35,7 @@ export async function recordedCrash(seed: number): Promise<string> {
 async function record(folder: string, trace: string, seed: number): Promise<void> {
   const unfinished = path.join(folder, 'unfinished.qlab');
   const scenario = path.join(folder, 'leader-crash.yaml');
-  writeFileSync(scenario, paced(shippedScenario('leader-crash').text, PER_SECOND));
+  writeFileSync(scenario, withRateLimit(loadBuiltInScenario('leader-crash').text, PER_SECOND));
   const flags = ['run', scenario, '--trace', unfinished, '--seed', String(seed), '--json'];
   try {
     await promisify(execFile)(process.execPath, [cli, ...flags], { cwd: root });

@@ -1,28 +1,38 @@
 /** Lets consecutive tests share one window, because opening a window takes longer than most tests. */
 import { afterAll, afterEach, beforeEach, describe, expect } from 'vitest';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { closeAsked } from './close.ts';
-import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
+import { closeAndCollectProblems } from './close.ts';
+import {
+  launch,
+  findMissingRequirement,
+  type LabWindow,
+  type LaunchOptions,
+  type WindowKind,
+} from './launch.ts';
 
 const OPEN_MS_MAX = 30_000;
 
 /** Returns the shared window, and opens it on first use. */
-export type Share = (options?: LaunchOptions) => Promise<{ window: LabWindow; isNew: boolean }>;
+export type GetSharedWindow = (options?: LaunchOptions) => Promise<{ window: LabWindow; isNew: boolean }>;
 
 /**
  * Runs the tests that `body` declares in a shared window. After a failure, the next test gets a new window.
  * The window is checked for problems when it is closed.
  */
-export function inSharedWindow(kind: WindowKind, title: string, body: (share: Share) => void): void {
+export function inSharedWindow(
+  kind: WindowKind,
+  title: string,
+  body: (share: GetSharedWindow) => void,
+): void {
   describe(`${title} (${kind})`, () => {
     let shared: LabWindow | undefined;
     const close = async (): Promise<void> => {
       const left = shared;
       shared = undefined;
-      const complaints = left === undefined ? [] : await closeAsked(left);
+      const complaints = left === undefined ? [] : await closeAndCollectProblems(left);
       expect(complaints, 'the window reported problems').toEqual([]);
     };
-    beforeEach((context) => skipIfMissing(context, obstacleTo(kind)));
+    beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async ({ task }) => {
       if (task.result?.state === 'fail') await close();
     });
@@ -37,13 +47,13 @@ export function inSharedWindow(kind: WindowKind, title: string, body: (share: Sh
 }
 
 /** Reloads the page with a trace in its default view, or on Home if no trace is given. */
-export type Look = (trace?: string) => Promise<LabWindow>;
+export type ShowTrace = (trace?: string) => Promise<LabWindow>;
 
 /**
  * Like `inSharedWindow`, but reloads the page for each test. Settings, bookmarks and runs persist between
  * tests.
  */
-export function inOneWindow(kind: WindowKind, title: string, body: (look: Look) => void): void {
+export function inOneWindow(kind: WindowKind, title: string, body: (look: ShowTrace) => void): void {
   inSharedWindow(kind, title, (share) => {
     /** The URL of each trace in the open window. */
     const addresses = new Map<string | undefined, string>();

@@ -13,7 +13,7 @@ export function cacheFolder(): string {
   return path.join(base, 'quorum-lab');
 }
 
-export function isThere(file: string): Promise<boolean> {
+export function pathExists(file: string): Promise<boolean> {
   return stat(file).then(
     () => true,
     () => false,
@@ -26,7 +26,7 @@ export function isThere(file: string): Promise<boolean> {
  */
 export async function cached(name: string, make: (folder: string) => Promise<void>): Promise<string> {
   const wanted = path.join(cacheFolder(), name);
-  if (await isThere(wanted)) return wanted;
+  if (await pathExists(wanted)) return wanted;
   await mkdir(path.dirname(wanted), { recursive: true });
   const unfinished = await mkdtemp(`${wanted}.unfinished-`);
   try {

@@ -1,6 +1,6 @@
 /** The Electron that the end-to-end tests drive: the official binary if it is available, otherwise the one from the npm registry. */
 import path from 'node:path';
-import { checkElectronBinary, thisMachine } from '../../../src-main/desktop/launcher/startup-checks.ts';
+import { checkElectronBinary, localSystemInfo } from '../../../src-main/desktop/launcher/startup-checks.ts';
 import {
   downloadElectron,
   findElectron,
@@ -27,7 +27,7 @@ const root = path.resolve(import.meta.dirname, '../../..');
 const LIBRARIES = ['libgtk-3-0', 'libnss3', 'libasound2', 'libgbm1', 'libxss1'];
 
 async function ifItRuns(electron: Electron): Promise<TestRuntime> {
-  const obstacle = await checkElectronBinary(thisMachine, electron.executable);
+  const obstacle = await checkElectronBinary(localSystemInfo, electron.executable);
   if (obstacle === undefined) return { available: true, ...electron };
   return {
     available: false,

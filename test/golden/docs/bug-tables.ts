@@ -1,12 +1,12 @@
 /** Generates the manual's sections on planted bugs and the scenarios that expose them. */
 import { PROTOCOLS, type ProtocolId } from '../../../src-main/consensus/protocols.ts';
-import { BUG_NOTES } from '../../../src-main/node/bug-notes.ts';
+import { BUG_DESCRIPTIONS } from '../../../src-main/node/bug-notes.ts';
 import { PLANTED_BUGS, type PlantedBug } from '../../../src-main/node/planted-bugs.ts';
-import { applicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
-import { bugScenarios, shippedScenario } from '../../../src-main/scenarios/scenario.ts';
-import { simulatedBugsOf } from '../../../src-main/simulation/schedule/bias.ts';
-import { protocolName } from '../../../src-main/trace/model/protocols.ts';
-import { code, listed, table } from './markdown.ts';
+import { listApplicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
+import { listPlantedBugScenarios, loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
+import { listSimulatedBugs } from '../../../src-main/simulation/schedule/bias.ts';
+import { getProtocolName } from '../../../src-main/trace/model/protocols.ts';
+import { code, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
 /**
@@ -14,25 +14,27 @@ import type { TableMaker } from './tables.ts';
  * names one.
  */
 function rulesOf(bug: PlantedBug): string {
-  const rules = shippedScenario(`bugs/${bug}`).scenario.expect.flatMap(({ finding = [], under }) =>
-    finding.map((rule) => (under === undefined ? code(rule) : `${code(rule)} (${protocolName(under)})`)),
+  const rules = loadBuiltInScenario(`bugs/${bug}`).scenario.expect.flatMap(({ finding = [], under }) =>
+    finding.map((rule) => (under === undefined ? code(rule) : `${code(rule)} (${getProtocolName(under)})`)),
   );
   return rules.join(', ');
 }
 
 function overview(): string {
-  const shipped = bugScenarios().map(({ scenario }) => scenario);
+  const shipped = listPlantedBugScenarios().map(({ scenario }) => scenario);
   const protocols = Object.keys(PROTOCOLS) as ProtocolId[];
   const rows = PLANTED_BUGS.toSorted().map((bug) => {
     // Some bugs have a separate scenario for one protocol.
     const scenarios = shipped.filter((scenario) => scenario.bug === bug);
-    const played = protocols.filter((id) => scenarios.some((one) => applicableProtocols(one).includes(id)));
-    const drawn = protocols.filter((id) => simulatedBugsOf(id).some((one) => one === bug));
+    const played = protocols.filter((id) =>
+      scenarios.some((one) => listApplicableProtocols(one).includes(id)),
+    );
+    const drawn = protocols.filter((id) => listSimulatedBugs(id).some((one) => one === bug));
     const where = scenarios.every(({ engines }) => engines.length === 1) ? ', on real disks' : '';
     return [
       `[${bug}](#${bug})`,
-      `${played.map(protocolName).join(', ')}${where}`,
-      drawn.map(protocolName).join(', '),
+      `${played.map(getProtocolName).join(', ')}${where}`,
+      drawn.map(getProtocolName).join(', '),
     ];
   });
   return table(['bug', 'protocols of its scenario', 'protocols in random schedules'], rows);
@@ -42,10 +44,10 @@ function overview(): string {
 const QUESTION = / Look (?:at|for) [^.]*\.$/;
 
 function sectionOf(bug: PlantedBug): string {
-  const { mistake, seen, alsoBreaks = [] } = BUG_NOTES[bug];
-  const { scenario } = shippedScenario(`bugs/${bug}`);
+  const { mistake, seen, alsoBreaks = [] } = BUG_DESCRIPTIONS[bug];
+  const { scenario } = loadBuiltInScenario(`bugs/${bug}`);
   const also =
-    alsoBreaks.length === 0 ? '' : ` Random schedules also violate ${listed(alsoBreaks.map(code))}.`;
+    alsoBreaks.length === 0 ? '' : ` Random schedules also violate ${formatList(alsoBreaks.map(code))}.`;
   return [
     `**Bug.** ${[mistake, seen].filter(Boolean).join(' ')}`,
     `**Scenario.** _${scenario.title}._ ${scenario.description.replace(QUESTION, '')}`,

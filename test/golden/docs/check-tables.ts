@@ -6,10 +6,10 @@ import {
   findModel,
 } from '../../../src-main/checks/model/linearizability/models/index.ts';
 import {
-  RULE_BOOK,
+  RULE_DEFINITIONS,
   RULE_IDS,
   describeRule,
-  rulesForProtocol,
+  listRulesForProtocol,
 } from '../../../src-main/checks/model/rule-book.ts';
 import { REQUIRED_EVIDENCE } from '../../../src-main/checks/model/rule-needs.ts';
 import { formatAspectList } from '../../../src-main/trace/model/coverage.ts';
@@ -21,8 +21,10 @@ const PROTOCOLS = { raft: 'Raft', paxos: 'Paxos', 'basic-paxos': 'basic Paxos' }
 
 function rules(): string {
   const rows = RULE_IDS.map((id) => {
-    const { name, says, source } = RULE_BOOK[id];
-    const kept = Object.entries(PROTOCOLS).filter(([protocol]) => rulesForProtocol(protocol).includes(id));
+    const { name, says, source } = RULE_DEFINITIONS[id];
+    const kept = Object.entries(PROTOCOLS).filter(([protocol]) =>
+      listRulesForProtocol(protocol).includes(id),
+    );
     const by =
       kept.length === Object.keys(PROTOCOLS).length ? 'all' : kept.map(([, title]) => title).join(', ');
     return [
@@ -38,9 +40,9 @@ function rules(): string {
 
 /** Lists the rules whose Paxos wording differs from their Raft wording. */
 function rulesInPaxos(): string {
-  const rows = rulesForProtocol('paxos').flatMap((id) => {
+  const rows = listRulesForProtocol('paxos').flatMap((id) => {
     const { name, says, source } = describeRule(id, 'paxos');
-    return says === RULE_BOOK[id].says ? [] : [[name, says, source]];
+    return says === RULE_DEFINITIONS[id].says ? [] : [[name, says, source]];
   });
   return table(['rule', 'statement for Paxos', 'source'], rows);
 }

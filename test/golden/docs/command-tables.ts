@@ -2,13 +2,13 @@
 import { Command, type Argument, type Option } from 'commander';
 import { COMMANDS } from '../../../src-main/cli/commands.ts';
 import {
-  LEVEL_FIELDS,
-  RUN_FIELDS,
-  SIMULATION_FIELDS,
-  THROUGHPUT_FIELDS,
-  TRACE_BENCH_FIELDS,
+  LOAD_LEVEL_JSON_FIELD_DOCS,
+  RUN_JSON_FIELD_DOCS,
+  SIMULATION_JSON_FIELD_DOCS,
+  THROUGHPUT_JSON_FIELD_DOCS,
+  TRACE_BENCH_JSON_FIELD_DOCS,
 } from '../../../src-main/cli/json-fields.ts';
-import { code, listed, table } from './markdown.ts';
+import { code, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
 /** The page of the manual that explains each command. */
@@ -75,7 +75,7 @@ function overview(): string {
   });
   return [
     table(['command', 'description', 'see also'], rows),
-    `All commands except ${listed(without.map(({ name }) => code(name)))} accept \`${JSON_OPTION}\`.`,
+    `All commands except ${formatList(without.map(({ name }) => code(name)))} accept \`${JSON_OPTION}\`.`,
   ].join('\n\n');
 }
 
@@ -122,9 +122,13 @@ export const commandTables: Readonly<Record<string, TableMaker>> = {
       .map(optionsOf)
       .filter((text) => text !== '')
       .join('\n\n'),
-  'json-run': () => fields(RUN_FIELDS),
-  'json-simulate': () => fields(SIMULATION_FIELDS),
+  'json-run': () => fields(RUN_JSON_FIELD_DOCS),
+  'json-simulate': () => fields(SIMULATION_JSON_FIELD_DOCS),
   'json-bench-throughput': () =>
-    [fields(THROUGHPUT_FIELDS), 'For each number of clients:', fields(LEVEL_FIELDS)].join('\n\n'),
-  'json-bench-trace': () => fields(TRACE_BENCH_FIELDS),
+    [
+      fields(THROUGHPUT_JSON_FIELD_DOCS),
+      'For each number of clients:',
+      fields(LOAD_LEVEL_JSON_FIELD_DOCS),
+    ].join('\n\n'),
+  'json-bench-trace': () => fields(TRACE_BENCH_JSON_FIELD_DOCS),
 };

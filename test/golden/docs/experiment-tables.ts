@@ -1,6 +1,6 @@
 /** Generates the tables of the fields of experiment and claim files, with their defaults. */
-import { CLAIM_METRIC_DOCS } from '../../../src-main/experiments/claims/json-schema.ts';
-import { experimentFields } from '../../../src-main/experiments/trials/experiment-fields.ts';
+import { METRIC_FIELD_DOCS } from '../../../src-main/experiments/claims/json-schema.ts';
+import { experimentFieldsSchema } from '../../../src-main/experiments/trials/experiment-fields.ts';
 import { EXPERIMENT_FIELD_DOCS } from '../../../src-main/experiments/trials/json-schema.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
@@ -15,7 +15,7 @@ const LEAST = {
 };
 
 function fields(): string {
-  const read: Readonly<Record<string, unknown>> = experimentFields.parse(LEAST);
+  const read: Readonly<Record<string, unknown>> = experimentFieldsSchema.parse(LEAST);
   const rows = Object.entries(EXPERIMENT_FIELD_DOCS).map(([name, says]) => [
     code(name),
     Object.hasOwn(LEAST, name) ? '' : defaultText(read[name]),
@@ -34,6 +34,6 @@ export const experimentTables: Readonly<Record<string, TableMaker>> = {
   'claim-figures': () =>
     table(
       ['field of a metric', 'meaning'],
-      Object.entries(CLAIM_METRIC_DOCS).map(([name, says]) => [code(name), says]),
+      Object.entries(METRIC_FIELD_DOCS).map(([name, says]) => [code(name), says]),
     ),
 };

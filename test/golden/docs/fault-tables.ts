@@ -5,9 +5,9 @@ import { z } from 'zod';
 import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
 import { FAULT_DOCS } from '../../../src-main/trace/model/faults/fault-docs.ts';
-import { distributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
-import { findFaultEntry, fullFaultTitle } from '../../../src-renderer/features/faults/catalogue.ts';
-import { code, figure, table } from './markdown.ts';
+import { delayDistributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
+import { findFaultEntry, getFullFaultTitle } from '../../../src-renderer/features/faults/catalogue.ts';
+import { code, formatNumber, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
 type Form = z.core.JSONSchema.BaseSchema;
@@ -37,14 +37,16 @@ function valuesOf(form: Form): string {
       ? '[one of these](#where-a-node-can-die)'
       : form.enum.map((choice) => code(String(choice))).join(', ');
   const { minimum = 0, exclusiveMinimum, maximum = Infinity } = form;
-  if (exclusiveMinimum === 0) return `up to ${figure(maximum)}`;
-  const from = typeof exclusiveMinimum === 'number' ? `above ${figure(exclusiveMinimum)}` : figure(minimum);
-  return `${from} to ${figure(maximum)}`;
+  if (exclusiveMinimum === 0) return `up to ${formatNumber(maximum)}`;
+  const from =
+    typeof exclusiveMinimum === 'number' ? `above ${formatNumber(exclusiveMinimum)}` : formatNumber(minimum);
+  return `${from} to ${formatNumber(maximum)}`;
 }
 
 function sectionOf(type: FaultType, schema: z.ZodType): string {
   const entry = findFaultEntry(type);
-  const inWindow = entry === undefined ? [] : [`In the window: _${fullFaultTitle(entry)}_ (${entry.key}).`];
+  const inWindow =
+    entry === undefined ? [] : [`In the window: _${getFullFaultTitle(entry)}_ (${entry.key}).`];
   const parameters = parametersOf(schema);
   const told = parameters === '' ? [] : [`Parameters: ${parameters}.`];
   const { does, promised } = FAULT_DOCS[type];
@@ -52,7 +54,7 @@ function sectionOf(type: FaultType, schema: z.ZodType): string {
 }
 
 function distributions(): string {
-  const rows = distributionSchema.options.map((option) => {
+  const rows = delayDistributionSchema.options.map((option) => {
     const kind = option.shape.kind.value;
     return [code(kind), parametersOf(option)];
   });

@@ -1,7 +1,7 @@
 /** Generates the tables that explain the window's symbols. */
 import {
   BALLOT_SYMBOLS,
-  laneSymbols,
+  getLaneLegendSymbols,
   ROLE_SYMBOLS,
   SLOT_SYMBOLS,
   TIMELINE_SYMBOLS,
@@ -16,13 +16,13 @@ function meanings(forms: readonly { looks: string; means: string }[]): string {
   );
 }
 
-export const formTables: Readonly<Record<string, TableMaker>> = {
+export const symbolTables: Readonly<Record<string, TableMaker>> = {
   'forms-roles': () =>
     table(
       ['role', 'in the Cluster view', 'in the Timeline'],
       Object.values(ROLE_SYMBOLS).map(({ role, cluster, lane }) => [role, cluster, lane]),
     ),
-  'forms-lanes': () => meanings([...TIMELINE_SYMBOLS, ...laneSymbols({ commitRises: '' })]),
+  'forms-lanes': () => meanings([...TIMELINE_SYMBOLS, ...getLaneLegendSymbols({ commitRises: '' })]),
   'forms-slots': () => meanings(SLOT_SYMBOLS),
   'forms-ballots': () => meanings(BALLOT_SYMBOLS),
 };

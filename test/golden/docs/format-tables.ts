@@ -6,7 +6,7 @@ import { EVENT_FIELD_SCHEMAS } from '../../../src-main/trace/exchange/event-fiel
 import type { FieldSchemas } from '../../../src-main/trace/exchange/field-schema.ts';
 import { EVENT_DOCS } from '../../../src-main/trace/model/event-docs.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
-import { expectedSchemaObjects } from '../../../src-main/trace/schema.ts';
+import { getExpectedSchemaObjects } from '../../../src-main/trace/schema.ts';
 import { TABLE_DOCS } from '../../../src-main/trace/schema-docs.ts';
 import { code, table } from './markdown.ts';
 import { queriesIn, sqlIn } from './sql.ts';
@@ -32,7 +32,7 @@ function columnsOf(statement: string): string[] {
 
 function tables(isDensity: boolean): TableMaker {
   return () =>
-    [...expectedSchemaObjects()]
+    [...getExpectedSchemaObjects()]
       .filter(([, statement]) => statement.startsWith('CREATE TABLE'))
       .filter(([, statement]) => /^ {4}slot_ns /m.test(statement) === isDensity)
       .map(([name, statement]) => {

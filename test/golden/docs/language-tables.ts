@@ -4,7 +4,7 @@
  */
 import { parse } from 'yaml';
 import type { z } from 'zod';
-import { CONDITIONS } from '../../../src-main/scenarios/language/condition.ts';
+import { CONDITION_DOCS } from '../../../src-main/scenarios/language/condition.ts';
 import {
   expectationSchema,
   isWholeRunExpectation,
@@ -20,7 +20,7 @@ import { nemesisSchema } from '../../../src-main/scenarios/language/nemesis.ts';
 import { getStepFault, stepSchema } from '../../../src-main/scenarios/language/step.ts';
 import {
   FAULT_EXAMPLES,
-  QUALIFIER_DOCS,
+  STEP_MODIFIER_DOCS,
   STEP_DOCS,
   type FieldDoc,
 } from '../../../src-main/scenarios/language/step-docs.ts';
@@ -41,7 +41,7 @@ const BESIDE: Readonly<Record<string, string>> = {
 };
 
 function qualifiers(): string {
-  const rows = Object.entries(QUALIFIER_DOCS).map(([name, { examples, says }]) => {
+  const rows = Object.entries(STEP_MODIFIER_DOCS).map(([name, { examples, says }]) => {
     for (const example of examples) read(stepSchema, example, `, ${BESIDE[name] ?? 'kill: leader'}`);
     return [examples.map(code).join(', '), says];
   });
@@ -75,7 +75,7 @@ function faults(): string {
 
 function conditions(): string {
   const rows = [true, false].flatMap((happens) =>
-    CONDITIONS.filter((condition) => condition.happens === happens).map(({ example, says }) => [
+    CONDITION_DOCS.filter((condition) => condition.happens === happens).map(({ example, says }) => [
       code(example),
       happens ? 'event' : 'state',
       says,

@@ -14,12 +14,12 @@ export function code(text: string): string {
 }
 
 /** Formats a number with thousands separators, as the manual does. */
-export function figure(value: number): string {
+export function formatNumber(value: number): string {
   return value.toLocaleString('en-US', { maximumFractionDigits: 5 });
 }
 
 /** Joins words as `a, b and c`. */
-export function listed(words: readonly string[]): string {
+export function formatList(words: readonly string[]): string {
   if (words.length < 2) return words.join('');
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1) ?? ''}`;
 }

@@ -1,13 +1,13 @@
 /** Generates the tables of protocol options and profiles. */
 import type { OptionSchema } from '../../../src-main/consensus/option-schema.ts';
-import { OPTION_NOTES } from '../../../src-main/consensus/option-notes.ts';
+import { OPTION_DESCRIPTIONS } from '../../../src-main/consensus/option-notes.ts';
 import {
   PROTOCOLS,
   type AllProtocolOptions,
   type ProtocolId,
 } from '../../../src-main/consensus/protocols.ts';
 import { listProfiles, type Profile } from '../../../src-main/scenarios/profile.ts';
-import { code, figure, listed, table } from './markdown.ts';
+import { code, formatNumber, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
 type OptionName = keyof AllProtocolOptions;
@@ -34,7 +34,7 @@ function valuesOf(form: OptionSchema): string {
       return form.of.map(code).join(', ');
     case 'number':
     case 'whole':
-      return `${figure(form.min)} to ${figure(form.max)}`;
+      return `${formatNumber(form.min)} to ${formatNumber(form.max)}`;
     case 'range':
       return `\`min\`, \`max\`: ${valuesOf(form.of)}`;
     case 'by-phase':
@@ -45,7 +45,7 @@ function valuesOf(form: OptionSchema): string {
 }
 
 function valueText(value: unknown): string {
-  if (typeof value === 'number') return figure(value);
+  if (typeof value === 'number') return formatNumber(value);
   if (typeof value !== 'object' || value === null) return code(String(value));
   const fields = Object.entries(value).map(([name, field]) => `${name}: ${String(field)}`);
   return fields.length === 0 ? 'none' : code(`{ ${fields.join(', ')} }`);
@@ -59,7 +59,7 @@ function defaultOf(protocol: ProtocolId, name: OptionName): string {
 
 function raftOptions(): string {
   const rows = namesOf('raft').map((name) => {
-    const { purpose, source = '' } = OPTION_NOTES[name];
+    const { purpose, source = '' } = OPTION_DESCRIPTIONS[name];
     return [code(name), purpose, defaultOf('raft', name), valuesOf(formOf('raft', name)), source];
   });
   return table(['option', 'purpose', 'default', 'values', 'source'], rows);
@@ -73,13 +73,13 @@ function paxosOptions(): string {
   const rows = own.map((name) => {
     const having = kinds.filter((protocol) => namesOf(protocol).includes(name));
     const [first = 'paxos'] = having;
-    const { purpose, source = '' } = OPTION_NOTES[name];
+    const { purpose, source = '' } = OPTION_DESCRIPTIONS[name];
     const values = valuesOf(formOf(first, name));
     return [code(name), having.map(code).join(', '), purpose, defaultOf(first, name), values, source];
   });
   const shared = kinds.map((protocol) => {
     const names = namesOf(protocol).filter((name) => raft.has(name));
-    return `- Options that \`${protocol}\` shares with Raft: ${listed(names.map(code))}.`;
+    return `- Options that \`${protocol}\` shares with Raft: ${formatList(names.map(code))}.`;
   });
   return [
     table(['option', 'protocol', 'purpose', 'default', 'values', 'source'], rows),
@@ -96,8 +96,8 @@ function profileRow({ name, title, protocol, options }: Profile): string[] {
   return [
     code(name),
     title,
-    `${figure(electionTimeoutMs.min)} to ${figure(electionTimeoutMs.max)}`,
-    figure(heartbeatMs),
+    `${formatNumber(electionTimeoutMs.min)} to ${formatNumber(electionTimeoutMs.max)}`,
+    formatNumber(heartbeatMs),
     others.join(', '),
   ];
 }

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { formatted } from '../formatted.ts';
+import { formatGeneratedFile } from '../formatted.ts';
 import { TABLES } from './tables.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../../resources/docs');
@@ -24,7 +24,7 @@ export async function pageText(name: string): Promise<string> {
     if (make === undefined) throw new Error(`${name}: unknown generated table "${table}".`);
     return `${begin}\n${make()}\n\n${end}`;
   });
-  return formatted(file, text);
+  return formatGeneratedFile(file, text);
 }
 
 if (process.argv[1] === import.meta.filename)

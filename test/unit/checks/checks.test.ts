@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createChecks } from '../../../src-main/checks/model/checks.ts';
-import { RULE_IDS, describeRule, rulesForProtocol } from '../../../src-main/checks/model/rule-book.ts';
+import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
+import { RULE_IDS, describeRule, listRulesForProtocol } from '../../../src-main/checks/model/rule-book.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
 import { History } from './history.ts';
-import { wordsOfRaft } from '../trace/words-of-raft.ts';
+import { listRaftOnlyWords } from '../trace/words-of-raft.ts';
 
 const facts = { clientSessions: true };
 
@@ -28,14 +28,14 @@ describe('the checks', () => {
       .sync('n1')
       .copy('n1', 'n2');
     run.atOnce(() => run.sync('n2').commit('n1', 1).apply('n1', 1));
-    const checks = createChecks({ facts });
+    const checks = createInvariantChecker({ facts });
     for (const event of run.events) checks.feed(event);
     checks.finish();
     expect(checks.reports.map(({ verdict }) => verdict)).toEqual(run.judge().rules.map(() => 'holds'));
   });
 
   it('check only the requested rules and ask only for the events that those need', () => {
-    const checks = createChecks({ facts, rules: ['election-safety'] });
+    const checks = createInvariantChecker({ facts, rules: ['election-safety'] });
     for (const event of new History('n1', 'n2').lead('n1', 1).lead('n2', 1).truncate('n2', 1).events)
       checks.feed(event);
     checks.finish();
@@ -48,7 +48,7 @@ describe('the checks', () => {
   });
 
   it('do not ask for the most frequent kinds of event', () => {
-    const { kinds } = createChecks({ facts });
+    const { kinds } = createInvariantChecker({ facts });
     const frequent = [
       'arrive',
       'deliver',
@@ -64,9 +64,9 @@ describe('the checks', () => {
   });
 
   it('reject a rule that the run’s options do not guarantee', () => {
-    expect(() => createChecks({ facts: { clientSessions: false }, rules: ['exactly-once'] })).toThrow(
-      'The exactly-once rule requires client sessions, which are disabled',
-    );
+    expect(() =>
+      createInvariantChecker({ facts: { clientSessions: false }, rules: ['exactly-once'] }),
+    ).toThrow('The exactly-once rule requires client sessions, which are disabled');
   });
 
   it('keep the first findings of a rule and count the rest', () => {
@@ -96,16 +96,16 @@ describe('the checks', () => {
 
 describe('the rule book', () => {
   it.each(['raft', 'paxos'] as const)('lists the rules that apply to %s', (protocol) => {
-    const checks = createChecks({ facts: { protocol, clientSessions: true }, rules: RULE_IDS });
+    const checks = createInvariantChecker({ facts: { protocol, clientSessions: true }, rules: RULE_IDS });
     const judged = new Set<string>(checks.reports.map(({ rule }) => rule));
-    expect(rulesForProtocol(protocol)).toEqual(RULE_IDS.filter((id) => judged.has(id)));
+    expect(listRulesForProtocol(protocol)).toEqual(RULE_IDS.filter((id) => judged.has(id)));
   });
 
   it('uses no Raft terms for Paxos', () => {
-    const texts = rulesForProtocol('paxos').flatMap(
+    const texts = listRulesForProtocol('paxos').flatMap(
       (id) => Object.values(describeRule(id, 'paxos')) as string[],
     );
-    expect(texts.flatMap(wordsOfRaft)).toEqual([]);
+    expect(texts.flatMap(listRaftOnlyWords)).toEqual([]);
   });
 });
 
@@ -115,7 +115,7 @@ describe('the manual page on checks', () => {
   it.each(['raft', 'paxos', 'basic-paxos'] as const)(
     'lists each rule of %s with its description and source',
     (protocol) => {
-      for (const id of rulesForProtocol(protocol)) {
+      for (const id of listRulesForProtocol(protocol)) {
         const { name, says, source } = describeRule(id, protocol);
         const rows = page.split('\n').filter((line) => line.startsWith('| ') && line.includes(name));
         expect(

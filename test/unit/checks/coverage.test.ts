@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { RunChecks } from '../../../src-main/checks/live/run-checks.ts';
-import { supportedReading } from '../../../src-main/experiments/measures/evidence.ts';
+import { IncrementalRunChecker } from '../../../src-main/checks/live/run-checks.ts';
+import { adjustForMissingTraceData } from '../../../src-main/experiments/measures/evidence.ts';
 import { FULL_COVERAGE, type Coverage } from '../../../src-main/trace/model/coverage.ts';
-import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
+import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 import { countOutcomes, getRuleOutcome } from '../../../src-main/trace/model/rule-outcome.ts';
 
-const LOGS = formatCoverage('server-logs', true);
+const LOGS = getImportFormatCoverage('server-logs', true);
 
 /** Live checks after n1 became leader and then truncated its log. */
-function liveChecks(coverage: Coverage): RunChecks {
-  const checks = new RunChecks({ clientSessions: true, coverage });
+function liveChecks(coverage: Coverage): IncrementalRunChecker {
+  const checks = new IncrementalRunChecker({ clientSessions: true, coverage });
   const head = (seq: number) => ({ source: 'n1', incarnation: 1, seq, atNs: seq, step: seq });
   const log = [{ first: 1, last: 2, term: 1 }];
   checks.feed({
@@ -28,7 +28,7 @@ function liveChecks(coverage: Coverage): RunChecks {
   return checks;
 }
 
-const outcomes = ({ standings }: RunChecks): Record<string, string> =>
+const outcomes = ({ standings }: IncrementalRunChecker): Record<string, string> =>
   Object.fromEntries(standings.map((standing) => [standing.rule, getRuleOutcome(standing)]));
 
 describe('live checks', () => {
@@ -65,7 +65,7 @@ describe('live checks', () => {
 });
 
 it('an experiment’s measure is exact, a lower bound or missing, depending on the coverage of its trial', () => {
-  expect(supportedReading('leaderless', 40, FULL_COVERAGE)).toBe(40);
-  expect(supportedReading('leaderless', 40, LOGS)).toEqual({ atLeast: 40 });
-  expect(supportedReading('bytesPerElection', 0, LOGS)).toBeNull();
+  expect(adjustForMissingTraceData('leaderless', 40, FULL_COVERAGE)).toBe(40);
+  expect(adjustForMissingTraceData('leaderless', 40, LOGS)).toEqual({ atLeast: 40 });
+  expect(adjustForMissingTraceData('bytesPerElection', 0, LOGS)).toBeNull();
 });

@@ -2,16 +2,16 @@
  * Builds the events of a Raft run step by step, as its nodes and clients would record them, and runs the
  * checks on them.
  */
-import { chainHash } from '../../../src-main/consensus/chain-hash.ts';
+import { extendChainHash } from '../../../src-main/consensus/chain-hash.ts';
 import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
-import { createChecks } from '../../../src-main/checks/model/checks.ts';
-import type { Checks, RuleReport, Verdict } from '../../../src-main/checks/model/checks.ts';
+import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
+import type { InvariantChecker, RuleReport, Verdict } from '../../../src-main/checks/model/checks.ts';
 import type { Finding } from '../../../src-main/checks/model/finding.ts';
 import type { StablePhase } from '../../../src-main/checks/model/replicated-log/liveness.ts';
 import type { RuleId } from '../../../src-main/checks/model/rule-book.ts';
-import type { Staleness } from '../../../src-main/checks/model/staleness.ts';
-import { eventId } from '../../../src-main/trace/model/events.ts';
+import type { StaleReadStatistics } from '../../../src-main/checks/model/staleness.ts';
+import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import type { EventId, EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 export const MS = 1_000_000;
@@ -40,7 +40,7 @@ interface Node extends Disk {
 }
 
 /** An entry to append: `c1/1 put x a` (an operation id and its command), `no-op`, or a configuration. */
-export type Written = string | Configuration;
+export type EntrySpec = string | Configuration;
 
 /** A scripted run. Events are 1 ms apart, except inside `atOnce`. */
 export class History {
@@ -85,7 +85,7 @@ export class History {
     this.#seqs.set(key, seq);
     const event = { source, incarnation, seq, atNs: this.#nowMs * MS, step: 0, ...payload } as TraceEvent;
     this.events.push(event);
-    return eventId(event);
+    return formatEventId(event);
   }
 
   /** Records a gap of `count` events from `source`. */
@@ -189,7 +189,7 @@ export class History {
   }
 
   /** Appends new entries on a leader. A configuration is adopted immediately. */
-  create(id: string, ...written: Written[]): this {
+  create(id: string, ...written: EntrySpec[]): this {
     const node = this.#node(id);
     const first = node.entries.length + 1;
     for (const each of written) node.entries.push(entryOf(node, each));
@@ -283,7 +283,7 @@ export class History {
    * Appends entries on the leader, syncs them there and on `followers`, then commits and applies them on the
    * leader.
    */
-  write(leader: string, followers: readonly string[], ...written: Written[]): this {
+  write(leader: string, followers: readonly string[], ...written: EntrySpec[]): this {
     this.create(leader, ...written).sync(leader);
     for (const follower of followers) this.copy(leader, follower).sync(follower);
     return this.decide(this.#node(leader).entries.length, leader);
@@ -337,14 +337,14 @@ export class History {
   }
 
   /** Runs the checks on all events, in trace order. */
-  judge(clientSessions = true): Judgement {
-    const checks = createChecks({ facts: { clientSessions } });
+  judge(clientSessions = true): CheckResults {
+    const checks = createInvariantChecker({ facts: { clientSessions } });
     if (this.phase !== undefined) checks.stablePhase(this.phase);
     for (const event of [...this.events].sort(inTraceOrder)) {
       if (checks.wants(event)) checks.feed(event);
     }
     checks.finish(this.nowNs);
-    return new Judgement(checks);
+    return new CheckResults(checks);
   }
 
   #recordAppend(
@@ -365,10 +365,10 @@ export class History {
   }
 }
 
-export class Judgement {
-  readonly #checks: Checks;
+export class CheckResults {
+  readonly #checks: InvariantChecker;
 
-  constructor(checks: Checks) {
+  constructor(checks: InvariantChecker) {
     this.#checks = checks;
   }
 
@@ -385,7 +385,7 @@ export class Judgement {
     return this.#checks.reports.map(({ rule }) => rule);
   }
 
-  get staleness(): Staleness | null {
+  get staleness(): StaleReadStatistics | null {
     return this.#checks.staleness;
   }
 
@@ -426,17 +426,17 @@ function copyOf({ entries, start, term, votedFor }: Disk): Disk {
   return { entries: [...entries], start, term, votedFor };
 }
 
-function entryOf({ entries, term }: Node, written: Written): LogEntry {
+function entryOf({ entries, term }: Node, written: EntrySpec): LogEntry {
   const previous = entries[entries.length - 1]?.hash ?? 0;
   if (typeof written !== 'string') {
     const data = JSON.stringify(written);
-    return { term, data, hash: chainHash(previous, { term, kind: 'configuration', data }) };
+    return { term, data, hash: extendChainHash(previous, { term, kind: 'configuration', data }) };
   }
   if (written === 'no-op')
-    return { term, data: '', hash: chainHash(previous, { term, kind: 'no-op', data: '' }) };
+    return { term, data: '', hash: extendChainHash(previous, { term, kind: 'no-op', data: '' }) };
   const [id = '', op, key, value] = written.split(' ');
   const data = JSON.stringify({ op, key, ...(value === undefined ? undefined : { value }) });
-  return { term, data, id, hash: chainHash(previous, { term, kind: 'command', data, id }) };
+  return { term, data, id, hash: extendChainHash(previous, { term, kind: 'command', data, id }) };
 }
 
 function runsOf(

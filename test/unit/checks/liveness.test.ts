@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createChecks } from '../../../src-main/checks/model/checks.ts';
+import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
 import { History, MS } from './history.ts';
 
 /**
@@ -82,7 +82,7 @@ describe('Liveness', () => {
     const command = { kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 100 };
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
     run.wait(200).record('lab', { kind: 'run-stopped', reason: 'the scenario was over' });
-    const checks = createChecks({ facts: { clientSessions: true } });
+    const checks = createInvariantChecker({ facts: { clientSessions: true } });
     for (const event of run.events) if (checks.wants(event)) checks.feed(event);
     checks.finish();
     expect(checks.reports.find(({ rule }) => rule === 'liveness')?.verdict).toBe('violated');

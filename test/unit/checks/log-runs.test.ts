@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   findFirstTermMismatch,
-  LogRuns,
+  LogTermRanges,
   NO_ENTRY,
   UNKNOWN_TERM,
 } from '../../../src-main/checks/model/log-runs.ts';
@@ -47,7 +47,7 @@ class PlainLog {
   }
 }
 
-function run(log: LogRuns, plain: PlainLog, changes: readonly Change[]): void {
+function run(log: LogTermRanges, plain: PlainLog, changes: readonly Change[]): void {
   for (const each of changes) {
     if (each.kind === 'append') {
       const first = Math.max(plain.start, plain.last - each.back) + 1;
@@ -77,10 +77,10 @@ describe('a log stored as runs of terms', () => {
   it('matches the reference model at every index, and so does its copy', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
-        const log = new LogRuns();
+        const log = new LogTermRanges();
         const plain = new PlainLog();
         run(log, plain, changes);
-        const copy = new LogRuns();
+        const copy = new LogTermRanges();
         copy.copy(log);
         for (let index = 0; index <= plain.last + 2; index++) {
           expect([log.termAt(index), copy.termAt(index)]).toEqual([plain.termAt(index), plain.termAt(index)]);
@@ -93,7 +93,7 @@ describe('a log stored as runs of terms', () => {
   it('finds the first index at which two logs have different known terms', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 20 }), fc.array(change, { maxLength: 20 }), (one, other) => {
-        const [left, right] = [new LogRuns(), new LogRuns()];
+        const [left, right] = [new LogTermRanges(), new LogTermRanges()];
         const [plainLeft, plainRight] = [new PlainLog(), new PlainLog()];
         run(left, plainLeft, one);
         run(right, plainRight, other);
@@ -108,7 +108,7 @@ describe('a log stored as runs of terms', () => {
   });
 
   it('reports unrecorded entries as unknown', () => {
-    const log = new LogRuns();
+    const log = new LogTermRanges();
     log.append(4, 5, 2);
     expect([1, 3, 4, 6].map((index) => log.termAt(index))).toEqual([UNKNOWN_TERM, UNKNOWN_TERM, 2, NO_ENTRY]);
   });

@@ -1,14 +1,14 @@
 /**
  * Builds the events of a Paxos run step by step, as its nodes would record them, and runs the checks on them.
  */
-import { createChecks } from '../../../src-main/checks/model/checks.ts';
+import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
 import type { Finding } from '../../../src-main/checks/model/finding.ts';
 import type { RuleId } from '../../../src-main/checks/model/rule-book.ts';
 import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
-import type { Quorums } from '../../../src-main/consensus/paxos/options.ts';
-import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
-import { eventId, type EventPayload, type TraceEvent } from '../../../src-main/trace/model/events.ts';
+import type { QuorumSizes } from '../../../src-main/consensus/paxos/options.ts';
+import { getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
+import { formatEventId, type EventPayload, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const MS = 1e6;
 const CONFIGURATION = createVoterConfiguration(['n1', 'n2', 'n3']);
@@ -43,7 +43,7 @@ export class PaxosHistory {
 
   /** Sends a promise from each acceptor to the ballot's proposer and delivers it. */
   promise(ballot: number, ...acceptors: string[]): this {
-    const to = proposerOf(ballot) ?? '';
+    const to = getBallotProposer(ballot) ?? '';
     for (const from of acceptors) {
       const about = { type: 'Promise', term: ballot } as const;
       const sent = this.record(from, {
@@ -53,13 +53,13 @@ export class PaxosHistory {
         bytes: 1,
         body: { from: 1, entries: [] },
       });
-      this.record(to, { kind: 'deliver', message: eventId(sent), from, ...about });
+      this.record(to, { kind: 'deliver', message: formatEventId(sent), from, ...about });
     }
     return this;
   }
 
   lead(ballot: number): this {
-    const id = proposerOf(ballot) ?? '';
+    const id = getBallotProposer(ballot) ?? '';
     this.record(id, { kind: 'role', from: 'candidate', to: 'leader', term: ballot, reason: 'promises' });
     return this;
   }
@@ -92,10 +92,10 @@ export class PaxosHistory {
   /** Checks one rule and returns its verdict and findings. */
   judge(
     rule: RuleId,
-    quorums?: Quorums,
+    quorums?: QuorumSizes,
   ): { readonly verdict: string | undefined; readonly findings: readonly Finding[] } {
     const facts = { protocol: this.#protocol, clientSessions: true };
-    const checks = createChecks({
+    const checks = createInvariantChecker({
       facts: quorums === undefined ? facts : { ...facts, quorums },
       rules: [rule],
     });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { RAFT_VOCABULARY } from '../../../src-main/trace/model/protocol-vocabulary.ts';
-import { StalenessLog, describeStaleness } from '../../../src-main/checks/model/staleness.ts';
+import { StalenessSampler, describeStaleness } from '../../../src-main/checks/model/staleness.ts';
 import { History } from './history.ts';
 
 /** Returns a run in which entries 1, 2 and 3 set x to a, b and c. */
@@ -56,7 +56,7 @@ describe('Stale reads', () => {
   });
 
   it('are summarised in one sentence, however many there are', () => {
-    const log = new StalenessLog();
+    const log = new StalenessSampler();
     log.add(3e6, 1);
     const text = () => log.staleness && describeStaleness(log.staleness, RAFT_VOCABULARY);
     expect(text()).toBe('The only stale read was 3.0 ms and 1 entry behind the latest commit.');

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
-import { Reaper } from '../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { plainSchedule } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
 
 it('A reader saves its compile cache, although it is killed instead of exiting', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'compiled-'));
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   vi.stubEnv('NODE_COMPILE_CACHE', folder);
   onTestFinished(() => {
     vi.unstubAllEnvs();

@@ -2,11 +2,11 @@
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
-import type { Reaper } from '../../../src-main/cluster/reaper.ts';
-import type { FromReader } from '../../../src-main/trace/trace-messages.ts';
+import type { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import type { MessageFromReader } from '../../../src-main/trace/trace-messages.ts';
 
 interface FakeChild {
-  say(message: FromReader): void;
+  say(message: MessageFromReader): void;
   readonly signals: string[];
   /** The startup timeout. */
   readonly startMsMax: number;
@@ -20,8 +20,8 @@ vi.mock('../../../src-main/cluster/child.ts', () => ({
     readonly signals: string[] = [];
     startMsMax = 0;
     readonly exited = new Promise(() => undefined);
-    readonly say: (message: FromReader) => void;
-    constructor(_kind: string, _reaper: Reaper, onMessage: (message: FromReader) => void) {
+    readonly say: (message: MessageFromReader) => void;
+    constructor(_kind: string, _reaper: ChildProcessReaper, onMessage: (message: MessageFromReader) => void) {
       this.say = onMessage;
       children.push(this);
     }
@@ -42,7 +42,7 @@ beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 it('starts the timeout of each query when its turn comes, not when it is sent', async () => {
-  const reader = await ReaderProcess.open('run.qlab', {} as Reaper);
+  const reader = await ReaderProcess.open('run.qlab', {} as ChildProcessReaper);
   const child = children.at(-1);
   const answers = [reader.query('elections', {}), reader.query('faults', {})];
   const outcomes = Promise.allSettled(answers);
@@ -64,7 +64,7 @@ it('starts the timeout of each query when its turn comes, not when it is sent', 
 });
 
 it('is not closed until its process has exited', async () => {
-  const reader = await ReaderProcess.open('run.qlab', {} as Reaper);
+  const reader = await ReaderProcess.open('run.qlab', {} as ChildProcessReaper);
   const closed = vi.fn();
   void reader.close().then(closed);
   await vi.runAllTimersAsync();
@@ -74,7 +74,7 @@ it('is not closed until its process has exited', async () => {
 
 it('allows a longer startup if the trace must be migrated', async () => {
   const earlier = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
-  for (const file of ['run.qlab', earlier]) await ReaderProcess.open(file, {} as Reaper);
+  for (const file of ['run.qlab', earlier]) await ReaderProcess.open(file, {} as ChildProcessReaper);
   const [usual = 0, migrating = 0] = children.slice(-2).map(({ startMsMax }) => startMsMax);
   expect(usual).toBe(30_000);
   expect(migrating).toBeGreaterThan(2 * usual);

@@ -2,9 +2,16 @@
  * The smallest protocol that the host can run. The first voter is always the leader, and a node treats every
  * entry on its disk as committed. It tolerates no faults.
  */
-import type { ReplicaConfig, Timers } from '../../../src-main/consensus/protocol-definition.ts';
+import type { ReplicaConfig, TimerSettings } from '../../../src-main/consensus/protocol-definition.ts';
 import { RaftLog } from '../../../src-main/consensus/raft/log.ts';
-import type { Effects, Entry, Input, Message, Row, Transition } from '../../../src-main/consensus/replica.ts';
+import type {
+  ReplicaEffects,
+  Entry,
+  ReplicaInput,
+  Message,
+  StorageRow,
+  ReplicaTransition,
+} from '../../../src-main/consensus/replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 
 const TERM = 1;
@@ -13,7 +20,7 @@ export function createFixedLeader({
   id,
   configuration,
   applied,
-}: ReplicaConfig<Timers, never>): InspectableReplica {
+}: ReplicaConfig<TimerSettings, never>): InspectableReplica {
   const log = new RaftLog();
   const leader = configuration.voters[0] ?? null;
   const role = id === leader ? 'leader' : 'follower';
@@ -22,7 +29,7 @@ export function createFixedLeader({
   let handedOut = applied;
   let done = applied;
 
-  function append(entries: readonly Entry[], puts: Row[], transitions: Transition[]): void {
+  function append(entries: readonly Entry[], puts: StorageRow[], transitions: ReplicaTransition[]): void {
     for (const entry of entries) {
       const { index, ...value } = entry;
       if (index !== log.lastIndex + 1) continue;
@@ -32,11 +39,11 @@ export function createFixedLeader({
     }
   }
 
-  function step(input: Input): Effects {
-    const puts: Row[] = [];
-    const transitions: Transition[] = [];
+  function step(input: ReplicaInput): ReplicaEffects {
+    const puts: StorageRow[] = [];
+    const transitions: ReplicaTransition[] = [];
     const send: Message[] = [];
-    const replies: Effects['replies'][number][] = [];
+    const replies: ReplicaEffects['replies'][number][] = [];
     if (input.kind === 'propose' && role === 'leader') {
       const first = log.lastIndex + 1;
       const entries = input.proposals.map((proposal, at): Entry => ({

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { GOLDEN, replay } from '../../golden/replay-lines.ts';
 import { runTranscript } from '../../golden/runner.ts';
 
@@ -41,7 +41,7 @@ describe('the replay of a simulated schedule', () => {
   function violation(): readonly string[] {
     for (let seed = 1; seed <= SEEDS; seed++) {
       // Round-trip through JSON, as when a saved schedule is loaded from a file.
-      const schedule = readSchedule(JSON.stringify(generateSchedule(seed, { bug: 'vote-not-durable' })));
+      const schedule = parseSchedule(JSON.stringify(generateSchedule(seed, { bug: 'vote-not-durable' })));
       const lines = replay(schedule);
       if (lines.at(-1)?.startsWith('violated: vote-durability.') === true) return lines;
     }

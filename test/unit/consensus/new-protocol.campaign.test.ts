@@ -5,10 +5,10 @@ import { PROTOCOL_RULES } from '../../../src-main/checks/model/protocol-rules.ts
 import { PROTOCOL_SPECIFIC_RULES } from '../../../src-main/checks/model/rule-book.ts';
 import { PROTOCOL_LOADERS } from '../../../src-main/consensus/load-protocol.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
-import { ROW_SPACES } from '../../../src-main/consensus/row-spaces.ts';
-import { DISK_FACTS_FACTORIES } from '../../../src-main/node/disk/disk-facts.ts';
+import { STORAGE_TABLES_BY_PROTOCOL } from '../../../src-main/consensus/row-spaces.ts';
+import { DISK_SUMMARY_TRACKER_FACTORIES } from '../../../src-main/node/disk/disk-facts.ts';
 import { CRASH_POINT_MATCHERS } from '../../../src-main/node/faults/crash-points.ts';
-import { DISK_READERS } from '../../../src-main/node/restore/disks.ts';
+import { DISK_RECONSTRUCTORS } from '../../../src-main/node/restore/disks.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import { SCHEDULE_BIASES } from '../../../src-main/simulation/schedule/bias.ts';
@@ -30,13 +30,13 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
     { create: createFixedLeader, options: PROTOCOLS.raft.options, bugs: [] },
   ],
   ['consensus/load-protocol.ts', PROTOCOL_LOADERS, PROTOCOL_LOADERS.raft],
-  ['consensus/row-spaces.ts', ROW_SPACES, ROW_SPACES.raft],
+  ['consensus/row-spaces.ts', STORAGE_TABLES_BY_PROTOCOL, STORAGE_TABLES_BY_PROTOCOL.raft],
   ['trace/model/protocols.ts', PROTOCOL_INFO, { name: 'Fixed leader', messages: {}, groups: [] }],
   ['checks/model/protocol-rules.ts', PROTOCOL_RULES, { safety: () => [], evidence: [] }],
   ['checks/model/rule-book.ts', PROTOCOL_SPECIFIC_RULES, []],
-  ['node/disk/disk-facts.ts', DISK_FACTS_FACTORIES, DISK_FACTS_FACTORIES.raft],
+  ['node/disk/disk-facts.ts', DISK_SUMMARY_TRACKER_FACTORIES, DISK_SUMMARY_TRACKER_FACTORIES.raft],
   ['node/faults/crash-points.ts', CRASH_POINT_MATCHERS, {}],
-  ['node/restore/disks.ts', DISK_READERS, DISK_READERS.raft],
+  ['node/restore/disks.ts', DISK_RECONSTRUCTORS, DISK_RECONSTRUCTORS.raft],
   ['simulation/schedule/generate-options.ts', OPTION_GENERATORS, OPTION_GENERATORS.raft],
   ['simulation/schedule/bias.ts', SCHEDULE_BIASES, {}],
 ];

@@ -1,16 +1,26 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isJoint, isQuorum, majoritySize, membersOf, votersOf } from '../../../src-main/consensus/members.ts';
+import {
+  isJointConfiguration,
+  isQuorum,
+  majoritySize,
+  listMembers,
+  listVoters,
+} from '../../../src-main/consensus/members.ts';
 import {
   changeConfiguration,
   EMPTY_CONFIGURATION,
   validateConfiguration,
   isChangeRejected,
-  leaveJoint,
+  leaveJointConfiguration,
   readConfiguration,
   serializeConfiguration,
 } from '../../../src-main/consensus/configuration.ts';
-import { countVotes, quorumValue, tallyVotes } from '../../../src-main/consensus/quorum.ts';
+import {
+  getElectionResult,
+  getHighestValueReachedByQuorum,
+  tallyVotes,
+} from '../../../src-main/consensus/quorum.ts';
 import type { Configuration, MembershipChange, NodeId } from '../../../src-main/consensus/replica.ts';
 
 const NODES: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
@@ -38,7 +48,7 @@ const anyConfiguration: fc.Arbitrary<Configuration> = fc
       learnersNext: demoted.filter((node) => outgoing.includes(node) && !voters.includes(node)),
       autoLeave: joint && autoLeave,
     };
-    const members = membersOf({ ...configuration, storage: {} });
+    const members = listMembers({ ...configuration, storage: {} });
     const known = disks.filter((node) => members.includes(node));
     return { ...configuration, storage: Object.fromEntries(known.map((node) => [node, `disk of ${node}`])) };
   });
@@ -81,8 +91,8 @@ function overlap(left: readonly NodeId[], right: readonly NodeId[]): boolean {
 
 /** Returns true if every quorum of `one` shares a server with every quorum of `other`. */
 function quorumsOverlap(one: Configuration, other: Configuration): boolean {
-  const left = subsetsOf(votersOf(one)).filter((heard) => isQuorumOf(one, heard));
-  const right = subsetsOf(votersOf(other)).filter((heard) => isQuorumOf(other, heard));
+  const left = subsetsOf(listVoters(one)).filter((heard) => isQuorumOf(one, heard));
+  const right = subsetsOf(listVoters(other)).filter((heard) => isQuorumOf(other, heard));
   return left.every((some) => right.every((others) => overlap(some, others)));
 }
 
@@ -90,7 +100,7 @@ describe('quorums', () => {
   it('§5.2, §6 match the definition for every set of servers', () => {
     fc.assert(
       fc.property(anyConfiguration, (configuration) => {
-        for (const heard of subsetsOf(votersOf(configuration)))
+        for (const heard of subsetsOf(listVoters(configuration)))
           expect(isQuorum(configuration, (node) => heard.includes(node))).toBe(
             isQuorumOf(configuration, heard),
           );
@@ -111,7 +121,7 @@ describe('quorums', () => {
               NODES.filter((node) => valueOf(node) >= value),
             );
           const best = Math.max(...[0, ...values].filter(reached));
-          expect(quorumValue(configuration, valueOf)).toBe(best);
+          expect(getHighestValueReachedByQuorum(configuration, valueOf)).toBe(best);
         },
       ),
     );
@@ -135,7 +145,7 @@ describe('quorums', () => {
             : isQuorumOf(configuration, possible)
               ? 'pending'
               : 'lost';
-          expect(countVotes(configuration, votes)).toBe(expected);
+          expect(getElectionResult(configuration, votes)).toBe(expected);
           const { votes: scarcest, needed } = tallyVotes(configuration, votes);
           expect(scarcest >= needed).toBe(expected === 'won');
         },
@@ -164,12 +174,12 @@ describe('changing the configuration', () => {
         const changed = changeConfiguration(from, changes, transition);
         if (isChangeRejected(changed)) return;
         expect(quorumsOverlap(from, changed.configuration)).toBe(true);
-        if (!isJoint(changed.configuration)) {
+        if (!isJointConfiguration(changed.configuration)) {
           simple += 1;
           return;
         }
         joint += 1;
-        const left = leaveJoint(changed.configuration);
+        const left = leaveJointConfiguration(changed.configuration);
         if (isChangeRejected(left)) throw new Error(left.refusal);
         expect(quorumsOverlap(changed.configuration, left.configuration)).toBe(true);
       }),
@@ -190,7 +200,7 @@ describe('changing the configuration', () => {
         const { configuration } = changed;
         expect(validateConfiguration(configuration)).toBeUndefined();
         expect(configuration.voters.length).toBeGreaterThan(0);
-        expect(overlap(configuration.learners, votersOf(configuration))).toBe(false);
+        expect(overlap(configuration.learners, listVoters(configuration))).toBe(false);
       }),
     );
   });
@@ -201,7 +211,9 @@ describe('changing the configuration', () => {
         const ends = (['auto', 'joint', 'joint-explicit'] as const).map((transition) => {
           const changed = changeConfiguration(from, changes, transition);
           if (isChangeRejected(changed)) return changed;
-          return isJoint(changed.configuration) ? leaveJoint(changed.configuration) : changed;
+          return isJointConfiguration(changed.configuration)
+            ? leaveJointConfiguration(changed.configuration)
+            : changed;
         });
         const withoutOrder = ends.map((end) => (isChangeRejected(end) ? end.refusal : end.configuration));
         expect(withoutOrder[1]).toEqual(withoutOrder[0]);
@@ -222,7 +234,7 @@ describe('changing the configuration', () => {
         const moved = NODES.filter(
           (node) => from.voters.includes(node) !== auto.configuration.voters.includes(node),
         );
-        expect(isJoint(auto.configuration)).toBe(moved.length > 1);
+        expect(isJointConfiguration(auto.configuration)).toBe(moved.length > 1);
         expect(isChangeRejected(simple)).toBe(moved.length > 1);
         if (!isChangeRejected(simple)) expect(simple).toEqual(auto);
       }),
@@ -234,9 +246,11 @@ describe('changing the configuration', () => {
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
         if (isChangeRejected(changed)) return;
-        const left = isJoint(changed.configuration) ? leaveJoint(changed.configuration) : changed;
+        const left = isJointConfiguration(changed.configuration)
+          ? leaveJointConfiguration(changed.configuration)
+          : changed;
         if (isChangeRejected(left)) throw new Error(left.refusal);
-        const members = membersOf(left.configuration);
+        const members = listMembers(left.configuration);
         for (const node of members) {
           const given = changes.find((each) => each.node === node);
           const disk = given !== undefined && given.kind !== 'remove' ? given.storage : undefined;
@@ -250,10 +264,10 @@ describe('changing the configuration', () => {
   it('rejects changes to a joint configuration, and rejects leaving a non-joint one', () => {
     fc.assert(
       fc.property(anyConfiguration, anyChanges, anyTransition, (configuration, changes, transition) => {
-        if (isJoint(configuration))
+        if (isJointConfiguration(configuration))
           expect(isChangeRejected(changeConfiguration(configuration, changes, transition))).toBe(true);
         else
-          expect(leaveJoint(configuration)).toEqual({
+          expect(leaveJointConfiguration(configuration)).toEqual({
             refusal: 'the cluster is not in a joint configuration',
           });
       }),

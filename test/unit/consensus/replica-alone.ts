@@ -3,12 +3,18 @@
  * writes become durable.
  */
 import type { PaxosMessage } from '../../../src-main/consensus/paxos/messages.ts';
-import type { Effects, Entry, Input, Message, Transition } from '../../../src-main/consensus/replica.ts';
+import type {
+  ReplicaEffects,
+  Entry,
+  ReplicaInput,
+  Message,
+  ReplicaTransition,
+} from '../../../src-main/consensus/replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 
 type Body<Type extends PaxosMessage['type']> = Extract<PaxosMessage, { type: Type }>['body'];
 
-export class ReplicaAlone {
+export class ReplicaDriver {
   readonly replica: InspectableReplica;
   now = 0;
   #lastPersist = 0;
@@ -21,14 +27,14 @@ export class ReplicaAlone {
     return this.replica.status;
   }
 
-  step(input: Input): Effects {
+  step(input: ReplicaInput): ReplicaEffects {
     const effects = this.replica.step(input, this.now);
     this.#lastPersist = effects.persist?.id ?? this.#lastPersist;
     return effects;
   }
 
   /** Reports all pending writes as durable. */
-  persist(): Effects {
+  persist(): ReplicaEffects {
     return this.step({ kind: 'persisted', id: this.#lastPersist });
   }
 
@@ -37,11 +43,11 @@ export class ReplicaAlone {
     type: Type,
     term: number,
     body: Body<Type>,
-  ): Effects {
+  ): ReplicaEffects {
     return this.step({ kind: 'receive', message: { type, from, to: 'n1', term, body } });
   }
 
-  accept(from: string, term: number, entries: readonly Entry[], chosenTo = 0): Effects {
+  accept(from: string, term: number, entries: readonly Entry[], chosenTo = 0): ReplicaEffects {
     return this.receive(from, 'Accept', term, { entries, chosenTo, round: 1 });
   }
 }
@@ -50,10 +56,10 @@ export function value(index: number, term: number, data = `v${index}`): Entry {
   return { index, term, kind: 'command', data, id: `c1/${index}` };
 }
 
-export function sentBy({ send, sendAfterPersist }: Effects): Message[] {
+export function sentBy({ send, sendAfterPersist }: ReplicaEffects): Message[] {
   return [...send, ...sendAfterPersist];
 }
 
-export function kindsOf({ transitions }: Effects): Transition['kind'][] {
+export function kindsOf({ transitions }: ReplicaEffects): ReplicaTransition['kind'][] {
   return transitions.map(({ kind }) => kind);
 }

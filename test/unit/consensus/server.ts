@@ -7,9 +7,9 @@ import type { ReplicaConfig } from '../../../src-main/consensus/protocol-definit
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 import type {
   Configuration,
-  Effects,
+  ReplicaEffects,
   Entry,
-  Input,
+  ReplicaInput,
   LogIndex,
   StateMachineResponse,
   StateMachineRequest,
@@ -18,7 +18,7 @@ import type {
   NodeId,
   PersistRequest,
   ReadId,
-  Row,
+  StorageRow,
   SnapshotMetadata,
   StorageId,
 } from '../../../src-main/consensus/replica.ts';
@@ -39,9 +39,9 @@ export interface Machine {
  * The server's environment. It provides the clock and the network, and observes everything that the server
  * does.
  */
-export interface World {
+export interface ServerEnvironment {
   readonly now: Milliseconds;
-  stepped(server: Server, input: Input, before: ReplicaStatus, effects: Effects): void;
+  stepped(server: Server, input: ReplicaInput, before: ReplicaStatus, effects: ReplicaEffects): void;
   send(message: Message): void;
   applying(server: Server, entry: Entry): void;
   /** Called after the state machine has restored the snapshot at `index`. */
@@ -51,7 +51,7 @@ export interface World {
 }
 
 /** The startup state of a replica, independent of its protocol and options. */
-export type Found = Omit<ReplicaConfig<unknown, never>, 'options' | 'bug'>;
+export type ReplicaStartupState = Omit<ReplicaConfig<unknown, never>, 'options' | 'bug'>;
 
 export interface ServerSetup {
   readonly id: NodeId;
@@ -59,15 +59,15 @@ export interface ServerSetup {
   readonly random: () => number;
   readonly storageId?: StorageId;
   /** Creates the replica from its startup state. */
-  readonly create: (found: Found) => InspectableReplica;
-  readonly rows?: readonly Row[];
+  readonly create: (found: ReplicaStartupState) => InspectableReplica;
+  readonly rows?: readonly StorageRow[];
 }
 
 const IMAGES_KEPT = 2;
 
 export class Server {
   readonly id: NodeId;
-  readonly disk = new Map<string, Row>();
+  readonly disk = new Map<string, StorageRow>();
   readonly images = new Map<LogIndex, Uint8Array>();
   machine: Machine = { applied: 0, commands: [] };
   storageId: StorageId | undefined;
@@ -79,11 +79,11 @@ export class Server {
   /** If true, writes and jobs complete immediately. */
   prompt = false;
 
-  readonly #world: World;
+  readonly #world: ServerEnvironment;
   readonly #setup: ServerSetup;
   #reads: { id: ReadId; atIndex: LogIndex }[] = [];
 
-  constructor(world: World, setup: ServerSetup) {
+  constructor(world: ServerEnvironment, setup: ServerSetup) {
     this.#world = world;
     this.#setup = setup;
     this.id = setup.id;
@@ -124,7 +124,7 @@ export class Server {
     this.storageId = storageId;
   }
 
-  step(input: Input): void {
+  step(input: ReplicaInput): void {
     const { replica } = this;
     if (replica === undefined) return;
     const before = replica.status;
@@ -151,7 +151,7 @@ export class Server {
     for (const job of this.jobs.splice(0, count)) this.step({ kind: 'machine', answer: job() });
   }
 
-  #obey(effects: Effects): void {
+  #obey(effects: ReplicaEffects): void {
     const { persist, send, sendAfterPersist, apply, reads, machine } = effects;
     for (const message of send) this.#world.send(message);
     if (persist !== undefined) this.writes.push({ persist, then: [] });
@@ -247,7 +247,7 @@ export class Server {
   }
 }
 
-function nameOf({ space, key }: Row): string {
+function nameOf({ space, key }: StorageRow): string {
   return `${space}/${key}`;
 }
 

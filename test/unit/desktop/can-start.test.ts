@@ -3,7 +3,7 @@ import {
   checkElectronBinary,
   checkDisplay,
   checkSandbox,
-  type Machine,
+  type SystemInfoProvider,
 } from '../../../src-main/desktop/launcher/startup-checks.ts';
 
 interface Given {
@@ -14,7 +14,7 @@ interface Given {
   programs?: Record<string, { code: number; output: string }>;
 }
 
-function machine(given: Given = {}): Machine {
+function machine(given: Given = {}): SystemInfoProvider {
   return {
     platform: given.platform ?? 'linux',
     environment: given.environment ?? {},

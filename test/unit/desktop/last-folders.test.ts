@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { LastFolders } from '../../../src-main/desktop/last-folders.ts';
+import { RecentFolderStore } from '../../../src-main/desktop/last-folders.ts';
 
 describe('the last folders used in dialogs', () => {
   let home = '';
@@ -15,24 +15,24 @@ describe('the last folders used in dialogs', () => {
   afterEach(() => rm(home, { recursive: true }));
 
   it('survive a restart, separately for opening and saving', () => {
-    const folders = new LastFolders(file);
+    const folders = new RecentFolderStore(file);
     expect(folders.last('open')).toBeUndefined();
     folders.remember('open', path.join(home, 'traces/crash.qlab'));
     folders.remember('save', path.join(home, 'reports/crash.html'));
-    const afterRestart = new LastFolders(file);
+    const afterRestart = new RecentFolderStore(file);
     expect(afterRestart.last('open')).toBe(path.join(home, 'traces'));
     expect(afterRestart.last('save')).toBe(path.join(home, 'reports'));
   });
 
   it('cause no error if they cannot be saved', async () => {
     await mkdir(file, { recursive: true });
-    const folders = new LastFolders(file);
+    const folders = new RecentFolderStore(file);
     folders.remember('save', path.join(home, 'reports/crash.html'));
     expect(folders.last('save')).toBeUndefined();
   });
 
   it('are forgotten if they no longer exist or their file is damaged', async () => {
-    const folders = new LastFolders(file);
+    const folders = new RecentFolderStore(file);
     folders.remember('open', path.join(home, 'traces/crash.qlab'));
     await rm(path.join(home, 'traces'), { recursive: true });
     expect(folders.last('open')).toBeUndefined();

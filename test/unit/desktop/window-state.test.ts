@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import {
-  hexColour,
-  isReachable,
+  toHexColour,
+  isWindowOnScreen,
   readWindowState,
   writeWindowState,
 } from '../../../src-main/desktop/window-state.ts';
@@ -42,16 +42,16 @@ describe('the saved window position', () => {
   });
 
   it('is used only if the user can reach the window on a screen', () => {
-    expect(isReachable(bounds, [screen])).toBe(true);
-    expect(isReachable({ ...bounds, x: 3000 }, [screen])).toBe(false);
-    expect(isReachable({ ...bounds, x: -1270 }, [screen])).toBe(false);
-    expect(isReachable({ ...bounds, y: -40 }, [screen])).toBe(false);
-    expect(isReachable({ ...bounds, x: 2000 }, [screen, { ...screen, x: 1920 }])).toBe(true);
+    expect(isWindowOnScreen(bounds, [screen])).toBe(true);
+    expect(isWindowOnScreen({ ...bounds, x: 3000 }, [screen])).toBe(false);
+    expect(isWindowOnScreen({ ...bounds, x: -1270 }, [screen])).toBe(false);
+    expect(isWindowOnScreen({ ...bounds, y: -40 }, [screen])).toBe(false);
+    expect(isWindowOnScreen({ ...bounds, x: 2000 }, [screen, { ...screen, x: 1920 }])).toBe(true);
   });
 
   it('converts the page’s computed background colour to hex', () => {
-    expect(hexColour('rgb(15, 19, 24)')).toBe('#0f1318');
-    expect(hexColour('rgba(0, 0, 0, 0)')).toBeUndefined();
-    expect(hexColour(undefined)).toBeUndefined();
+    expect(toHexColour('rgb(15, 19, 24)')).toBe('#0f1318');
+    expect(toHexColour('rgba(0, 0, 0, 0)')).toBeUndefined();
+    expect(toHexColour(undefined)).toBeUndefined();
   });
 });

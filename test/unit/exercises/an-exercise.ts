@@ -1,7 +1,7 @@
 /** A small exercise for tests, with helpers to build and play it. */
 import { parseExercise, type Exercise } from '../../../src-main/exercises/exercise.ts';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
-import { playSimulated } from '../../../src-main/exercises/play.ts';
+import { runSimulatedAttempt } from '../../../src-main/exercises/play.ts';
 
 const TEXT = `format: quorum-lab/exercise
 version: 1
@@ -29,17 +29,17 @@ export const EXERCISE_TEXT = TEXT.replace(
  * Builds an exercise with three nodes and two clients.
  * @param objectives YAML for the `objectives` field and any other top-level fields.
  */
-export function anExercise(objectives: string): Exercise {
+export function buildExercise(objectives: string): Exercise {
   return parseExercise('a-test.yaml', TEXT.replace('OBJECTIVES', objectives.trimEnd()));
 }
 
 /** Plays the steps in the simulation after the exercise has started, and returns the grade. */
-export function played(exercise: Exercise, ...steps: object[]): Promise<AttemptGrade> {
-  return playSimulated(exercise, { name: 'test', steps }, 1);
+export function playSteps(exercise: Exercise, ...steps: object[]): Promise<AttemptGrade> {
+  return runSimulatedAttempt(exercise, { name: 'test', steps }, 1);
 }
 
 /** Returns the YAML for a single objective with the given moments, one per line. */
-export function objective(...moments: string[]): string {
+export function objectiveYaml(...moments: string[]): string {
   return `objectives:
   - id: only
     text: Do it

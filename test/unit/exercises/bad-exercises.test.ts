@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
-import { anExercise, objective } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './an-exercise.ts';
 
-const sound = objective('did: kill', 'when: leader elected');
+const sound = objectiveYaml('did: kill', 'when: leader elected');
 
 describe('an invalid exercise', () => {
   it.each([
     [
       'an invalid condition',
-      objective('when: leader erected'),
+      objectiveYaml('when: leader erected'),
       /a-test\.yaml:\d+:\d+: "leader erected" is not a valid condition/,
     ],
     [
       'an unknown action',
-      objective('did: explode'),
+      objectiveYaml('did: explode'),
       /"explode" is neither an action nor an offer; valid names: kill, restart/,
     ],
     [
       'a moment with two kinds',
-      objective('did: kill, when: leader elected'),
+      objectiveYaml('did: kill, when: leader elected'),
       /a moment must have exactly one of did, when and none/,
     ],
-    ['an unknown offer', objective('when: red is open'), /"red" is neither an action nor an offer/],
+    ['an unknown offer', objectiveYaml('when: red is open'), /"red" is neither an action nor an offer/],
     [
       'an unknown objective in a decoy',
       `${sound}\ndecoys: [{ name: Nothing, unmet: [other], steps: [{ kill: n1 }] }]`,
@@ -34,7 +34,7 @@ describe('an invalid exercise', () => {
     ],
     ['an unknown field', `${sound}\nnonsense: 1`, /unknown field "nonsense"/],
   ])('is rejected for %s', (_, text, message) => {
-    expect(() => anExercise(text)).toThrow(message);
+    expect(() => buildExercise(text)).toThrow(message);
   });
 });
 

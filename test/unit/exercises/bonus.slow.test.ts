@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise.ts';
 import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
-import { availableOffers } from '../../../src-main/exercises/allowed-commands.ts';
-import { anExercise, played } from './an-exercise.ts';
+import { getAvailableButtons } from '../../../src-main/exercises/allowed-commands.ts';
+import { buildExercise, playSteps } from './an-exercise.ts';
 
 const KILLED = '{ id: killed, text: Kill, moments: [{ did: kill }, { when: leader elected }] }';
 const BACK =
@@ -16,7 +16,7 @@ const DECOY =
   'decoys: [{ name: A follower, unmet: [killed], steps: [{ kill: follower }, { after: 1s, say: . }] }]';
 
 function withBonus(objectives = `[${KILLED}, ${BACK}]`, ...fields: string[]): Exercise {
-  return anExercise([`objectives: ${objectives}`, ...(fields.length > 0 ? fields : [FURTHER])].join('\n'));
+  return buildExercise([`objectives: ${objectives}`, ...(fields.length > 0 ? fields : [FURTHER])].join('\n'));
 }
 
 const solution = [{ kill: 'leader' }, { wait: 'leader elected' }, { after: '1s', say: '.' }];
@@ -24,7 +24,7 @@ const solution = [{ kill: 'leader' }, { wait: 'leader elected' }, { after: '1s',
 describe('a bonus', () => {
   it('is not needed to solve the exercise, and does not count towards its time', async () => {
     const exercise = withBonus();
-    const solved = await played(exercise, ...solution);
+    const solved = await playSteps(exercise, ...solution);
     expect(solved).toMatchObject({ solved: true, objectives: [{ id: 'killed', verdict: 'met' }] });
     expect(solved.bonus).toMatchObject([
       {
@@ -33,14 +33,14 @@ describe('a bonus', () => {
         reason: expect.stringMatching(/^Next: restart a node that is down/) as string,
       },
     ]);
-    const early = await played(exercise, ...solution, { restart: 'killed' }, { after: '1s', say: '.' });
+    const early = await playSteps(exercise, ...solution, { restart: 'killed' }, { after: '1s', say: '.' });
     expect(early.bonus).toMatchObject([{ id: 'back', verdict: 'met', reason: 'It is back' }]);
     expect([early.solved, early.tookMs]).toEqual([true, solved.tookMs]);
   });
 
   it('cannot make a solved exercise unsolved', async () => {
     const careful = withBonus(undefined, FURTHER, 'never: [2 nodes are down]');
-    const graded = await played(careful, ...solution, { kill: 'follower' }, { after: '1s', say: '.' });
+    const graded = await playSteps(careful, ...solution, { kill: 'follower' }, { after: '1s', say: '.' });
     expect(graded).toMatchObject({ solved: true, bonus: [{ verdict: 'not-yet' }] });
   });
 
@@ -52,7 +52,7 @@ describe('a bonus', () => {
       `offers: { red: { label: Red, during: [killed, back], ${put('red')} }, blue: { label: Blue, during: back, ${put('blue')} } }`,
     );
     const namesAt = (objective?: string) =>
-      Object.keys(availableOffers({ offers }, { isReady: true, objective }));
+      Object.keys(getAvailableButtons({ offers }, { isReady: true, objective }));
     expect([namesAt('killed'), namesAt('back'), namesAt()]).toEqual([['red'], ['red', 'blue'], []]);
   });
 

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { CulpritFinder } from '../../../src-main/exercises/culprit.ts';
-import { culpritSchema } from '../../../src-main/exercises/culprit-schema.ts';
+import { FaultyEventFinder } from '../../../src-main/exercises/culprit.ts';
+import { faultyEventSchema } from '../../../src-main/exercises/culprit-schema.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 /** Returns the 1-based position of the event of n2 that `culprit` selects. */
 function selected(culprit: unknown, payloads: readonly EventPayload[]): number | undefined {
   const bug = {
     bug: 'vote-not-durable',
-    culprit: culpritSchema.parse(culprit),
+    culprit: faultyEventSchema.parse(culprit),
     hint: '',
     explain: '',
   } as const;
-  const search = new CulpritFinder({ bugs: [bug] });
+  const search = new FaultyEventFinder({ bugs: [bug] });
   for (const [at, payload] of payloads.entries())
     search.take({
       source: 'n2',
@@ -62,6 +62,6 @@ describe('a culprit pattern', () => {
   });
 
   it.each([{ reason: 'text' }, { candidat: 'n1' }, { term: 'one' }])('is rejected with %j', (where) => {
-    expect(culpritSchema.safeParse({ node: 'n2', event: 'vote', where }).success).toBe(false);
+    expect(faultyEventSchema.safeParse({ node: 'n2', event: 'vote', where }).success).toBe(false);
   });
 });

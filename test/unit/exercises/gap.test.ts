@@ -3,10 +3,10 @@ import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scena
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
-import { anExercise, objective } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './an-exercise.ts';
 
 it('does not pass a solved attempt if its recording has a gap', async () => {
-  const exercise = anExercise(objective('did: kill', 'when: leader elected'));
+  const exercise = buildExercise(objectiveYaml('did: kill', 'when: leader elected'));
   const scenario = buildAttemptScenario(exercise, 'test', [{ kill: 'leader' }, { wait: 'leader elected' }]);
   const { options } = resolveClusterSetup(scenario);
   const [whole, torn] = [new Grader(exercise), new Grader(exercise)];

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
-import { initialNodeIds } from '../../../src-main/scenarios/header.ts';
+import { createInitialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
-import { anExercise, objective } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './an-exercise.ts';
 
 it('does not wait for a pending operation, however long the client timeout is', async () => {
-  const exercise = anExercise(objective('did: pause'));
+  const exercise = buildExercise(objectiveYaml('did: pause'));
   const patient = { ...exercise, setup: { ...exercise.setup, patience: 600_000 } } as typeof exercise;
   const steps = [
     { pause: 'followers' },
@@ -17,7 +17,7 @@ it('does not wait for a pending operation, however long the client timeout is', 
   const scenario = buildAttemptScenario(patient, 'left', steps);
   const { protocol, options } = resolveClusterSetup(scenario);
   const run = new VirtualRun(
-    { scenario, nodes: initialNodeIds(3), protocol, options, seed: 1 },
+    { scenario, nodes: createInitialNodeIds(3), protocol, options, seed: 1 },
     () => undefined,
   );
   const { performed } = await run.perform();

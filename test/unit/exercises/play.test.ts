@@ -1,21 +1,25 @@
 import { expect, it } from 'vitest';
-import { parseExercise, shippedExercise } from '../../../src-main/exercises/exercise.ts';
-import { listScripts, playSimulated } from '../../../src-main/exercises/play.ts';
-import { recordingPlayer } from '../../../src-main/exercises/play-recorded.ts';
+import { parseExercise, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/play.ts';
+import { createRecordingAttemptRunner } from '../../../src-main/exercises/play-recorded.ts';
 import { FileError } from '../../../src-main/scenarios/text-file.ts';
 import { EXERCISE_TEXT } from './an-exercise.ts';
 
 it('gives the same grade with and without a trace to a solution that acts at the instant of an election', async () => {
   const exercise = parseExercise('a-test.yaml', EXERCISE_TEXT);
-  const [solution] = listScripts(exercise, 'simulation');
-  const recorded = await recordingPlayer('simulation')(exercise, solution, 1);
+  const [solution] = listAttemptScripts(exercise, 'simulation');
+  const recorded = await createRecordingAttemptRunner('simulation')(exercise, solution, 1);
   expect(recorded).toMatchObject({ solved: true, failure: null });
-  expect(recorded).toMatchObject(await playSimulated(exercise, solution, 1));
+  expect(recorded).toMatchObject(await runSimulatedAttempt(exercise, solution, 1));
 });
 
 it('refuses to simulate an exercise that needs real processes', async () => {
-  const exercise = shippedExercise('machine-that-forgot');
-  const playing = recordingPlayer('simulation')(exercise, listScripts(exercise, 'simulation')[0], 1);
+  const exercise = loadBuiltInExercise('machine-that-forgot');
+  const playing = createRecordingAttemptRunner('simulation')(
+    exercise,
+    listAttemptScripts(exercise, 'simulation')[0],
+    1,
+  );
   await expect(playing).rejects.toThrow(FileError);
   await expect(playing).rejects.toThrow('engines: [process]');
 });

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { GradedRun } from '../../../src-main/exercises/model/graded.ts';
-import { resultRows, resultsCsv, resultWarnings } from '../../../src-main/exercises/model/result-rows.ts';
-import type { Student } from '../../../src-main/exercises/model/results.ts';
-import { printableCsv } from '../../../src-main/trace/model/csv.ts';
-import { readResults, serializeResults } from '../../../src-main/exercises/results-file.ts';
+import {
+  buildStudentResultRows,
+  formatResultsAsCsv,
+  findSubmissionWarnings,
+} from '../../../src-main/exercises/model/result-rows.ts';
+import type { StudentSubmission } from '../../../src-main/exercises/model/results.ts';
+import { toPrintableCsv } from '../../../src-main/trace/model/csv.ts';
+import { parseStudentResults, serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
 
 /** Builds a graded attempt. Runs are numbered in the order in which they started. */
 function attempt(run: number, met: number, more: Partial<GradedRun> = {}): GradedRun {
@@ -26,7 +30,7 @@ function attempt(run: number, met: number, more: Partial<GradedRun> = {}): Grade
   };
 }
 
-function student(seat: string, ...attempts: GradedRun[]): Student {
+function student(seat: string, ...attempts: GradedRun[]): StudentSubmission {
   return { seat, name: '', lab: '1.0.0', attempts };
 }
 
@@ -35,7 +39,7 @@ describe('the results of a seat', () => {
     const guess = (answer: number) => [
       { id: 'who', answer, answers: 1, isOpen: false, truth: 2, right: answer === 2 },
     ];
-    const [row] = resultRows([
+    const [row] = buildStudentResultRows([
       student(
         'A',
         attempt(1, 1, { questions: guess(1), help: { hints: 2, stuckMs: 60_000, isStuck: false } }),
@@ -56,7 +60,7 @@ describe('the results of a seat', () => {
   });
 
   it('do not count a solution that the lab played', () => {
-    const [row] = resultRows([student('A', attempt(1, 2, { played: 'solution' }))]);
+    const [row] = buildStudentResultRows([student('A', attempt(1, 2, { played: 'solution' }))]);
     expect(row).toMatchObject({ solved: false, shown: 1, resets: 0 });
     expect(row?.objectives.some(({ met }) => met)).toBe(false);
   });
@@ -64,41 +68,44 @@ describe('the results of a seat', () => {
   it('count a run once if it is submitted twice, and warn if it comes from two seats', () => {
     const early = student('A', attempt(1, 1));
     const late = student('A', attempt(1, 2));
-    expect(resultRows([late, early])).toMatchObject([{ seat: 'A', solved: true, resets: 0 }]);
-    expect(resultWarnings([early, late])).toEqual([]);
-    expect(resultWarnings([early, student('B', attempt(1, 1))])).toEqual([
+    expect(buildStudentResultRows([late, early])).toMatchObject([{ seat: 'A', solved: true, resets: 0 }]);
+    expect(findSubmissionWarnings([early, late])).toEqual([]);
+    expect(findSubmissionWarnings([early, student('B', attempt(1, 1))])).toEqual([
       'The run 01a29eef-0000-7000-8000-000000000001 was submitted from several seats: A, B.',
     ]);
   });
 
   it('are exported as CSV, with names escaped so that they cannot be formulas', () => {
-    const rows = resultRows([{ ...student('A', attempt(1, 2)), name: '=1+1' }]);
-    expect(resultsCsv(rows).split('\r\n')).toEqual([
+    const rows = buildStudentResultRows([{ ...student('A', attempt(1, 2)), name: '=1+1' }]);
+    expect(formatResultsAsCsv(rows).split('\r\n')).toEqual([
       'seat,name,exercise,version,solved,met,of,asked,right,hints,shown,resets,stuckMinutes,minutes,runId,bonus',
       "A,'=1+1,duel,1.0.0,yes,2,2,0,0,0,0,0,0,1.5,01a29eef-0000-7000-8000-000000000001,",
       '',
     ]);
-    expect(resultsCsv(rows, 'objective').split('\r\n')[2]).toMatch(/^A,'=1\+1,duel,1\.0\.0,two,yes,/);
+    expect(formatResultsAsCsv(rows, 'objective').split('\r\n')[2]).toMatch(/^A,'=1\+1,duel,1\.0\.0,two,yes,/);
   });
 });
 
 describe('students with the same seat code', () => {
-  const named = (name: string, ...attempts: GradedRun[]): Student => ({ ...student('A', ...attempts), name });
+  const named = (name: string, ...attempts: GradedRun[]): StudentSubmission => ({
+    ...student('A', ...attempts),
+    name,
+  });
 
   it('each keep their own result, with a warning', () => {
     const files = [named('Bo', attempt(2, 0)), named('Ada', attempt(1, 2))];
-    expect(resultRows(files)).toMatchObject([
+    expect(buildStudentResultRows(files)).toMatchObject([
       { name: 'Ada', solved: true, resets: 0 },
       { name: 'Bo', solved: false, resets: 0 },
     ]);
-    expect(resultWarnings(files)).toEqual([
+    expect(findSubmissionWarnings(files)).toEqual([
       '2 students used the seat code A: Ada, Bo. They are listed separately.',
     ]);
   });
 
   it('are distinguished by their runs if they gave no name', () => {
-    expect(resultRows([named('', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
-    expect(resultRows([named('Ada', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
+    expect(buildStudentResultRows([named('', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
+    expect(buildStudentResultRows([named('Ada', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
   });
 
   it('are one student if a later file adds the name, in any order of the files', () => {
@@ -108,17 +115,17 @@ describe('students with the same seat code', () => {
       named('Ada', attempt(1, 1), attempt(2, 2)),
     ];
     for (const order of [files, files.toReversed()])
-      expect(resultRows(order).map(({ name, solved }) => [name, solved])).toEqual([
+      expect(buildStudentResultRows(order).map(({ name, solved }) => [name, solved])).toEqual([
         ['Ada', true],
         ['Bo', false],
       ]);
-    expect(resultWarnings([named('Ada', attempt(1, 1)), named('ada ', attempt(2, 2))])).toEqual([]);
+    expect(findSubmissionWarnings([named('Ada', attempt(1, 1)), named('ada ', attempt(2, 2))])).toEqual([]);
   });
 });
 
 it('a printed table has no control characters other than its line endings', () => {
-  const rows = resultRows([{ ...student('A', attempt(1, 2)), name: 'a\u001b[2J\rb\u009b' }]);
-  const lines = printableCsv(resultsCsv(rows)).split('\r\n');
+  const rows = buildStudentResultRows([{ ...student('A', attempt(1, 2)), name: 'a\u001b[2J\rb\u009b' }]);
+  const lines = toPrintableCsv(formatResultsAsCsv(rows)).split('\r\n');
   expect(lines).toHaveLength(3);
   expect(lines[1]).toMatch(/^A,"a\ufffd\[2J\ufffdb\ufffd",duel,/);
 });
@@ -127,9 +134,11 @@ it('a bonus is counted separately', () => {
   const early = [
     { id: 'more', text: 'More', verdict: 'met', reason: 'So', event: null, atNs: null },
   ] as const;
-  const rows = resultRows([student('A', attempt(1, 2), attempt(2, 2, { bonus: early }), attempt(3, 2))]);
-  expect(resultsCsv(rows).split('\r\n')[1]).toMatch(/^A,,duel,1\.0\.0,yes,2,2,.*0002,1$/);
-  const lines = resultsCsv(rows, 'objective').split('\r\n');
+  const rows = buildStudentResultRows([
+    student('A', attempt(1, 2), attempt(2, 2, { bonus: early }), attempt(3, 2)),
+  ]);
+  expect(formatResultsAsCsv(rows).split('\r\n')[1]).toMatch(/^A,,duel,1\.0\.0,yes,2,2,.*0002,1$/);
+  const lines = formatResultsAsCsv(rows, 'objective').split('\r\n');
   expect(lines.slice(2, 4).map((one) => one.replace(/,01a.*,/, ','))).toEqual([
     'A,,duel,1.0.0,two,yes,no',
     'A,,duel,1.0.0,more,yes,yes',
@@ -140,20 +149,23 @@ describe('a results file', () => {
   const given = student('K7QM', attempt(1, 2), attempt(2, 0));
 
   it('round-trips, even after it is reformatted', () => {
-    expect(readResults('a.json', serializeResults(given))).toEqual(given);
-    const pretty = JSON.stringify(JSON.parse(serializeResults(given)), undefined, 4).replaceAll('\n', '\r\n');
-    expect(readResults('a.json', pretty)).toEqual(given);
+    expect(parseStudentResults('a.json', serializeStudentResults(given))).toEqual(given);
+    const pretty = JSON.stringify(JSON.parse(serializeStudentResults(given)), undefined, 4).replaceAll(
+      '\n',
+      '\r\n',
+    );
+    expect(parseStudentResults('a.json', pretty)).toEqual(given);
   });
 
   it('from an earlier version without bonuses can be read', () => {
-    const earlier = serializeResults(given).replaceAll('"bonus":[],', '');
+    const earlier = serializeStudentResults(given).replaceAll('"bonus":[],', '');
     expect(earlier).not.toContain('bonus');
-    expect(readResults('a.json', earlier)).toEqual(given);
+    expect(parseStudentResults('a.json', earlier)).toEqual(given);
   });
 
   it('of another version is rejected with an explanation', () => {
     expect(() =>
-      readResults('a.json', serializeResults(given).replace('"version":1', '"version":2')),
+      parseStudentResults('a.json', serializeStudentResults(given).replace('"version":1', '"version":2')),
     ).toThrow(/^a\.json:1:\d+: this version of Quorum Lab supports only version 1 results/);
   });
 });

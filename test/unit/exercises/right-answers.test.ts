@@ -1,7 +1,7 @@
 /** Checks that playing each exercise's solution produces the answer that its explanation gives. */
 import { describe, expect, it } from 'vitest';
-import { shippedExercises } from '../../../src-main/exercises/exercise.ts';
-import { listScripts, playSimulated } from '../../../src-main/exercises/play.ts';
+import { listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
+import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/play.ts';
 
 const RIGHT: Readonly<Record<string, string>> = {
   'see-an-election': 'After a second or more without a heartbeat',
@@ -21,13 +21,17 @@ const RIGHT: Readonly<Record<string, string>> = {
 };
 
 // The planted bug exercise is left out, because its answer differs between seats.
-const asked = shippedExercises().filter(
+const asked = listBuiltInExercises().filter(
   ({ engines, bugs }) => engines.includes('simulation') && bugs === undefined,
 );
 
 describe('the answer to the question of', () => {
   it.each(asked.map((exercise) => [exercise.id, exercise] as const))('%s', async (id, exercise) => {
-    const { questions } = await playSimulated(exercise, listScripts(exercise, 'simulation')[0], 1);
+    const { questions } = await runSimulatedAttempt(
+      exercise,
+      listAttemptScripts(exercise, 'simulation')[0],
+      1,
+    );
     const truth = questions[0]?.truth ?? 0;
     expect(truth).toBeGreaterThan(0);
     expect(exercise.questions[0]?.choices[truth - 1]?.say).toBe(RIGHT[id]);

@@ -3,13 +3,13 @@
  * `quorum-lab exercise check all` does the same with more seeds.
  */
 import { describe, expect, it } from 'vitest';
-import { shippedExercise, shippedExercises } from '../../../src-main/exercises/exercise.ts';
+import { loadBuiltInExercise, listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
 import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
 import { sized } from '../../full-size.ts';
-import { played } from './an-exercise.ts';
+import { playSteps } from './an-exercise.ts';
 
 describe('shipped exercises', () => {
-  const simulated = shippedExercises().filter(({ engines }) => engines.includes('simulation'));
+  const simulated = listBuiltInExercises().filter(({ engines }) => engines.includes('simulation'));
   it.each(simulated.map((exercise) => [exercise.id, exercise] as const))(
     '%s passes verification',
     async (_, exercise) => {
@@ -34,8 +34,8 @@ describe('The duel', () => {
     const put = (value: string, node: string) => ({
       put: { key: 'colour', value, node, only: true, awaited: false },
     });
-    const { objectives } = await played(
-      shippedExercise('duel'),
+    const { objectives } = await playSteps(
+      loadBuiltInExercise('duel'),
       { options: { backOffMs: 400 } },
       put('red', 'n1'),
       put('green', 'n2'),

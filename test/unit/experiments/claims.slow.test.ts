@@ -5,15 +5,22 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import {
   readBuiltInClaims,
-  needsProcesses,
-  readClaim,
+  requiresRealProcesses,
+  readClaimFile,
 } from '../../../src-main/experiments/claims/claim-file.ts';
 import { evaluateClaim } from '../../../src-main/experiments/claims/evaluate-claim.ts';
-import { listClaimReports, claimsRoot, writeReport } from '../../../src-main/experiments/claims/reports.ts';
-import { folderForClaims, runClaims } from '../../../src-main/experiments/claims/run-claims.ts';
-import type { MeasureReading } from '../../../src-main/experiments/measures/gauge.ts';
+import {
+  listClaimReports,
+  getClaimResultsFolder,
+  writeClaimReport,
+} from '../../../src-main/experiments/claims/reports.ts';
+import {
+  findOrCreateOutputFolder,
+  runClaimExperiments,
+} from '../../../src-main/experiments/claims/run-claims.ts';
+import type { MeasuredValue } from '../../../src-main/experiments/measures/gauge.ts';
 import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
-import type { ClaimExperimentTrials } from '../../../src-main/experiments/claims/claim-metrics.ts';
+import type { ExperimentTrialResults } from '../../../src-main/experiments/claims/claim-metrics.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
 
@@ -46,13 +53,13 @@ figures:
 function claim(said = text) {
   const file = path.join(folder, 'crashes.yaml');
   writeFileSync(file, said);
-  return readClaim(file);
+  return readClaimFile(file);
 }
 
 /** Returns trials with the given election times, one array per configuration. */
 function trialsOf(
-  ...points: readonly (readonly MeasureReading[])[]
-): ReadonlyMap<string, ClaimExperimentTrials> {
+  ...points: readonly (readonly MeasuredValue[])[]
+): ReadonlyMap<string, ExperimentTrialResults> {
   const trials = points.map((values, point) =>
     values.map((election, at): TrialResult => {
       const nothing = { failure: null, unmet: [], noise: null, trace: null };
@@ -76,7 +83,7 @@ describe('the shipped claims', () => {
   });
 
   it('say whether they need real processes', () => {
-    const ids = readBuiltInClaims().flatMap((one) => (needsProcesses(one) ? [one.claim.id] : []));
+    const ids = readBuiltInClaims().flatMap((one) => (requiresRealProcesses(one) ? [one.claim.id] : []));
     expect(ids).toEqual(['consul', 'slow-follower']);
   });
 
@@ -184,23 +191,23 @@ describe('a claim', () => {
   });
 
   it('resumes an interrupted measurement, and reuses a finished report', async () => {
-    const root = claimsRoot(folder);
+    const root = getClaimResultsFolder(folder);
     const claims = [claim()];
-    const out = folderForClaims(root, claims);
+    const out = findOrCreateOutputFolder(root, claims);
     const ended = new AbortController();
-    const interrupted = await runClaims({
+    const interrupted = await runClaimExperiments({
       ...{ claims, folder: out, threads: 1, signal: ended.signal },
       progress: () => ended.abort(),
     });
     expect(interrupted).toEqual([]);
-    expect(folderForClaims(root, claims)).toBe(out);
-    const [report] = await runClaims({ claims, folder: out, threads: 1 });
+    expect(findOrCreateOutputFolder(root, claims)).toBe(out);
+    const [report] = await runClaimExperiments({ claims, folder: out, threads: 1 });
     expect(report).toMatchObject({ id: 'crashes', measuredAt: expect.any(String) as string });
     expect(report?.measured[0]).toMatchObject({ trials: 4, engine: 'simulation' });
     expect(report?.command).toBe('npm run -s lab -- experiment claims --only claim=crashes');
     expect(report?.traces.length).toBeGreaterThan(0);
-    expect(await runClaims({ claims, folder: out, threads: 1 })).toEqual([report]);
-    expect(folderForClaims(root, claims)).not.toBe(out);
+    expect(await runClaimExperiments({ claims, folder: out, threads: 1 })).toEqual([report]);
+    expect(findOrCreateOutputFolder(root, claims)).not.toBe(out);
     expect(listClaimReports(folder)[0]).toMatchObject({
       verdict: 'unknown',
       when: 'not measured yet',
@@ -224,7 +231,7 @@ describe('a claim', () => {
 
   it('names its traces by experiment, configuration and trial', () => {
     const experiments = path.join(folder, 'kept');
-    const kept = path.join(claimsRoot(experiments), '2026-01-02T03-04-05');
+    const kept = path.join(getClaimResultsFolder(experiments), '2026-01-02T03-04-05');
     const traces = [
       path.join(kept, 'etcd.majority/traces/point-2-trial-5.qlab'),
       path.join(kept, 'quorum.failures/traces/point-1-trial-1.qlab'),
@@ -233,7 +240,7 @@ describe('a claim', () => {
       const found = listClaimReports(experiments).find((one) => one.id === id);
       if (found === undefined) throw new Error(`unknown claim ${id}`);
       const { traceTitles: _, ...report } = found;
-      writeReport(kept, { ...report, traces: traces.slice(at, at + 1) });
+      writeClaimReport(kept, { ...report, traces: traces.slice(at, at + 1) });
     }
     const titles = listClaimReports(experiments).flatMap(({ traceTitles }) => traceTitles);
     expect(titles).toEqual(['majority, follower dead, trial 5', 'protocol raft, servers 3, trial 1']);

@@ -2,12 +2,12 @@ import { afterAll, expect, it } from 'vitest';
 import { readMeasuresFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { Folder, reading } from '../trace/exchange/exchanged.ts';
+import { ExchangeFolder, withTrace } from '../trace/exchange/exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 it('does not count a late vote for the killed leader among the messages of the next election', async () => {
@@ -22,7 +22,7 @@ steps: [{ kill: leader }, { wait: leader elected }, { after: 100ms, end: run }]`
   const { options } = resolveClusterSetup(scenario);
   const header = createRunHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed: 1 });
   const traceFile = folder.file('qlab');
-  await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
+  await recordSimulatedScenario({ scenario, header, options, folder: folder.file('run'), traceFile });
   const database = openDatabase(traceFile, { readonly: true });
   const late = 'SELECT count(*) FROM message, fault WHERE rank = 0 AND term = 1 AND sent_ns > from_ns';
   expect(database.prepare(late).pluck().get()).toBe(1);
@@ -32,5 +32,5 @@ steps: [{ kill: leader }, { wait: leader elected }, { after: 100ms, end: run }]`
     messagesPerLeaderChange: 6,
   });
   database.close();
-  expect(reading(traceFile, (trace) => trace.query('costs', {})).changeMessages).toBe(6);
+  expect(withTrace(traceFile, (trace) => trace.query('costs', {})).changeMessages).toBe(6);
 });

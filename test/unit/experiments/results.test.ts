@@ -6,10 +6,10 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeF
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { describeOutcome } from '../../../src-main/cli/format-experiment.ts';
-import type { ResultsOutcome } from '../../../src-main/experiments/model/results.ts';
+import { formatExperimentOutcome } from '../../../src-main/cli/format-experiment.ts';
+import type { ExperimentResults } from '../../../src-main/experiments/model/results.ts';
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
-import { folderOfResults } from '../../../src-main/experiments/results/folders.ts';
+import { getResultsFolder } from '../../../src-main/experiments/results/folders.ts';
 import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
@@ -20,15 +20,15 @@ import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { computeBoxPlot } from '../../../src-renderer/components/charts/box-plot.ts';
 import { cdfFromValues } from '../../../src-renderer/components/charts/curves.ts';
 import {
-  boxesSql,
-  distributionsSql,
-  phasesSql,
-  trialsSql,
+  buildBoxPlotSql,
+  buildDistributionsSql,
+  buildElectionPhasesSql,
+  buildTrialsSql,
 } from '../../../src-renderer/features/experiments/results-sql.ts';
 import {
-  distributionSql,
+  buildDistributionSql,
   ELECTIONS_SQL,
-  operationsSql,
+  buildOperationsSql,
 } from '../../../src-renderer/features/latency/trace-sql.ts';
 
 const text = `format: quorum-lab/experiment
@@ -70,7 +70,7 @@ function ask(sql: string, of = file): Record<string, unknown>[] {
 }
 
 /** Returns the outcome of a copy of the results that is marked as complete. */
-async function completeOutcome(reference?: number): Promise<ResultsOutcome> {
+async function completeOutcome(reference?: number): Promise<ExperimentResults> {
   const id = 'complete/2026-01-02T03-04-05';
   cpSync(path.dirname(file), path.join(root, id), { recursive: true });
   try {
@@ -184,7 +184,7 @@ measures: [election]
 
   it('are printed with the size of the effect and the number of trials', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    const printed = describeOutcome(experiment, {
+    const printed = formatExperimentOutcome(experiment, {
       points: summarizeExperiment(experiment, results),
       reference: 0,
     });
@@ -222,7 +222,7 @@ measures: [election]
   it.each(['../secret/x', 'crashes', 'a/b/c/d', 'crashes/..', '/etc/passwd'])(
     'cannot have the id %s',
     (id) => {
-      expect(() => folderOfResults(root, id)).toThrow(/is not a valid results id/);
+      expect(() => getResultsFolder(root, id)).toThrow(/is not a valid results id/);
     },
   );
 });
@@ -231,19 +231,21 @@ describe('the SQL shown with an experiment chart', () => {
   it('returns the data that the chart shows', async () => {
     const [trials] = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
     const values = trials?.values['election'] ?? [];
-    const shares = ask(distributionsSql('election')).filter(({ parameters }) => parameters === '{"nodes":3}');
+    const shares = ask(buildDistributionsSql('election')).filter(
+      ({ parameters }) => parameters === '{"nodes":3}',
+    );
     expect(shares.map(({ value, share }) => ({ value, share }))).toEqual(
       cdfFromValues(values.flatMap((value) => value ?? [])),
     );
     const box = computeBoxPlot(values);
-    expect(ask(boxesSql('election'))[0]).toMatchObject({
+    expect(ask(buildBoxPlotSql('election'))[0]).toMatchObject({
       ...{ quarter: box?.quarter, median: box?.median, three_quarters: box?.threeQuarters },
     });
     const slowest = Math.max(...values.map((value) => value ?? 0));
-    expect(ask(trialsSql('election', 0))[0]).toMatchObject({ value: slowest, seed: expect.any(Number) });
+    expect(ask(buildTrialsSql('election', 0))[0]).toMatchObject({ value: slowest, seed: expect.any(Number) });
     const parts = ['detection', 'campaign', 'firstCommit'];
     const [drawn] = await queryHandlers.trials(root, { id: ID, measures: parts });
-    expect(ask(phasesSql(parts, 0, [2, 4]))).toEqual(
+    expect(ask(buildElectionPhasesSql(parts, 0, [2, 4]))).toEqual(
       [2, 4].map((trial) => ({
         trial,
         ...Object.fromEntries(parts.map((part) => [part, drawn?.values[part]?.[trial - 1]])),
@@ -258,7 +260,7 @@ describe('a box plot with timed-out trials', () => {
     database.exec(`CREATE TABLE point (point, parameters, trials); INSERT INTO point VALUES (0, '{}', 4);
       CREATE TABLE value (point, trial, measure, value, at_least);
       INSERT INTO value VALUES (0, 1, 'election', 100, 1), (0, 2, 'election', 300, 0), (0, 3, 'election', 200, 0), (0, 4, 'election', 150, 1), (0, 5, 'election', 1, 0)`);
-    const [row] = database.prepare(boxesSql('election')).all();
+    const [row] = database.prepare(buildBoxPlotSql('election')).all();
     database.close();
     expect(row).toMatchObject({ count: 4, quarter: 200, median: 300, three_quarters: null });
     expect(computeBoxPlot([Infinity, 300, 200, Infinity])).toMatchObject({
@@ -274,7 +276,7 @@ describe('the SQL shown with a chart of a run', () => {
     const database = openDatabase(':memory:');
     database.exec(`CREATE TABLE operation (invoked_ns INTEGER, completed_ns INTEGER, outcome);
       INSERT INTO operation VALUES (0, 1000000, 'ok'), (0, 2000000, 'ok'), (0, 3000000, 'ok')`);
-    const [row] = database.prepare(operationsSql(2e9)).all();
+    const [row] = database.prepare(buildOperationsSql(2e9)).all();
     database.close();
     expect(row).toMatchObject({ acknowledged: 3, per_second: 1.5 });
   });
@@ -299,13 +301,13 @@ describe('the SQL shown with a chart of a run', () => {
     expect(ask(ELECTIONS_SQL, trace).map((row) => [row['leader'], row['detection_ms']])).toEqual(
       elections.map(({ leader, detectionMs }) => [leader, detectionMs]),
     );
-    expect(ask(operationsSql(bucketNs), trace)).toEqual(
+    expect(ask(buildOperationsSql(bucketNs), trace)).toEqual(
       drawn.map(({ fromNs, acknowledged, p50Ms, p99Ms, maxMs }) => ({
         ...{ from_s: fromNs / 1e9, acknowledged, per_second: acknowledged / (bucketNs / 1e9) },
         ...{ p50_ms: p50Ms, p99_ms: p99Ms, longest_ms: maxMs },
       })),
     );
-    const took = ask(distributionSql('operation'), trace);
+    const took = ask(buildDistributionSql('operation'), trace);
     expect(classes.reduce((sum, { count }) => sum + count, 0)).toBe(took.length);
     // A histogram bucket ends at most 4.5 % above the values in it.
     const longestMs = Number(took.at(-1)?.['ms']);
@@ -313,7 +315,7 @@ describe('the SQL shown with a chart of a run', () => {
     expect(longestMs).toBeGreaterThan(largest / 1.045);
     expect(((operation?.completedNs ?? 0) - (operation?.invokedNs ?? 0)) / 1e6).toBeCloseTo(longestMs, 9);
     for (const part of ['election', 'detection', 'campaign', 'firstCommit', 'downtime'] as const)
-      expect(ask(distributionSql(part), trace)).toHaveLength(
+      expect(ask(buildDistributionSql(part), trace)).toHaveLength(
         elections.filter(({ previousLeader }) => previousLeader !== null).length,
       );
   });

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { helpPages } from '../../../src-main/lab/help-pages.ts';
+import { loadHelpPages } from '../../../src-main/lab/help-pages.ts';
 
 const folder = path.resolve(import.meta.dirname, '../../../resources/docs');
 
 it('Help lists every page, grouped by task, with the getting-started page first', () => {
-  const pages = helpPages().filter(({ name }) => name !== 'licences');
+  const pages = loadHelpPages().filter(({ name }) => name !== 'licences');
   const files = readdirSync(folder).filter((file) => file.endsWith('.md'));
   expect(pages.map(({ name }) => `${name}.md`).sort()).toEqual(files.sort());
   expect(pages[0]).toMatchObject({ name: 'getting-started', group: 'Start' });
@@ -23,6 +23,6 @@ it('the README lists the same pages in the same groups and order', () => {
   const listed = rows.flatMap(([, group = '', links = '']) =>
     [...links.matchAll(/docs\/([\w-]+)\.md/g)].map(([, name = '']) => ({ group, name })),
   );
-  const pages = helpPages().filter(({ name }) => name !== 'licences');
+  const pages = loadHelpPages().filter(({ name }) => name !== 'licences');
   expect(listed).toEqual(pages.map(({ group, name }) => ({ group, name })));
 });

@@ -1,12 +1,12 @@
 /** What people ask, as they type it into the search of Help: the answer is among the first that they see. */
 import { expect, it } from 'vitest';
-import { helpPages } from '../../../src-main/lab/help-pages.ts';
+import { loadHelpPages } from '../../../src-main/lab/help-pages.ts';
 import { searchSections, indexSections } from '../../../src-renderer/features/help/search-index.ts';
 import { splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
 
 const SEEN = 3;
 const index = indexSections(
-  helpPages()
+  loadHelpPages()
     .filter(({ name }) => name !== 'licences')
     .flatMap((page) => splitIntoSections(page, page.markdown)),
 );

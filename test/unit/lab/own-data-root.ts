@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 
 /** Creates a data root in the test's folder. */
-export function ownDataRoot(folder: string): DataRoot {
+export function createTestDataRoot(folder: string): DataRoot {
   const at = (name: string): string => path.join(folder, name);
   const root = {
     folder,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { planOwnScenario } from '../../../src-main/lab/run-plans.ts';
+import { planUserScenario } from '../../../src-main/lab/run-plans.ts';
 
 const text = `format: quorum-lab/scenario
 version: 1
@@ -11,14 +11,14 @@ steps:
 `;
 
 it('plans a scenario that the window sends', () => {
-  const { header, options, scenario } = planOwnScenario('mine.yaml', text);
+  const { header, options, scenario } = planUserScenario('mine.yaml', text);
   expect(header).toMatchObject({ title: 'Mine', nodes: ['n1', 'n2', 'n3'], scenario: text });
   expect(options).toMatchObject({ preVote: true });
   expect(scenario?.steps).toHaveLength(2);
 });
 
 it('rejects an invalid scenario with the error’s position, and a simulation-only scenario', () => {
-  expect(() => planOwnScenario('mine.yaml', text.replace('kill', 'kil'))).toThrow(/^mine\.yaml:6:5: /);
+  expect(() => planUserScenario('mine.yaml', text.replace('kill', 'kil'))).toThrow(/^mine\.yaml:6:5: /);
   const simulated = text.replace('steps:', 'engines: [simulation]\nsteps:');
-  expect(() => planOwnScenario('mine.yaml', simulated)).toThrow('runs only in the simulation');
+  expect(() => planUserScenario('mine.yaml', simulated)).toThrow('runs only in the simulation');
 });

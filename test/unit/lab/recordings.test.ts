@@ -13,10 +13,10 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Reaper } from '../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
 import { RecordingRegistry } from '../../../src-main/lab/recording-registry.ts';
 import { moveTraceToBackup, findBackupPath } from '../../../src-main/lab/replaced-trace.ts';
-import { uniqueProcessName } from '../../../src-main/runtime/liveness.ts';
+import { getUniqueProcessId } from '../../../src-main/runtime/liveness.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
 const RUN = '018f0000-0000-7000-8000-000000000001';
@@ -46,7 +46,7 @@ function registerOrphanedRun(more: object = {}): void {
 
 async function settle(): Promise<string[]> {
   const told: string[] = [];
-  const reaper = new Reaper();
+  const reaper = new ChildProcessReaper();
   await new RecordingRegistry(notes).settle(path.join(folder, 'runs'), reaper, (text) => told.push(text));
   reaper.close();
   return told;
@@ -127,11 +127,11 @@ it('only one lab recovers a run, and the next lab finishes a recovery that was i
   registerOrphanedRun({ older });
   moveTraceToBackup(traceFile, older);
   const note = path.join(notes, `${RUN}.json`);
-  renameSync(note, `${note}.${uniqueProcessName()}`);
+  renameSync(note, `${note}.${getUniqueProcessId()}`);
   await settle();
   expect(existsSync(traceFile)).toBe(false);
   const { pid } = spawnSync(process.execPath, ['-e', '']);
-  renameSync(`${note}.${uniqueProcessName()}`, `${note}.${pid}`);
+  renameSync(`${note}.${getUniqueProcessId()}`, `${note}.${pid}`);
   const told = await Promise.all([settle(), settle()]);
   expect(told.flat()).toHaveLength(1);
   expect(readFileSync(traceFile, 'utf8')).toBe('older');
@@ -148,7 +148,7 @@ it('spools without a trace are deleted, unless the trace may be on an unmounted 
 });
 
 it('a run that another machine or container may be recording is not recovered', async () => {
-  const [pid, , start] = uniqueProcessName().split('.');
+  const [pid, , start] = getUniqueProcessId().split('.');
   for (const more of [{ host: 'another' }, { owner: `${pid}.1.${start}` }]) {
     registerOrphanedRun(more);
     await settle();

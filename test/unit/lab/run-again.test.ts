@@ -5,12 +5,12 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RerunRequest } from '../../../src-main/api/contract.ts';
 import { prepareRerun, type PreparedRerun } from '../../../src-main/lab/prepare-rerun.ts';
-import type { RunQuery } from '../../../src-main/lab/recorded-scenario.ts';
+import type { RunQueryFunction } from '../../../src-main/lab/recorded-scenario.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { simulateFromStart } from '../../../src-main/scenarios/forking/simulate-from-start.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../../src-main/scenarios/scenario.ts';
 import { forkSchedule } from '../../../src-main/simulation/fork/fork-schedule.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
@@ -41,7 +41,7 @@ function open(trace: string): OpenTrace {
 
 function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<PreparedRerun> {
   const trace = open(file);
-  const ask: RunQuery = (query, params) => Promise.resolve(trace.query(query, params));
+  const ask: RunQueryFunction = (query, params) => Promise.resolve(trace.query(query, params));
   return prepareRerun(ask, { runId: '', ...asked }, title);
 }
 
@@ -73,7 +73,7 @@ async function simulateScenario(text: string, seed: number): Promise<void> {
   const { title, cluster } = scenario;
   const { nodes, profile } = cluster;
   const header = createRunHeader({ title, protocol, profile, options, nodes, seed, scenario: text });
-  await recordSimulated({ scenario, header, options, folder, traceFile: file });
+  await recordSimulatedScenario({ scenario, header, options, folder, traceFile: file });
 }
 
 describe('a simulated scenario, run again with Paxos', () => {

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
 import { parseCall } from '../../../src-main/api/schemas.ts';
 import { planRun, planScenario } from '../../../src-main/lab/run-plans.ts';
-import { scenarioSummaries } from '../../../src-main/lab/bundled-resources.ts';
+import { listScenarioSummaries } from '../../../src-main/lab/bundled-resources.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { bugScenarios, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
+import { listPlantedBugScenarios, listBuiltInScenarios } from '../../../src-main/scenarios/scenario.ts';
 
 describe('a listed scenario', () => {
-  const listed = scenarioSummaries();
+  const listed = listScenarioSummaries();
 
   it('can be started by name, with its planted bug if it has one', () => {
     for (const { name, title } of listed) {
@@ -21,7 +21,7 @@ describe('a listed scenario', () => {
   });
 
   it('has a summary that matches the whole file, although only the header is read', () => {
-    const whole = [...shippedScenarios(), ...bugScenarios()].map(({ name, scenario }) => {
+    const whole = [...listBuiltInScenarios(), ...listPlantedBugScenarios()].map(({ name, scenario }) => {
       const { group, title, description, cluster } = scenario;
       return { name, group, title, description, nodes: cluster.nodes, profile: cluster.profile };
     });

@@ -3,22 +3,22 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { packSample, SampleRun, samplesFolder } from '../../../src-main/lab/sample.ts';
+import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { compressSampleTrace, SampleRun, getSamplesFolder } from '../../../src-main/lab/sample.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
-import { SCHEMA_VERSION, tableNames } from '../../../src-main/trace/schema.ts';
+import { SCHEMA_VERSION, listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { ownDataRoot } from './own-data-root.ts';
+import { createTestDataRoot } from './own-data-root.ts';
 
 const EARLIER = path.resolve(import.meta.dirname, '../../golden/traces/v3.qlab');
 
 let folder: string;
-let reaper: Reaper;
+let reaper: ChildProcessReaper;
 let saved: SavedRuns;
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'sample-'));
-  reaper = new Reaper();
-  saved = new SavedRuns(ownDataRoot(folder), reaper);
+  reaper = new ChildProcessReaper();
+  saved = new SavedRuns(createTestDataRoot(folder), reaper);
 });
 afterEach(async () => {
   await saved.close();
@@ -73,7 +73,10 @@ it('A damaged copy of the sample is replaced', async () => {
 
 it('A sample recorded by an earlier version is migrated', async () => {
   const runId = runIn(EARLIER);
-  writeFileSync(path.join(folder, `leader-crash.${runId}.qlab.br`), packSample(readFileSync(EARLIER)));
+  writeFileSync(
+    path.join(folder, `leader-crash.${runId}.qlab.br`),
+    compressSampleTrace(readFileSync(EARLIER)),
+  );
   expect(await new SampleRun(saved, folder).open()).toBe(runId);
   expect((await saved.query(runId, 'info', {})).schemaVersion).toBe(SCHEMA_VERSION);
 });
@@ -85,9 +88,9 @@ it('A missing sample gives an error with a remedy', async () => {
 });
 
 it('The sample is small, and reveals nothing about the machine that recorded it', async () => {
-  const [packed, ...others] = readdirSync(samplesFolder()).filter((name) => name.endsWith('.br'));
+  const [packed, ...others] = readdirSync(getSamplesFolder()).filter((name) => name.endsWith('.br'));
   expect(others).toEqual([]);
-  expect(readFileSync(path.join(samplesFolder(), packed ?? '')).length).toBeLessThan(400_000);
+  expect(readFileSync(path.join(getSamplesFolder(), packed ?? '')).length).toBeLessThan(400_000);
   const copy = path.join(folder, 'copy.qlab');
   copyFileSync(saved.fileOf(await new SampleRun(saved).open()), copy);
   const database = openDatabase(copy, { readonly: true });
@@ -97,7 +100,7 @@ it('The sample is small, and reveals nothing about the machine that recorded it'
       cpu: 'unknown',
       cores: expect.any(Number) as number,
     });
-    for (const table of tableNames())
+    for (const table of listTableNames())
       for (const row of database.prepare(`SELECT * FROM ${table}`).iterate())
         expect(JSON.stringify(row)).not.toMatch(/["\s(=]\/\w+\/|[A-Z]:\\\\/);
   } finally {

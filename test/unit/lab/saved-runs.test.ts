@@ -12,28 +12,28 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { RunCatalogue, fileFingerprint } from '../../../src-main/lab/catalogue.ts';
+import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { RunCatalogue, readFileSizeAndMtime } from '../../../src-main/lab/catalogue.ts';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { fileNeedsMigration } from '../../../src-main/trace/reader/check-trace-file.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { watchOpenFiles } from '../../open-files.ts';
-import { ownDataRoot } from './own-data-root.ts';
+import { createTestDataRoot } from './own-data-root.ts';
 
 const EARLIER = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
 
 let folder: string;
 let root: DataRoot;
-let reaper: Reaper;
+let reaper: ChildProcessReaper;
 let saved: SavedRuns;
 let stopWatching: () => string[];
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'saved-runs-'));
   stopWatching = watchOpenFiles(folder);
-  root = ownDataRoot(folder);
-  reaper = new Reaper();
+  root = createTestDataRoot(folder);
+  reaper = new ChildProcessReaper();
   saved = new SavedRuns(root, reaper);
 });
 afterEach(async () => {
@@ -59,7 +59,7 @@ it('an old trace that is hard-linked to its original is migrated in a separate c
   const own = path.join(root.foreign, runId, 'run.qlab');
   mkdirSync(path.dirname(own), { recursive: true });
   linkSync(original, own);
-  new RunCatalogue(root.catalogueFile).addExternal(runId, original, fileFingerprint(original));
+  new RunCatalogue(root.catalogueFile).addExternal(runId, original, readFileSizeAndMtime(original));
 
   expect((await saved.query(runId, 'info', {})).schemaVersion).toBe(SCHEMA_VERSION);
   const text = await saved.queryText(runId, undefined, 'totals', {});

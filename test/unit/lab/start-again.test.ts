@@ -3,28 +3,31 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { traceFilePath } from '../../../src-main/lab/run-folder.ts';
+import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { getTraceFilePath } from '../../../src-main/lab/run-folder.ts';
 import { RunManager } from '../../../src-main/lab/runs.ts';
-import { Reruns } from '../../../src-main/lab/reruns.ts';
+import { RerunManager } from '../../../src-main/lab/reruns.ts';
 import { simulateInChildProcess } from '../../../src-main/scenarios/fork.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
-import { ownDataRoot } from './own-data-root.ts';
+import { createTestDataRoot } from './own-data-root.ts';
 
 /** A schedule that is too long to finish. */
 const ENDLESS = { ...plainSchedule(), untilNs: 1e9 * MS };
 const HEADER = { ...sampleHeader(), profile: 'simulation', options: ENDLESS.options };
 
 let folder: string;
-let reaper: Reaper;
+let reaper: ChildProcessReaper;
 let runs: RunManager;
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-reruns-'));
-  reaper = new Reaper();
-  runs = new RunManager(ownDataRoot(folder), reaper, { failed: () => undefined, obstacle: () => undefined });
+  reaper = new ChildProcessReaper();
+  runs = new RunManager(createTestDataRoot(folder), reaper, {
+    failed: () => undefined,
+    obstacle: () => undefined,
+  });
 });
 afterEach(async () => {
   vi.useRealTimers();
@@ -37,12 +40,12 @@ it('A rerun can be cancelled, and leaves nothing behind', async () => {
   const { runId } = HEADER;
   const place = runs.saved.folderOf(runId);
   mkdirSync(place);
-  await writeSimulatedTrace(plainSchedule(), traceFilePath(place), HEADER);
-  const trace = openDatabase(traceFilePath(place));
+  await writeSimulatedTrace(plainSchedule(), getTraceFilePath(place), HEADER);
+  const trace = openDatabase(getTraceFilePath(place));
   trace.prepare('UPDATE run SET scenario = ?').run(JSON.stringify(ENDLESS));
   trace.close();
 
-  const reruns = new Reruns(runs, reaper);
+  const reruns = new RerunManager(runs, reaper);
   const begun = (): string[] => readdirSync(path.join(folder, 'runs')).filter((name) => name !== runId);
   const over = expect(reruns.start({ runId, protocol: 'paxos' })).rejects.toThrow(
     'The simulation was cancelled. Nothing was saved.',

@@ -1,6 +1,6 @@
 /** The rate at which a window receives snapshots. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { liveSnapshotIntervalMs } from '../../../src-main/lab/live-snapshot-interval.ts';
+import { getLiveSnapshotIntervalMs } from '../../../src-main/lab/live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotInterval } from '../../../src-main/lab/stream.ts';
 import type { LiveSnapshot } from '../../../src-main/trace/model/live-snapshot.ts';
 
@@ -59,12 +59,12 @@ describe('the snapshot interval of a live run', () => {
   const calm = snapshot({});
 
   it('is long while idle, and shorter while clients are active', () => {
-    expect(liveSnapshotIntervalMs(calm, calm)).toBe(250);
-    expect(liveSnapshotIntervalMs(calm, snapshot({ invoked: [5, 0] }))).toBe(100);
+    expect(getLiveSnapshotIntervalMs(calm, calm)).toBe(250);
+    expect(getLiveSnapshotIntervalMs(calm, snapshot({ invoked: [5, 0] }))).toBe(100);
   });
 
   it('is zero after a notable event, and while the user steps through messages', () => {
-    expect(liveSnapshotIntervalMs(calm, snapshot({ event: 'n1/1/7' }))).toBe(0);
-    expect(liveSnapshotIntervalMs(calm, snapshot({ faults: ['clock-freeze'] }))).toBe(0);
+    expect(getLiveSnapshotIntervalMs(calm, snapshot({ event: 'n1/1/7' }))).toBe(0);
+    expect(getLiveSnapshotIntervalMs(calm, snapshot({ faults: ['clock-freeze'] }))).toBe(0);
   });
 });

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { faultSchema } from '../../../src-main/api/index.ts';
-import { headingId, splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
-import { RULE_IDS, ruleHelpAnchor } from '../../../src-renderer/wording/verdicts.ts';
+import { toHeadingAnchor, splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
+import { RULE_IDS, getRuleHelpAnchor } from '../../../src-renderer/wording/verdicts.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const DOCS = 'resources/docs';
@@ -42,7 +42,9 @@ function hasSection(page: string, section: string): boolean {
 
 /** The window also links to table rows that start with a name in bold. */
 function hasRow(page: string, name: string): boolean {
-  return [...read(page).matchAll(/^\| \*\*(.+?)\*\*/gm)].some(([, bold = '']) => headingId(bold) === name);
+  return [...read(page).matchAll(/^\| \*\*(.+?)\*\*/gm)].some(
+    ([, bold = '']) => toHeadingAnchor(bold) === name,
+  );
 }
 
 /** Describes a broken link, or returns undefined if the target exists. */
@@ -98,8 +100,8 @@ describe('the code', () => {
 
   it('has a Help section for every rule and every fault', () => {
     const problems = [
-      ...RULE_IDS.filter((id) => !hasRow(`${DOCS}/checks.md`, ruleHelpAnchor(id) ?? '')).map((id) =>
-        missing(`${DOCS}/checks.md`, ruleHelpAnchor(id)),
+      ...RULE_IDS.filter((id) => !hasRow(`${DOCS}/checks.md`, getRuleHelpAnchor(id) ?? '')).map((id) =>
+        missing(`${DOCS}/checks.md`, getRuleHelpAnchor(id)),
       ),
       ...faultSchema.options.map((option) => missing(`${DOCS}/faults.md`, option.shape.type.value)),
     ];

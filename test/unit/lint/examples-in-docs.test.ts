@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readCourse } from '../../../src-main/exercises/course.ts';
-import { readClaim } from '../../../src-main/experiments/claims/claim-file.ts';
+import { readClaimFile } from '../../../src-main/experiments/claims/claim-file.ts';
 import { readExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { readScenario } from '../../../src-main/scenarios/scenario.ts';
 
@@ -12,7 +12,7 @@ const DOCS = path.resolve(import.meta.dirname, '../../../resources/docs');
 const READERS: Readonly<Record<string, (file: string) => unknown>> = {
   'quorum-lab/scenario': readScenario,
   'quorum-lab/experiment': readExperiment,
-  'quorum-lab/claim': readClaim,
+  'quorum-lab/claim': readClaimFile,
   'quorum-lab/exercise': readCourse,
   'quorum-lab/pack': readCourse,
 };

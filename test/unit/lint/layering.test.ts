@@ -3,7 +3,7 @@ import { Linter } from 'eslint';
 import tseslint from 'typescript-eslint';
 import { describe, expect, it } from 'vitest';
 import { layering } from '../../lint/layering.ts';
-import { circlesAmong, importsOf, reachableFrom, sourcesUnder } from '../../lint/graph.ts';
+import { findImportCycles, importsOf, reachableFrom, sourcesUnder } from '../../lint/graph.ts';
 import { forbiddenFile, forbiddenPackage, layerOf } from '../../lint/layers.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -146,7 +146,7 @@ describe('the current sources', () => {
     }
     expect(broken).toEqual([]);
     for (const folder of ['src-main', 'src-renderer', 'src-renderer/features'])
-      expect(circlesAmong(imports, folder), folder).toEqual([]);
+      expect(findImportCycles(imports, folder), folder).toEqual([]);
   });
 
   it('would fail with a cycle of any length, naming its imports', () => {
@@ -156,8 +156,8 @@ describe('the current sources', () => {
       ['src-main/trace/b.ts', 'src-main/lab/b.ts'],
       ['src-main/trace/b.ts', 'src-main/api/a.ts'],
     ] as const;
-    expect(circlesAmong(imports.slice(0, 2), 'src-main')).toEqual([]);
-    expect(circlesAmong(imports, 'src-main')).toEqual([
+    expect(findImportCycles(imports.slice(0, 2), 'src-main')).toEqual([]);
+    expect(findImportCycles(imports, 'src-main')).toEqual([
       'src-main/lab/a.ts imports src-main/node/a.ts',
       'src-main/node/b.ts imports src-main/trace/a.ts',
       'src-main/trace/b.ts imports src-main/lab/b.ts',

@@ -17,7 +17,7 @@ interface Changes extends SessionChanges {
 }
 
 /** Starts nodes that send scripted replies over real sockets, and connects a client session to them. */
-export async function nodesOverTcp(scripts: Record<string, Script>, changes: Changes = {}) {
+export async function startScriptedNodes(scripts: Record<string, Script>, changes: Changes = {}) {
   const { known, ...session } = changes;
   const members: PeerAddress[] = [];
   for (const id of Object.keys(scripts)) members.push({ id, port: await freePort() });

@@ -2,11 +2,11 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { chainHash, EMPTY_LOG_HASH } from '../../../src-main/consensus/chain-hash.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../../../src-main/consensus/chain-hash.ts';
 import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
-import type { Entry, Row } from '../../../src-main/consensus/replica.ts';
+import type { Entry, StorageRow } from '../../../src-main/consensus/replica.ts';
 import { auditDiskFolders } from '../../../src-main/node/audit/audit.ts';
-import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
+import { KeyValueStateMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { insertCoverage } from '../../../src-main/trace/coverage-rows.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
@@ -30,7 +30,7 @@ function put(index: number, term: number, id: string, key: string): Entry {
 }
 
 function hashUpTo(entries: readonly Entry[]): number {
-  return entries.reduce((hash, entry) => chainHash(hash, entry), EMPTY_LOG_HASH);
+  return entries.reduce((hash, entry) => extendChainHash(hash, entry), EMPTY_LOG_HASH);
 }
 
 interface Event {
@@ -88,7 +88,7 @@ function disk(node: string, { entries, compacted = 0, applied = entries }: Held)
   const own = path.join(folder, node);
   mkdirSync(own);
   const log = new LogStore({ ...storage, folder: own, node });
-  const rows: Row[] = [];
+  const rows: StorageRow[] = [];
   for (const { index, term, kind, data, id } of entries) {
     const hash = hashUpTo(entries.slice(0, index));
     const value = id === undefined ? { term, kind, data, hash } : { term, kind, data, id, hash };
@@ -108,7 +108,7 @@ function disk(node: string, { entries, compacted = 0, applied = entries }: Held)
   }
   write(log, rows);
   log.close();
-  const machine = new KeyValueMachine({ folder: own, sessions: true, reliedOn: () => 0 });
+  const machine = new KeyValueStateMachine({ folder: own, sessions: true, reliedOn: () => 0 });
   if (applied.length > 0) machine.apply(applied);
   machine.close();
   return own;
@@ -205,12 +205,12 @@ describe('an acknowledged write', () => {
 
   it('is looked up by slot in Paxos, even if the log has gaps', () => {
     const [, first, second] = history;
-    const value = (ballot: number, entry: Entry): Row => ({
+    const value = (ballot: number, entry: Entry): StorageRow => ({
       space: 'log',
       key: entry.index,
       value: { ballot, term: entry.term, kind: entry.kind, data: entry.data, id: entry.id },
     });
-    const holding = (node: string, rows: Row[]): string => {
+    const holding = (node: string, rows: StorageRow[]): string => {
       const own = path.join(folder, node);
       mkdirSync(own);
       const log = new LogStore({ ...storage, protocol: 'paxos', folder: own, node });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { Workload } from '../../../src-main/node/client/workload.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
-import { nodesOverTcp } from './answers-over-tcp.ts';
+import { startScriptedNodes } from './answers-over-tcp.ts';
 import { ok, put, redirect, type Script } from './scripted-answers.ts';
 
 describe('A client session', () => {
   it('follows a redirect to the leader and sends the next operation there directly', async () => {
-    const { call, asked } = await nodesOverTcp({ n1: () => redirect('n2'), n2: () => ok(7) });
+    const { call, asked } = await startScriptedNodes({ n1: () => redirect('n2'), n2: () => ok(7) });
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'ok', node: 'n2', index: 7, attempts: 2 });
     expect(await call('c1/2', put)).toMatchObject({ outcome: 'ok', attempts: 1 });
     expect(asked).toEqual(['c1/1 n1', 'c1/1 n2', 'c1/2 n2']);
@@ -14,7 +14,7 @@ describe('A client session', () => {
 
   it('handles more concurrent requests and replies than fit into one frame', async () => {
     const value = 'x'.repeat(65_536);
-    const { call } = await nodesOverTcp({ n1: () => ({ ...ok(), value }) });
+    const { call } = await startScriptedNodes({ n1: () => ({ ...ok(), value }) });
     const calls = Array.from({ length: 200 }, (_, at) =>
       call(`c${at + 1}/1`, { call: 'put', key: 'k', value }),
     );
@@ -28,7 +28,7 @@ describe('A client session', () => {
   it('probes with one operation at a time while there is no leader, and sends the rest once there is one', async () => {
     let refusals = 0;
     const script: Script = () => (++refusals > 4 ? ok() : redirect(null));
-    const { call, asked } = await nodesOverTcp({ n1: script, n2: script });
+    const { call, asked } = await startScriptedNodes({ n1: script, n2: script });
     const ended = await Promise.all([1, 2, 3, 4, 5, 6].map((number) => call(`c${number}/1`, put)));
     expect(ended.map(({ outcome }) => outcome)).toEqual(Array.from({ length: 6 }, () => 'ok'));
     expect(asked.length).toBeLessThanOrEqual(4 + 6);
@@ -36,7 +36,7 @@ describe('A client session', () => {
 
   it('backs off if two nodes redirect to each other', async () => {
     let rounds = 0;
-    const { call, asked } = await nodesOverTcp({
+    const { call, asked } = await startScriptedNodes({
       n1: () => (++rounds > 8 ? ok() : redirect('n2')),
       n2: () => redirect('n1'),
     });
@@ -45,7 +45,7 @@ describe('A client session', () => {
   });
 
   it('reports an operation as unknown and does not retry it if the connection is lost after sending', async () => {
-    const { call, asked } = await nodesOverTcp({
+    const { call, asked } = await startScriptedNodes({
       n1: () => 'death',
       n2: () => ok(),
     });
@@ -55,7 +55,7 @@ describe('A client session', () => {
   });
 
   it('reports an operation as unknown if no reply arrives in time', async () => {
-    const { call } = await nodesOverTcp({ n1: () => 'silence', n2: () => ok() }, { timeoutMs: 150 });
+    const { call } = await startScriptedNodes({ n1: () => 'silence', n2: () => ok() }, { timeoutMs: 150 });
     expect(await call('c1/1', put, 'n1')).toMatchObject({
       outcome: 'unknown',
       error: 'no reply from n1 within 150 ms',
@@ -63,7 +63,7 @@ describe('A client session', () => {
   });
 
   it('does not delay the end of a run for a client with a very long timeout', async () => {
-    const { call, session } = await nodesOverTcp({ n1: () => 'silence' }, { timeoutMs: 600_000 });
+    const { call, session } = await startScriptedNodes({ n1: () => 'silence' }, { timeoutMs: 600_000 });
     const ended = call('c1/1', put, 'n1');
     await session.settled();
     expect(await ended).toMatchObject({
@@ -73,7 +73,7 @@ describe('A client session', () => {
   });
 
   it('reports an operation as failed if no node is reachable', async () => {
-    const { call, networks, session } = await nodesOverTcp({ n1: () => 'silence' }, { timeoutMs: 150 });
+    const { call, networks, session } = await startScriptedNodes({ n1: () => 'silence' }, { timeoutMs: 150 });
     networks.get('n1')?.end('killed');
     // Wait until the session notices the lost connection. An operation sent earlier would end as unknown.
     while (session.reachable > 0) await new Promise((resolve) => setTimeout(resolve, 5));
@@ -83,14 +83,14 @@ describe('A client session', () => {
   });
 
   it('reports an operation as unknown if the leader stepped down while it was in flight', async () => {
-    const { call } = await nodesOverTcp({
+    const { call } = await startScriptedNodes({
       n1: () => ({ outcome: 'uncertain', reason: 'leadership was lost' }),
     });
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'unknown', error: 'leadership was lost' });
   });
 
   it('sends a stale read only to the specified node', async () => {
-    const { call, asked } = await nodesOverTcp({
+    const { call, asked } = await startScriptedNodes({
       n1: () => ok(),
       n2: () => ({ outcome: 'ok', value: 'on', index: 3 }),
     });
@@ -105,7 +105,7 @@ describe('A client session', () => {
   });
 
   it('sends a call with `only` to the specified node alone, and reports its rejection', async () => {
-    const { call, asked, recorder } = await nodesOverTcp(
+    const { call, asked, recorder } = await startScriptedNodes(
       { n1: () => redirect('n2'), n2: () => ok(), n3: () => 'silence' },
       { retries: true, timeoutMs: 300 },
     );
@@ -119,7 +119,7 @@ describe('A client session', () => {
 
   it('records an invocation before the node can see it, and records the completion with the number of attempts', async () => {
     let flushedWhenAsked = 0;
-    const { call, recorder } = await nodesOverTcp({
+    const { call, recorder } = await startScriptedNodes({
       n1: () => {
         flushedWhenAsked = recorder.flushed;
         return ok(2);
@@ -144,7 +144,7 @@ function silentFor(requests: number, script: Script): Script {
 
 describe('A client session with retries', () => {
   it('retries an operation with the same id on another node if the connection is lost', async () => {
-    const { call, asked } = await nodesOverTcp(
+    const { call, asked } = await startScriptedNodes(
       {
         n1: () => 'death',
         n2: () => ok(4),
@@ -159,13 +159,13 @@ describe('A client session with retries', () => {
     let times = 0;
     const script: Script = () =>
       ++times === 1 ? { outcome: 'uncertain', reason: 'leadership was lost' } : ok(5);
-    const { call } = await nodesOverTcp({ n1: script }, { retries: true });
+    const { call } = await startScriptedNodes({ n1: script }, { retries: true });
     expect(await call('c1/1', put)).toMatchObject({ outcome: 'ok', index: 5, attempts: 2 });
   });
 
   it('finds the new leader instead of waiting for a paused one until the timeout', async () => {
     const followers: Script = () => (performance.now() < electedMs ? redirect('n1') : redirect('n3'));
-    const { call, asked, session } = await nodesOverTcp(
+    const { call, asked, session } = await startScriptedNodes(
       {
         n1: (request) => (request.operation === 'c1/1' ? ok(1) : 'silence'),
         n2: followers,
@@ -186,7 +186,7 @@ describe('A client session with retries', () => {
   });
 
   it('retries on the same leader if only the reply was lost', async () => {
-    const { call, asked } = await nodesOverTcp(
+    const { call, asked } = await startScriptedNodes(
       { n1: silentFor(1, () => ok(3)) },
       { retries: true, timeoutMs: 20_000 },
     );
@@ -197,7 +197,7 @@ describe('A client session with retries', () => {
   it('retries on a leader that is still replying to other operations', async () => {
     let lost = 0;
     const script: Script = ({ operation }) => (operation === 'c1/1' && ++lost === 1 ? 'silence' : ok());
-    const { call, session, clock } = await nodesOverTcp(
+    const { call, session, clock } = await startScriptedNodes(
       { n1: script, n2: () => redirect('n1') },
       { retries: true, timeoutMs: 20_000 },
     );
@@ -210,7 +210,7 @@ describe('A client session with retries', () => {
   });
 
   it('reports an operation as unknown, with the number of attempts, if no node replies in time', async () => {
-    const { call, recorder } = await nodesOverTcp(
+    const { call, recorder } = await startScriptedNodes(
       { n1: () => 'silence', n2: () => 'silence' },
       { retries: true, timeoutMs: 900 },
     );
@@ -222,7 +222,7 @@ describe('A client session with retries', () => {
   });
 
   it('never reports a failure if an earlier attempt went unanswered', async () => {
-    const { call } = await nodesOverTcp(
+    const { call } = await startScriptedNodes(
       { n1: () => 'silence', n2: () => redirect(null) },
       { retries: true, timeoutMs: 900 },
     );
@@ -233,12 +233,12 @@ describe('A client session with retries', () => {
     let refusals = 0;
     const leader: Script = () =>
       ++refusals <= 5 ? { outcome: 'refused', reason: 'too much is uncommitted' } : ok(8);
-    const { call } = await nodesOverTcp({ n1: leader, n2: () => redirect('n1') }, { retries: true });
+    const { call } = await startScriptedNodes({ n1: leader, n2: () => redirect('n1') }, { retries: true });
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'ok', index: 8 });
   });
 
   it('never retries a stale read', async () => {
-    const { call, asked } = await nodesOverTcp(
+    const { call, asked } = await startScriptedNodes(
       { n1: () => 'silence', n2: () => ok() },
       { retries: true, timeoutMs: 700 },
     );
@@ -253,7 +253,7 @@ describe('Reads in a client session', () => {
 
   it('use the cluster’s read mode unless the call overrides it, and record the mode', async () => {
     const asked: string[] = [];
-    const { call, recorder } = await nodesOverTcp(
+    const { call, recorder } = await startScriptedNodes(
       {
         n1: ({ read }) => {
           asked.push(read);
@@ -280,12 +280,12 @@ describe('Reads in a client session', () => {
   it('are retried after a rejection', async () => {
     let times = 0;
     const script: Script = () => (++times <= 3 ? redirect(null) : ok(2));
-    const { call } = await nodesOverTcp({ n1: script }, { reads: 'lease' });
+    const { call } = await startScriptedNodes({ n1: script }, { reads: 'lease' });
     expect(await call('c1/1', get)).toMatchObject({ outcome: 'ok', attempts: 4 });
   });
 
   it('do not mistake a follower that serves them for the leader', async () => {
-    const { call, asked } = await nodesOverTcp(
+    const { call, asked } = await startScriptedNodes(
       { n1: () => ok(), n2: ({ read }) => (read === 'log' ? redirect('n1') : ok()) },
       { reads: 'read-index' },
     );
@@ -298,7 +298,7 @@ describe('Reads in a client session', () => {
 
 describe('A client session whose node list changes', () => {
   it('connects to new nodes and forgets removed ones', async () => {
-    const { call, asked, session, members, networks } = await nodesOverTcp(
+    const { call, asked, session, members, networks } = await startScriptedNodes(
       { n1: () => redirect('n2'), n2: () => ok(7) },
       { known: 1 },
     );
@@ -312,7 +312,7 @@ describe('A client session whose node list changes', () => {
   });
 
   it('retries on another node if the original node is removed', async () => {
-    const { call, session, members, asked } = await nodesOverTcp(
+    const { call, session, members, asked } = await startScriptedNodes(
       { n1: () => 'silence', n2: () => ok(7) },
       { retries: true },
     );
@@ -327,7 +327,7 @@ describe('A workload', () => {
   it('keeps one operation in flight per client, with unique values and ids, until it is stopped', async () => {
     let most = 0;
     let answered = 0;
-    const { session, clock, recorder } = await nodesOverTcp({
+    const { session, clock, recorder } = await startScriptedNodes({
       n1: () => {
         most = Math.max(most, session.inFlight);
         answered++;
@@ -350,7 +350,7 @@ describe('A workload', () => {
   });
 
   it('records how long each operation waited if the clients cannot keep up with the rate', async () => {
-    const { session, clock, recorder } = await nodesOverTcp({ n1: () => ok() });
+    const { session, clock, recorder } = await startScriptedNodes({ n1: () => ok() });
     const workload = new Workload(session, clock, Math.random);
     workload.set({ clients: 2, perSecond: 100_000, keys: 10, valueBytes: 10, readRatio: 0.5 });
     while (recorder.of('complete').length < 50) await new Promise((resolve) => setTimeout(resolve, 5));

@@ -9,19 +9,19 @@ import { RAFT_DEFAULTS } from '../../../src-main/consensus/raft/options.ts';
 import { createRaft, type RaftReplica } from '../../../src-main/consensus/raft/replica.ts';
 import type { NodeId } from '../../../src-main/consensus/replica.ts';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
-import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
+import { KeyValueStateMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
-import { applyPowerLoss, type PowerLoss } from '../../../src-main/node/disk/power-loss.ts';
-import { Host } from '../../../src-main/node/host/host.ts';
+import { applyPowerLoss, type PowerLossResult } from '../../../src-main/node/disk/power-loss.ts';
+import { ReplicaRunner } from '../../../src-main/node/host/host.ts';
 import type {
   ClientReply,
-  Envelope,
+  MessageEnvelope,
   Network,
   PackedMessage,
-  Recorder,
+  TraceEventRecorder,
 } from '../../../src-main/node/host/ports.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
-import type { EventHead } from '../../../src-main/trace/model/events.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
+import type { EventHeader } from '../../../src-main/trace/model/events.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import { FakeClock } from './fake-ports.ts';
 
@@ -32,10 +32,10 @@ const STEPS_MAX = 20_000;
 class PowerLost extends Error {}
 
 interface Life {
-  readonly host: Host;
+  readonly host: ReplicaRunner;
   readonly replica: RaftReplica;
   readonly log: LogStore;
-  readonly machine: KeyValueMachine;
+  readonly machine: KeyValueStateMachine;
   readonly clock: FakeClock;
   readonly faults: InjectedDiskFaults;
   soonSeen: number;
@@ -49,14 +49,14 @@ export class DiskCluster {
   readonly #lives = new Map<NodeId, Life>();
   readonly #incarnations = new Map<NodeId, number>();
   readonly #snapshotEvery: number;
-  #network: { to: NodeId; envelope: Envelope }[] = [];
+  #network: { to: NodeId; envelope: MessageEnvelope }[] = [];
   #now = 0;
   #asked = 0;
   #faultsMade = 0;
 
   constructor(folder: string, seed: number, snapshotEvery = 0) {
     this.#folder = folder;
-    this.#random = randomStream(seed);
+    this.#random = createSeededRandom(seed);
     this.#snapshotEvery = snapshotEvery;
     for (const id of IDS) this.start(id);
   }
@@ -105,7 +105,7 @@ export class DiskCluster {
         throw new PowerLost();
       },
     });
-    const machine = new KeyValueMachine({ folder, sessions: true, reliedOn: () => log.snapshotIndex });
+    const machine = new KeyValueStateMachine({ folder, sessions: true, reliedOn: () => log.snapshotIndex });
     const clock = new FakeClock();
     clock.ms = this.#now;
     const replica = createRaft({
@@ -122,7 +122,7 @@ export class DiskCluster {
       random: this.#random,
       now: this.#now,
     });
-    const host = new Host({
+    const host = new ReplicaRunner({
       replica,
       clock,
       disk: log,
@@ -158,7 +158,7 @@ export class DiskCluster {
   }
 
   /** Modifies a node's disk as a power loss would. */
-  cutDisk(id: NodeId, kept: number): PowerLoss | undefined {
+  cutDisk(id: NodeId, kept: number): PowerLossResult | undefined {
     return applyPowerLoss(this.folderOf(id), kept, this.#witness(id));
   }
 
@@ -269,10 +269,10 @@ export class DiskCluster {
   }
 }
 
-function recorderOf(source: NodeId, incarnation: number): Recorder {
+function recorderOf(source: NodeId, incarnation: number): TraceEventRecorder {
   let seq = 0;
   return {
-    record: (_payload, step): EventHead => ({
+    record: (_payload, step): EventHeader => ({
       source,
       incarnation: incarnation + 1,
       seq: ++seq,

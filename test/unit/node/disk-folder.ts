@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach } from 'vitest';
-import type { PersistRequest, Row } from '../../../src-main/consensus/replica.ts';
+import type { PersistRequest, StorageRow } from '../../../src-main/consensus/replica.ts';
 import type { LogStore } from '../../../src-main/node/disk/log-store.ts';
 
 export const storage = {
@@ -25,7 +25,11 @@ export function temporaryFolders(): () => string {
   };
 }
 
-export function logRow(index: number, term = 1, data = `{"op":"put","key":"k","value":"${index}"}`): Row {
+export function logRow(
+  index: number,
+  term = 1,
+  data = `{"op":"put","key":"k","value":"${index}"}`,
+): StorageRow {
   return {
     space: 'log',
     key: index,
@@ -33,12 +37,12 @@ export function logRow(index: number, term = 1, data = `{"op":"put","key":"k","v
   };
 }
 
-export function metaRow(term: number, votedFor: string | null): Row {
+export function metaRow(term: number, votedFor: string | null): StorageRow {
   return { space: 'meta', key: 0, value: { term, votedFor } };
 }
 
 /** Returns the row for a snapshot at entry `index`, with the log compacted up to `start`. */
-export function snapshotRow(index: number, start: number): Row {
+export function snapshotRow(index: number, start: number): StorageRow {
   const mark = { index, term: 1, hash: index * 7919, configuration: { voters: ['n1'] } };
   return {
     space: 'snapshot',
@@ -48,7 +52,7 @@ export function snapshotRow(index: number, start: number): Row {
 }
 
 let lastId = 0;
-export function write(log: LogStore, puts: Row[], deletes: PersistRequest['deletes'] = []): void {
+export function write(log: LogStore, puts: StorageRow[], deletes: PersistRequest['deletes'] = []): void {
   let done = false;
   log.write([{ id: ++lastId, deletes, puts }], () => (done = true));
   if (!done) throw new Error('the write did not complete');

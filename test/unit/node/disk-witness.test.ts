@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
 import {
   copyDisk,
-  explainCannotCorrupt,
+  explainWhyFileCannotBeCorrupted,
   restoreDiskCopy,
   flipRandomBit,
   wipeDisk,
 } from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
 import {
   copyAsKilled,
   logRow,
@@ -121,8 +121,8 @@ describe('The disk of a stopped node', () => {
       log.close();
       const twin = { ...at, folder: `${at.copy}-twin` };
       cpSync(at.copy, twin.folder, { recursive: true });
-      const flipped = flipRandomBit(at.copy, undefined, randomStream(seed));
-      expect(flipRandomBit(twin.folder, undefined, randomStream(seed))).toEqual(flipped);
+      const flipped = flipRandomBit(at.copy, undefined, createSeededRandom(seed));
+      expect(flipRandomBit(twin.folder, undefined, createSeededRandom(seed))).toEqual(flipped);
       expect(flipped.file).toBe('log.db-wal');
       try {
         open({ ...at, folder: at.copy }).close();
@@ -136,10 +136,12 @@ describe('The disk of a stopped node', () => {
 
   it('cannot be corrupted if the target file does not exist', () => {
     const at = place();
-    expect(explainCannotCorrupt(at.folder, undefined)).toBe('there is no log on its disk yet');
+    expect(explainWhyFileCannotBeCorrupted(at.folder, undefined)).toBe('there is no log on its disk yet');
     open(at).close();
-    expect(explainCannotCorrupt(at.folder, 'snapshot')).toBe('there is no snapshot on its disk yet');
-    expect(explainCannotCorrupt(at.folder, 'log')).toBeUndefined();
+    expect(explainWhyFileCannotBeCorrupted(at.folder, 'snapshot')).toBe(
+      'there is no snapshot on its disk yet',
+    );
+    expect(explainWhyFileCannotBeCorrupted(at.folder, 'log')).toBeUndefined();
     expect(() => flipRandomBit(at.folder, 'snapshot', Math.random)).toThrow(/has no snapshot/);
   });
 

@@ -1,9 +1,9 @@
 /** Runs a node's inbound fault filters in virtual time and records the messages that pass. */
-import { InboundFilters } from '../../../src-main/node/faults/inbound-filters.ts';
-import type { Envelope } from '../../../src-main/node/host/ports.ts';
-import type { ReleaseAction, HeldMessageSelector } from '../../../src-main/node/node-messages.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
-import { deriveStreamSeed } from '../../../src-main/node/stream-seed.ts';
+import { InboundFaultFilters } from '../../../src-main/node/faults/inbound-filters.ts';
+import type { MessageEnvelope } from '../../../src-main/node/host/ports.ts';
+import type { HeldMessageAction, HeldMessageSelector } from '../../../src-main/node/node-messages.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
+import { deriveProcessSeed } from '../../../src-main/node/stream-seed.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import type { InjectedFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
 
@@ -21,8 +21,8 @@ interface Task {
   readonly run: () => void;
 }
 
-export class DoorBench {
-  readonly doors: InboundFilters;
+export class LinkFilterHarness {
+  readonly doors: InboundFaultFilters;
   readonly delivered: Arrived[] = [];
   readonly events: (EventPayload & { readonly cause?: string })[] = [];
   #nowNs = 0;
@@ -32,13 +32,13 @@ export class DoorBench {
   #faultCount = 0;
 
   constructor(seed = 1) {
-    this.doors = new InboundFilters('n1', {
+    this.doors = new InboundFaultFilters('n1', {
       nowNs: () => this.#nowNs,
       at: (atNs, run) => {
         const later = this.#tasks.findIndex((task) => task.atNs > atNs);
         this.#tasks.splice(later === -1 ? this.#tasks.length : later, 0, { atNs, run });
       },
-      random: (purpose) => randomStream(deriveStreamSeed(seed, purpose, 0)),
+      random: (purpose) => createSeededRandom(deriveProcessSeed(seed, purpose, 0)),
       record: (payload, cause) => this.events.push(cause === undefined ? payload : { ...payload, cause }),
     });
   }
@@ -69,14 +69,14 @@ export class DoorBench {
   send({ from = 'n2', type = 'AppendEntries', bytes = 100 } = {}): string {
     const seq = ++this.#seq;
     const message = { type, from, to: 'n1', term: 1, body: {} };
-    const envelope: Envelope = { incarnation: 1, seq, message, bytes, sentNs: this.#nowNs };
+    const envelope: MessageEnvelope = { incarnation: 1, seq, message, bytes, sentNs: this.#nowNs };
     const id = `${from}/1/${seq}`;
     this.events.push({ kind: 'arrive', message: id, from, type });
     this.doors.admit(envelope, () => this.delivered.push({ id, from, type, atMs: this.nowMs }));
     return id;
   }
 
-  release(which: HeldMessageSelector, how: ReleaseAction = 'deliver'): number {
+  release(which: HeldMessageSelector, how: HeldMessageAction = 'deliver'): number {
     return this.doors.release(which, how, 'lab/1/7');
   }
 
@@ -99,12 +99,12 @@ export class DoorBench {
   }
 }
 
-export interface Figures {
+export interface SampleStats {
   readonly mean: number;
   readonly deviation: number;
 }
 
-export function figuresOf(values: readonly number[]): Figures {
+export function sampleStats(values: readonly number[]): SampleStats {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   const squares = values.reduce((sum, value) => sum + (value - mean) ** 2, 0);
   return { mean, deviation: Math.sqrt(squares / values.length) };

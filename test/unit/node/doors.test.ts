@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Distribution, MessageFault } from '../../../src-main/trace/model/faults/fault.ts';
-import { REGIONS, latencyBetweenRegions } from '../../../src-main/trace/model/faults/regions.ts';
-import { DoorBench, figuresOf } from './door-bench.ts';
+import type { DelayDistribution, MessageFault } from '../../../src-main/trace/model/faults/fault.ts';
+import { REGIONS, getLatencyBetweenRegions } from '../../../src-main/trace/model/faults/regions.ts';
+import { LinkFilterHarness, sampleStats } from './door-bench.ts';
 
 const links = ['n2>n1'];
 
 /** Sends `count` messages, one every `gapMs`, and returns the delay of each. */
-function delays(delay: Distribution, count: number, gapMs: number): number[] {
-  const bench = new DoorBench();
+function delays(delay: DelayDistribution, count: number, gapMs: number): number[] {
+  const bench = new LinkFilterHarness();
   bench.begin({ type: 'delay', links, delay });
   const sent = new Map<string, number>();
   for (let at = 0; at < count; at++) {
@@ -23,7 +23,7 @@ function delays(delay: Distribution, count: number, gapMs: number): number[] {
 
 describe('an inbound filter without faults', () => {
   it('delivers a message immediately', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const id = bench.send();
     expect(bench.order).toEqual([id]);
     expect(bench.events).toHaveLength(1);
@@ -32,7 +32,7 @@ describe('an inbound filter without faults', () => {
 
 describe('a partition', () => {
   it('drops every message on its links, records itself as the reason, and leaves other links alone', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'partition', links: ['n2>n1', 'n1>n2'] });
     const lost = bench.send();
     const passed = bench.send({ from: 'n3' });
@@ -46,7 +46,7 @@ describe('a partition', () => {
   });
 
   it('also drops messages that were already delayed when it started', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'delay', links, delay: { kind: 'fixed', ms: 20 } });
     const id = bench.send();
     bench.advance(10);
@@ -65,7 +65,7 @@ describe('a delay', () => {
   it.each([0.2, 1, 5, 50])(
     'of 20 ms ± 5 ms keeps its distribution and the message order, with one message every %d ms',
     (gapMs) => {
-      const { mean, deviation } = figuresOf(
+      const { mean, deviation } = sampleStats(
         delays({ kind: 'normal', meanMs: 20, deviationMs: 5 }, 20_000, gapMs),
       );
       expect(Math.abs(mean - 20)).toBeLessThan(0.5);
@@ -77,14 +77,14 @@ describe('a delay', () => {
     const taken = delays({ kind: 'uniform', minMs: 10, maxMs: 30 }, 20_000, 4);
     expect(Math.min(...taken)).toBeGreaterThanOrEqual(10);
     expect(Math.max(...taken)).toBeLessThanOrEqual(30);
-    const { mean, deviation } = figuresOf(taken);
+    const { mean, deviation } = sampleStats(taken);
     expect(Math.abs(mean - 20)).toBeLessThan(0.5);
     expect(Math.abs(deviation - 20 / Math.sqrt(12))).toBeLessThan(0.3);
   });
 
   it('with a heavy tail has the expected mean if messages are far apart', () => {
     // The mean of a Pareto distribution is shape / (shape - 1) times its minimum.
-    const { mean } = figuresOf(delays({ kind: 'pareto', minMs: 10, shape: 3 }, 40_000, 50));
+    const { mean } = sampleStats(delays({ kind: 'pareto', minMs: 10, shape: 3 }, 40_000, 50));
     expect(Math.abs(mean - 15)).toBeLessThan(0.5);
   });
 
@@ -92,17 +92,17 @@ describe('a delay', () => {
     for (const from of REGIONS)
       for (const to of REGIONS) {
         if (from === to) continue;
-        const way = latencyBetweenRegions(from, to);
-        expect(latencyBetweenRegions(to, from)).toEqual(way);
+        const way = getLatencyBetweenRegions(from, to);
+        expect(getLatencyBetweenRegions(to, from)).toEqual(way);
         const taken = delays({ kind: 'wan', from, to }, 300, 20);
         expect(Math.min(...taken)).toBeGreaterThanOrEqual(way.minMs - 1e-6);
         expect(Math.max(...taken)).toBeLessThanOrEqual(way.maxMs + 1e-6);
-        expect(Math.abs(figuresOf(taken).mean - way.meanMs)).toBeLessThan(0.5);
+        expect(Math.abs(sampleStats(taken).mean - way.meanMs)).toBeLessThan(0.5);
       }
   });
 
   it('for some message types does not affect other types', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const delay = { kind: 'fixed', ms: 20 } as const;
     bench.begin({ type: 'delay', links, messages: ['RequestVote'], delay });
     const vote = bench.send({ type: 'RequestVote' });
@@ -113,7 +113,7 @@ describe('a delay', () => {
   });
 
   it('that has ended still delivers its messages on schedule, and later messages do not overtake them', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'delay', links, delay: { kind: 'fixed', ms: 20 } });
     const delayed = bench.send();
     bench.advance(5);
@@ -129,7 +129,7 @@ describe('a delay', () => {
 
 describe('loss, duplication, replay and reordering', () => {
   it('loss of 10% drops 900 to 1,100 of 10,000 messages', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'loss', links, share: 0.1 });
     for (let at = 0; at < 10_000; at++) bench.send();
     expect(bench.of('drop').length + bench.delivered.length).toBe(10_000);
@@ -138,7 +138,7 @@ describe('loss, duplication, replay and reordering', () => {
   });
 
   it('loss affects only the selected message types', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'loss', links, share: 1, messages: ['RequestVoteReply'] });
     bench.send({ type: 'RequestVoteReply' });
     const append = bench.send();
@@ -146,7 +146,7 @@ describe('loss, duplication, replay and reordering', () => {
   });
 
   it('a duplicate arrives like any other message', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'duplicate', links, share: 1 });
     const id = bench.send();
     expect(bench.order).toEqual([id, id]);
@@ -154,7 +154,7 @@ describe('loss, duplication, replay and reordering', () => {
   });
 
   it('a replay arrives after its delay, even if the fault has ended', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'replay', links, share: 1, afterMs: 50 });
     const id = bench.send();
     bench.end(fault);
@@ -167,7 +167,7 @@ describe('loss, duplication, replay and reordering', () => {
   });
 
   it('later messages overtake a reordered message', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'reorder', links, share: 1, byMs: 10 });
     const late = bench.send();
     bench.end(fault);
@@ -179,7 +179,7 @@ describe('loss, duplication, replay and reordering', () => {
 
 describe('a rate limit', () => {
   it('delivers the configured bytes per second, in order and without loss', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'rate', links, bytesPerSecond: 50_000 });
     const sent = Array.from({ length: 500 }, (_, at) => bench.send({ bytes: 50 + (at % 100) * 10 }));
     bench.advance(1_000);
@@ -191,7 +191,7 @@ describe('a rate limit', () => {
   });
 
   it('does not queue traffic below the limit', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'rate', links, bytesPerSecond: 1_000_000 });
     const id = bench.send();
     bench.advance(0.2);
@@ -199,7 +199,7 @@ describe('a rate limit', () => {
   });
 
   it('delivers its backlog immediately and in order when it ends', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'rate', links, bytesPerSecond: 100 });
     const kept = Array.from({ length: 300 }, () => bench.send());
     bench.end(fault);
@@ -212,7 +212,7 @@ describe('a rate limit', () => {
 
 describe('a clog', () => {
   it('queues all messages until it ends, then delivers them in order before later ones', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'clog', links });
     const kept = [bench.send(), bench.send({ type: 'RequestVote' }), bench.send()];
     bench.advance(1_000);
@@ -224,8 +224,8 @@ describe('a clog', () => {
 });
 
 describe('a hold', () => {
-  function held(count: number): { bench: DoorBench; fault: string; ids: string[] } {
-    const bench = new DoorBench();
+  function held(count: number): { bench: LinkFilterHarness; fault: string; ids: string[] } {
+    const bench = new LinkFilterHarness();
     const fault = bench.begin({ type: 'hold', links: ['n2>n1', 'n3>n1'] });
     const ids = Array.from({ length: count }, (_, at) => {
       bench.advance(1);
@@ -288,7 +288,7 @@ describe('a hold', () => {
 
 describe('several faults on one link', () => {
   it('apply in a fixed order: rate limit, then delay, then hold', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     bench.begin({ type: 'hold', links });
     bench.begin({ type: 'delay', links, delay: { kind: 'fixed', ms: 20 } });
     bench.begin({ type: 'rate', links, bytesPerSecond: 10_000 });
@@ -300,9 +300,9 @@ describe('several faults on one link', () => {
   });
 
   it('are unaffected when another fault starts and ends', () => {
-    const bench = new DoorBench();
+    const bench = new LinkFilterHarness();
     const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
-    const alone = new DoorBench();
+    const alone = new LinkFilterHarness();
     for (const each of [bench, alone]) each.begin({ type: 'delay', links, delay });
     for (let at = 0; at < 500; at++) {
       if (at === 100) bench.begin({ type: 'duplicate', links, share: 0.5, messages: ['RequestVote'] });
@@ -352,7 +352,7 @@ describe('any combination of lossless faults', () => {
   it('delivers every message exactly once', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), fc.nat(), (steps, seed) => {
-        const bench = new DoorBench(seed);
+        const bench = new LinkFilterHarness(seed);
         const sent: string[] = [];
         const acting: string[] = [];
         for (const one of steps) {

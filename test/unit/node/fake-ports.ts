@@ -1,8 +1,8 @@
 /** Fake ports that log the host's calls in one journal, and a replica whose effects the test scripts. */
 import type {
-  Effects,
+  ReplicaEffects,
   Entry,
-  Input,
+  ReplicaInput,
   Message,
   PersistRequest,
   Replica,
@@ -12,18 +12,18 @@ import type {
   ClientLink,
   Clock,
   Disk,
-  Envelope,
+  MessageEnvelope,
   StateMachine,
   StateMachineResult,
   Network,
   PackedMessage,
-  Recorder,
+  TraceEventRecorder,
 } from '../../../src-main/node/host/ports.ts';
-import type { EventHead, EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
+import type { EventHeader, EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 export type Journal = string[];
 
-export const nothing: Effects = {
+export const nothing: ReplicaEffects = {
   send: [],
   sendAfterPersist: [],
   apply: [],
@@ -50,14 +50,14 @@ export function persist(id: number, rows = 1): PersistRequest {
 
 export class ScriptedReplica implements Replica {
   deadline: number | undefined;
-  readonly inputs: Input[] = [];
-  readonly #answer: (input: Input, now: number) => Partial<Effects>;
+  readonly inputs: ReplicaInput[] = [];
+  readonly #answer: (input: ReplicaInput, now: number) => Partial<ReplicaEffects>;
 
-  constructor(answer: (input: Input, now: number) => Partial<Effects>) {
+  constructor(answer: (input: ReplicaInput, now: number) => Partial<ReplicaEffects>) {
     this.#answer = answer;
   }
 
-  step(input: Input, now: number): Effects {
+  step(input: ReplicaInput, now: number): ReplicaEffects {
     this.inputs.push(input);
     return { ...nothing, ...this.#answer(input, now) };
   }
@@ -81,7 +81,7 @@ export class FakeClock implements Clock {
   }
 }
 
-export class JournalRecorder implements Recorder {
+export class JournalRecorder implements TraceEventRecorder {
   readonly events: TraceEvent[] = [];
   flushed = 0;
   readonly #journal: Journal;
@@ -90,7 +90,7 @@ export class JournalRecorder implements Recorder {
     this.#journal = journal;
   }
 
-  record(payload: EventPayload, step: number, cause?: string, atNs = 0): EventHead {
+  record(payload: EventPayload, step: number, cause?: string, atNs = 0): EventHeader {
     const seq = this.events.length + 1;
     const head = {
       source: 'n1',
@@ -152,7 +152,7 @@ export class FakeDisk implements Disk {
 }
 
 export class FakeNetwork implements Network {
-  readonly sent: Envelope[] = [];
+  readonly sent: MessageEnvelope[] = [];
   readonly answers: ClientReply[] = [];
   /** If set, every send fails with this reason. */
   refusal: string | undefined;
@@ -166,7 +166,7 @@ export class FakeNetwork implements Network {
     return { bytes: 10 };
   }
 
-  send(_parcel: PackedMessage, envelope: Envelope): string | undefined {
+  send(_parcel: PackedMessage, envelope: MessageEnvelope): string | undefined {
     if (this.refusal !== undefined) return this.refusal;
     this.sent.push(envelope);
     this.#journal.push(`network ${envelope.message.type}`);

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Effects, Input } from '../../../src-main/consensus/replica.ts';
-import { Host } from '../../../src-main/node/host/host.ts';
-import type { ClientLink, InboundFilter, Envelope, Request } from '../../../src-main/node/host/ports.ts';
+import type { ReplicaEffects, ReplicaInput } from '../../../src-main/consensus/replica.ts';
+import { ReplicaRunner } from '../../../src-main/node/host/host.ts';
+import type {
+  ClientLink,
+  InboundFilter,
+  MessageEnvelope,
+  IncomingClientRequest,
+} from '../../../src-main/node/host/ports.ts';
 import {
   entry,
   FakeClock,
@@ -17,7 +22,7 @@ import type { Journal } from './fake-ports.ts';
 
 const client: ClientLink = { gone: false };
 
-function hostOf(answer: (input: Input, now: number) => Partial<Effects>, door?: InboundFilter) {
+function hostOf(answer: (input: ReplicaInput, now: number) => Partial<ReplicaEffects>, door?: InboundFilter) {
   const journal: Journal = [];
   const replica = new ScriptedReplica(answer);
   const clock = new FakeClock();
@@ -26,15 +31,15 @@ function hostOf(answer: (input: Input, now: number) => Partial<Effects>, door?: 
   const network = new FakeNetwork(journal);
   const machine = new FakeMachine(journal);
   const parts = { replica, clock, recorder, disk, network, machine };
-  const host = new Host(door === undefined ? parts : { ...parts, door });
+  const host = new ReplicaRunner(door === undefined ? parts : { ...parts, door });
   return { host, journal, ...parts };
 }
 
-function envelope(type: string, seq = 1): Envelope {
+function envelope(type: string, seq = 1): MessageEnvelope {
   return { incarnation: 1, seq, message: message(type, 'n1', 'n2'), bytes: 10, sentNs: 0 };
 }
 
-function request(operation: string, changes: Partial<Request> = {}): Request {
+function request(operation: string, changes: Partial<IncomingClientRequest> = {}): IncomingClientRequest {
   return { operation, data: `do ${operation}`, read: 'log', client, ...changes };
 }
 

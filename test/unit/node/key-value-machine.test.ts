@@ -3,15 +3,15 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../src-main/consensus/replica.ts';
 import { DamagedDiskError } from '../../../src-main/node/disk/disk-errors.ts';
-import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
+import { KeyValueStateMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import type { FailpointSite } from '../../../src-main/node/host/failpoints.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { flipped, temporaryFolders } from './disk-folder.ts';
 
 const folderOf = temporaryFolders();
 
-function open(folder: string, snapshot = 0): KeyValueMachine {
-  return new KeyValueMachine({ folder, sessions: true, reliedOn: () => snapshot });
+function open(folder: string, snapshot = 0): KeyValueStateMachine {
+  return new KeyValueStateMachine({ folder, sessions: true, reliedOn: () => snapshot });
 }
 
 function entries(first: number, ...commands: object[]): Entry[] {
@@ -69,7 +69,7 @@ describe('The on-disk key-value state machine', () => {
     };
     for (const storesApart of [false, true]) {
       const folder = folderOf();
-      const machine = new KeyValueMachine({
+      const machine = new KeyValueStateMachine({
         folder,
         sessions: true,
         reliedOn: () => 0,
@@ -165,7 +165,7 @@ describe('Client sessions on disk', () => {
   });
 
   it('are ignored if they are disabled', () => {
-    const machine = new KeyValueMachine({ folder: folderOf(), sessions: false, reliedOn: () => 0 });
+    const machine = new KeyValueStateMachine({ folder: folderOf(), sessions: false, reliedOn: () => 0 });
     expect(machine.apply(fromClient(1, 'c1', [1, 1], swap))).toMatchObject([{ ok: true }, { ok: false }]);
     machine.close();
   });
@@ -194,7 +194,7 @@ function withSnapshot(): { folder: string; file: string; bytes: number } {
 }
 
 /** Reads a whole snapshot in chunks of at most `bytesMax` bytes. */
-function image(machine: KeyValueMachine, index: number, bytesMax: number): Uint8Array[] {
+function image(machine: KeyValueStateMachine, index: number, bytesMax: number): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (let offset = 0; ;) {
     const chunk = machine.readChunk(index, offset, bytesMax);
@@ -323,7 +323,7 @@ describe('Snapshots on disk', () => {
   it('are pruned to the latest two and the one that the log depends on', () => {
     const folder = folderOf();
     let reliedOn = 0;
-    const machine = new KeyValueMachine({ folder, sessions: true, reliedOn: () => reliedOn });
+    const machine = new KeyValueStateMachine({ folder, sessions: true, reliedOn: () => reliedOn });
     const kept = (): string[] =>
       readdirSync(folder)
         .filter((name) => name.startsWith('snapshot'))

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { DamagedDiskError, WrongDiskError } from '../../../src-main/node/disk/disk-errors.ts';
-import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
+import { countCommittedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import {
@@ -55,7 +55,7 @@ function placesWorthFlipping(bytes: Buffer): number[] {
 /** Returns the write-ahead log up to its last commit, without the unused space after it. */
 function walOf(folder: string): Buffer {
   const file = readFileSync(path.join(folder, 'log.db-wal'));
-  return file.subarray(0, committedWalBytes(file));
+  return file.subarray(0, countCommittedWalBytes(file));
 }
 
 describe('The log on disk', () => {

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
+import { countCommittedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { applyPowerLoss, readSyncedState } from '../../../src-main/node/disk/power-loss.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
 import type { InjectedFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import { DiskCluster } from './disk-cluster.ts';
 import {
@@ -63,7 +63,7 @@ describe('A disk that loses power', () => {
     expect(() => write(log, [metaRow(6, 'n2'), logRow(5, 6)])).toThrow(PowerLost);
     const after = [metaRow(6, 'n2'), ...before.slice(1), logRow(5, 6)];
     const found = new Map<string, number>();
-    const held = committedWalBytes(readFileSync(path.join(folder, 'log.db-wal')));
+    const held = countCommittedWalBytes(readFileSync(path.join(folder, 'log.db-wal')));
     const unsynced = held - (readSyncedState(folder)?.walBytes ?? 0);
     expect(unsynced).toBeGreaterThan(4096);
     for (let cut = 0; cut <= unsynced; cut += 127) {
@@ -172,7 +172,7 @@ describe('A cluster that loses power node by node', () => {
   it(
     `loses no acknowledged write in ${rounds} power losses at random offsets, on leaders and followers`,
     () => {
-      const random = randomStream(2014);
+      const random = createSeededRandom(2014);
       const victims = { leader: 0, follower: 0 };
       const inWrite = new Set<number>();
       let acknowledged = 0;

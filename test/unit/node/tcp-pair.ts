@@ -1,5 +1,5 @@
 /** Helpers that connect the TCP networks of two nodes in one process. */
-import type { Envelope, Request } from '../../../src-main/node/host/ports.ts';
+import type { MessageEnvelope, IncomingClientRequest } from '../../../src-main/node/host/ports.ts';
 import { TcpNetwork } from '../../../src-main/node/transport/tcp-network.ts';
 import { JournalRecorder, message } from './fake-ports.ts';
 import { freePort } from './free-port.ts';
@@ -10,8 +10,8 @@ export const open: { end(reason: string): void }[] = [];
 export interface TestNode {
   readonly network: TcpNetwork;
   readonly recorder: JournalRecorder;
-  readonly arrived: Envelope[];
-  readonly requests: Request[];
+  readonly arrived: MessageEnvelope[];
+  readonly requests: IncomingClientRequest[];
   readonly port: number;
 }
 
@@ -30,8 +30,8 @@ export async function startNode(
   const recorder = new JournalRecorder([]);
   const self = { runId, secret: key, id, incarnation };
   const network = new TcpNetwork({ self, members, clients: ['load'], recorder });
-  const arrived: Envelope[] = [];
-  const requests: Request[] = [];
+  const arrived: MessageEnvelope[] = [];
+  const requests: IncomingClientRequest[] = [];
   await network.start(port, {
     arrive: (envelope) => void arrived.push(envelope),
     request: (one) => void requests.push(one),

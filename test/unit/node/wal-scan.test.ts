@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
+import { countCommittedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { scanWal, walFrameHeaderBytes, walHeaderBytes } from '../../../src-main/node/disk/wal-scan.ts';
 import { flipped, storage, temporaryFolders, writeSmallLog } from './disk-folder.ts';
@@ -16,7 +16,7 @@ function realWal(): { wal: Buffer; commits: number[]; frames: number } {
   const log = new LogStore({ folder, ...storage });
   writeSmallLog(log);
   const file = readFileSync(path.join(folder, 'log.db-wal'));
-  const wal = file.subarray(0, committedWalBytes(file));
+  const wal = file.subarray(0, countCommittedWalBytes(file));
   log.close();
   const frames = (wal.length - walHeaderBytes) / frameBytes;
   const commits: number[] = [];

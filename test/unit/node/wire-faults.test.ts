@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { TaskScheduler } from '../../../src-main/node/faults/task-scheduler.ts';
-import { WireFaults } from '../../../src-main/node/faults/wire-faults.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
+import { ConnectionFaultInjector } from '../../../src-main/node/faults/wire-faults.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
 import type { TransportFault } from '../../../src-main/trace/model/faults/fault.ts';
 import { linkReasons, open, pair, post, until, type TestNode } from './tcp-pair.ts';
 
@@ -18,10 +18,10 @@ function faultsOf(node: TestNode): (...faults: readonly TransportFault[]) => voi
   const nowNs = () => Math.round(performance.now() * 1e6);
   const times = new TaskScheduler(nowNs);
   stops.push(() => times.stop());
-  const faults = new WireFaults('n2', node.network, {
+  const faults = new ConnectionFaultInjector('n2', node.network, {
     nowNs,
     at: (atNs, task) => times.at(atNs, task),
-    random: () => randomStream(5),
+    random: () => createSeededRandom(5),
   });
   return (...acting) => faults.set(acting.map((fault, at) => ({ id: `f${at + 1}`, fault })));
 }

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import {
-  claimFiles,
+  registerFilesForCleanup,
   createScratchFolder,
-  removeAbandonedScratch,
+  removeAbandonedScratchFiles,
 } from '../../../src-main/runtime/scratch.ts';
 
 let folder: string;
@@ -51,11 +51,11 @@ it('the next start removes the scratch files of a killed process, wherever they 
   const killed = spawn(process.execPath, args(), { stdio: ['ignore', 'pipe', 'inherit'] });
   await new Promise((resolve) => killed.stdout.once('data', resolve));
 
-  removeAbandonedScratch();
+  removeAbandonedScratchFiles();
   const whileItLived = readdirSync(temporary).length;
   killed.kill('SIGKILL');
   await new Promise((resolve) => killed.once('exit', resolve));
-  removeAbandonedScratch();
+  removeAbandonedScratchFiles();
 
   expect(whileItLived).toBe(kept.length + 5);
   expect(readdirSync(temporary).sort()).toEqual(kept.sort());
@@ -64,9 +64,9 @@ it('the next start removes the scratch files of a killed process, wherever they 
 
 it('the scratch files of a running process stay until it removes them', () => {
   const made = [createScratchFolder('run'), createScratchFolder('disks', folder)];
-  const claim = claimFiles(path.join(folder, 'x.part'));
+  const claim = registerFilesForCleanup(path.join(folder, 'x.part'));
   writeFileSync(path.join(folder, 'x.part'), 'half');
-  removeAbandonedScratch();
+  removeAbandonedScratchFiles();
   expect(made.map((one) => existsSync(one.folder))).toEqual([true, true]);
   expect(existsSync(path.join(folder, 'x.part'))).toBe(true);
   for (const one of made) one.remove();
@@ -83,7 +83,7 @@ it.runIf(process.getuid?.() === 0)(
     writeFileSync(path.join(folder, 'ours'), 'of a person');
     writeFileSync(path.join(foreign, 'claim.json'), JSON.stringify([path.join(folder, 'ours')]));
     spawnSync('chown', ['65534', foreign]);
-    removeAbandonedScratch();
+    removeAbandonedScratchFiles();
     expect(existsSync(path.join(folder, 'ours'))).toBe(true);
   },
 );

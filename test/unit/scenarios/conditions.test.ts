@@ -3,11 +3,15 @@ import type { ObservedSnapshot } from '../../../src-main/control/live-state.ts';
 import type { Condition } from '../../../src-main/scenarios/language/condition.ts';
 import { ConditionEvaluator } from '../../../src-main/scenarios/performing/conditions.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { initialState } from '../../../src-main/trace/model/reducer.ts';
+import { createInitialClusterState } from '../../../src-main/trace/model/reducer.ts';
 
 /** A fake recording in which nodes start elections. It counts how many events it returns. */
 class Campaigns {
-  readonly latest: ObservedSnapshot = { atNs: 0, state: initialState(['n1', 'n2']), notable: [] };
+  readonly latest: ObservedSnapshot = {
+    atNs: 0,
+    state: createInitialClusterState(['n1', 'n2']),
+    notable: [],
+  };
   leader = 'n1';
   handedOut = 0;
   readonly #events: TraceEvent[] = [];

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { CONDITION_EXAMPLES, conditionSchema } from '../../../src-main/scenarios/language/condition.ts';
 import {
   describeCondition,
-  describeTarget,
-  describeWait,
+  describeNodeTarget,
+  describeAwaitedCondition,
 } from '../../../src-main/scenarios/language/describe-condition.ts';
 
 const parse = (phrase: string) => conditionSchema.parse(phrase);
@@ -56,7 +56,7 @@ describe('describeWait', () => {
     ['ballot 801 reached on n2', 'until n2 reaches round 8'],
     ['n2 is leader', 'until n2 is the leader'],
   ])('describes waiting for "%s" as "%s"', (phrase, text) => {
-    expect(describeWait(parse(phrase))).toBe(text);
+    expect(describeAwaitedCondition(parse(phrase))).toBe(text);
   });
 });
 
@@ -67,6 +67,6 @@ describe('describeTarget', () => {
     ['follower', 'a follower'],
     ['$old', 'the “old” node'],
   ])('describes %s as "%s"', (target, text) => {
-    expect(describeTarget(target)).toBe(text);
+    expect(describeNodeTarget(target)).toBe(text);
   });
 });

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readRunActivity } from '../../../src-main/node/audit/run-activity.ts';
+import { readWriteAndElectionHistory } from '../../../src-main/node/audit/run-activity.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { evaluateExpectation, type RunOutcome } from '../../../src-main/scenarios/expectations.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { readStoredScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 
@@ -38,11 +38,16 @@ expect: [{ writesGoOn: { during: paused, atLeast: 5 } }, { writesStop: { during:
     seed: 1,
   });
   const traceFile = path.join(folder, 'run.qlab');
-  const { performed } = await recordSimulated({ scenario, header, options, folder, traceFile });
+  const { performed } = await recordSimulatedScenario({ scenario, header, options, folder, traceFile });
   const trace = openTrace(traceFile);
   const { faults } = trace.query('faults', {});
   trace.close();
-  const outcome = { faults, named: performed.faults, mending: new Map(), audit: readRunActivity(traceFile) };
+  const outcome = {
+    faults,
+    named: performed.faults,
+    mending: new Map(),
+    audit: readWriteAndElectionHistory(traceFile),
+  };
   const atEnd = scenario.expect.map((expectation) =>
     evaluateExpectation(expectation, outcome as unknown as RunOutcome),
   );

@@ -13,10 +13,10 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { idleScenario } from '../../../src-main/scenarios/fork.ts';
+import { createWorkloadOnlyScenario } from '../../../src-main/scenarios/fork.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 
 const cli = path.resolve(import.meta.dirname, '../../../src-main/cli/main.ts');
@@ -32,14 +32,14 @@ beforeAll(async () => {
   env = { ...process.env, QUORUM_LAB_HOME: home };
   first = path.join(folder, 'first.qlab');
   second = path.join(folder, 'second.qlab');
-  const text = idleScenario('Nothing happens', { clients: 1 }, 2_000);
+  const text = createWorkloadOnlyScenario('Nothing happens', { clients: 1 }, 2_000);
   const scenario = parseScenario('first', text);
   const { options } = readProfile('workshop');
   const header = createRunHeader({
     ...{ title: scenario.title, profile: 'workshop', options, nodes: 1, seed: 5 },
     scenario: text,
   });
-  await recordSimulated({ scenario, header, options, folder, traceFile: first });
+  await recordSimulatedScenario({ scenario, header, options, folder, traceFile: first });
   copyFileSync(first, second);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -99,7 +99,7 @@ describe('quorum-lab fork', () => {
   it('leaves no files behind when interrupted', async (context) => {
     if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
     const long = path.join(folder, 'home', 'long.json');
-    writeFileSync(long, idleScenario('For an hour', { clients: 8 }, 3_600_000));
+    writeFileSync(long, createWorkloadOnlyScenario('For an hour', { clients: 8 }, 3_600_000));
     const child = spawn(process.execPath, args('--trace', second, '--scenario', long), { env });
     let said = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));

@@ -10,10 +10,10 @@ import { readReplaySource } from '../../../src-main/scenarios/fork.ts';
 import { forkScenario } from '../../../src-main/scenarios/forking/fork-scenario.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun, type VirtualFork } from '../../../src-main/scenarios/virtual-run.ts';
-import { readActions } from '../../../src-main/simulation/schedule/read.ts';
+import { VirtualRun, type SimulatedForkCommand } from '../../../src-main/scenarios/virtual-run.ts';
+import { parseScheduleActions } from '../../../src-main/simulation/schedule/read.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
@@ -30,13 +30,13 @@ const first = text(
   '  - { at: 1s, kill: leader }\n  - { at: 2s, restart: killed }\n  - at: 3s\n    heal: all\n',
 );
 const { options } = readProfile('raft-paper');
-const fork = (atNs: number, how: Partial<VirtualFork> = {}): VirtualFork => ({
+const fork = (atNs: number, how: Partial<SimulatedForkCommand> = {}): SimulatedForkCommand => ({
   kind: 'fork',
   from: { runId: 'r', title: 'first', atNs },
   ...how,
 });
 
-async function run(...forks: VirtualFork[]): Promise<TraceEvent[]> {
+async function run(...forks: SimulatedForkCommand[]): Promise<TraceEvent[]> {
   const events: TraceEvent[] = [];
   const scenario = parseScenario('first', first);
   const staged = new VirtualRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 5, forks }, (event) =>
@@ -95,7 +95,7 @@ describe('the trace of a simulated scenario', () => {
     const plan = { title: 'A leader dies', profile: 'raft-paper', options, nodes: 3, seed: 5 };
     const header = createRunHeader({ ...plan, scenario: first });
     const traceFile = path.join(folder, 'first.qlab');
-    await recordSimulated({
+    await recordSimulatedScenario({
       ...{ scenario: parseScenario('first', first), header, options },
       folder,
       traceFile,
@@ -123,7 +123,7 @@ describe('the manual page on forks', () => {
   const example = (language: string) => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 
   it('has valid examples of actions and of a scenario', () => {
-    expect(readActions(example('json')).map(({ kind }) => kind)).toEqual(['fault']);
+    expect(parseScheduleActions(example('json')).map(({ kind }) => kind)).toEqual(['fault']);
     expect(parseScenario('fork.md', example('yaml')).steps).toHaveLength(3);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CONDITION_EXAMPLES, parseCondition } from '../../../src-main/scenarios/language/condition.ts';
-import { parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
+import { parseScenario, listBuiltInScenarios } from '../../../src-main/scenarios/scenario.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
 
 const head = `format: quorum-lab/scenario
@@ -197,7 +197,7 @@ describe('the JSON Schema of scenarios', () => {
 
 describe('shipped scenarios', () => {
   it('name the schema in their first line, and have a description and a group', () => {
-    for (const { text, scenario } of shippedScenarios()) {
+    for (const { text, scenario } of listBuiltInScenarios()) {
       expect(text.split('\n')[0]).toBe('# yaml-language-server: $schema=../schemas/scenario.schema.json');
       expect(scenario.description.length).toBeGreaterThan(40);
       expect(scenario.group).not.toBe('Scenarios');

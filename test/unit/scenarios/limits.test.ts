@@ -1,9 +1,9 @@
 /** Checks that when a number in a user's file is out of range, the error states the limit. */
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { packFileSchema } from '../../../src-main/exercises/course.ts';
-import { closedFormSchema } from '../../../src-main/experiments/trials/expected-splits.ts';
-import { experimentFields } from '../../../src-main/experiments/trials/experiment-fields.ts';
+import { exercisePackFileSchema } from '../../../src-main/exercises/course.ts';
+import { splitVoteModelSchema } from '../../../src-main/experiments/trials/expected-splits.ts';
+import { experimentFieldsSchema } from '../../../src-main/experiments/trials/experiment-fields.ts';
 import { scenarioSchema } from '../../../src-main/scenarios/scenario.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 
@@ -22,9 +22,9 @@ it('never rejects an out-of-range number with only a description of its type', (
   const numbers = numbersIn([
     scenarioSchema,
     faultSchema,
-    packFileSchema,
-    experimentFields,
-    closedFormSchema,
+    exercisePackFileSchema,
+    experimentFieldsSchema,
+    splitVoteModelSchema,
   ]);
   expect(numbers.length).toBeGreaterThan(50);
   const vague = numbers.flatMap((schema) => {

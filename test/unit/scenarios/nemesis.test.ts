@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { resolveRaftOptions } from '../../../src-main/consensus/raft/options.ts';
-import { NEMESIS_KINDS } from '../../../src-main/scenarios/language/nemesis.ts';
+import { NEMESIS_ACTION_KINDS } from '../../../src-main/scenarios/language/nemesis.ts';
 import {
   NemesisActionGenerator,
   type NemesisAction,
-  type NemesisView,
+  type NemesisClusterState,
 } from '../../../src-main/scenarios/performing/nemesis-action-generator.ts';
 import { Nemesis } from '../../../src-main/scenarios/performing/nemesis.ts';
 import { CommandExecutor, type ExecuteCommand } from '../../../src-main/control/command-executor.ts';
@@ -14,12 +14,12 @@ import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { takesNodeDown, isLinkFault } from '../../../src-main/trace/model/faults/fault.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const view: NemesisView = {
+const view: NemesisClusterState = {
   nodes,
   leader: 'n2',
   expendable: ['n1', 'n2'],
@@ -33,7 +33,7 @@ const view: NemesisView = {
 };
 
 function draws(seed: number, count: number): (NemesisAction | undefined)[] {
-  const dice = new NemesisActionGenerator(randomStream(seed), undefined, 'raft');
+  const dice = new NemesisActionGenerator(createSeededRandom(seed), undefined, 'raft');
   return Array.from({ length: count }, () => dice.draw(dice.kind(), view));
 }
 
@@ -46,10 +46,10 @@ describe('the actions that a nemesis generates', () => {
   });
 
   it('eventually include every kind', () => {
-    const dice = new NemesisActionGenerator(randomStream(2), undefined, 'raft');
+    const dice = new NemesisActionGenerator(createSeededRandom(2), undefined, 'raft');
     const kinds = new Set(Array.from({ length: 3_000 }, () => dice.kind()));
-    expect([...kinds].sort()).toEqual([...NEMESIS_KINDS].sort());
-    for (const kind of NEMESIS_KINDS) expect(dice.draw(kind, view)).toBeDefined();
+    expect([...kinds].sort()).toEqual([...NEMESIS_ACTION_KINDS].sort());
+    for (const kind of NEMESIS_ACTION_KINDS) expect(dice.draw(kind, view)).toBeDefined();
   });
 
   it('never take down a node that the majority needs', () => {
@@ -65,8 +65,11 @@ describe('the actions that a nemesis generates', () => {
   });
 
   it('include no clock fault other than drift if reads use a lease', () => {
-    const dice = new NemesisActionGenerator(randomStream(4), undefined, 'raft');
-    const leased: NemesisView = { ...view, options: { ...view.options, reads: 'lease', checkQuorum: true } };
+    const dice = new NemesisActionGenerator(createSeededRandom(4), undefined, 'raft');
+    const leased: NemesisClusterState = {
+      ...view,
+      options: { ...view.options, reads: 'lease', checkQuorum: true },
+    };
     for (const kind of ['clock-step', 'clock-strobe', 'clock-freeze'] as const)
       expect(dice.draw(kind, leased)).toBeUndefined();
     expect(dice.draw('clock-drift', leased)).toBeDefined();
@@ -76,7 +79,7 @@ describe('the actions that a nemesis generates', () => {
     const exchanges = drawn.flatMap((one) => (one.kind === 'membership' ? [one] : []));
     expect(new Set(exchanges.map(({ node }) => node))).toEqual(new Set(view.exchangeable));
     expect(new Set(exchanges.map(({ successor }) => successor))).toEqual(new Set([undefined, ...view.free]));
-    const dice = new NemesisActionGenerator(randomStream(5), undefined, 'raft');
+    const dice = new NemesisActionGenerator(createSeededRandom(5), undefined, 'raft');
     expect(dice.draw('membership', { ...view, exchangeable: [] })).toBeUndefined();
   });
 
@@ -86,7 +89,7 @@ describe('the actions that a nemesis generates', () => {
   });
 
   it('include only the kinds that have a weight', () => {
-    const dice = new NemesisActionGenerator(randomStream(3), { kill: 1, clog: 2 }, 'raft');
+    const dice = new NemesisActionGenerator(createSeededRandom(3), { kill: 1, clog: 2 }, 'raft');
     expect(new Set(Array.from({ length: 200 }, () => dice.kind()))).toEqual(new Set(['kill', 'clog']));
   });
 });
@@ -127,7 +130,7 @@ describe('a nemesis', () => {
     const range = { min: 10, max: 20 };
     const weights = { kill: 1, 'kill-at-point': 1, 'power-loss': 1, pause: 1, 'cpu-stall': 1 };
     const plan = { for: 20_000, every: range, lasting: range, atOnce: 4, stable: 'healed' as const, weights };
-    await nemesis.perform(plan, randomStream(1));
+    await nemesis.perform(plan, createSeededRandom(1));
     expect([...struck].sort()).toEqual(nodes.filter((id) => id !== 'n3'));
   });
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import {
   applyOptionFlags,
-  readBug,
+  parseBugFlag,
   readOptionFlags,
   readRandomScheduleOptions,
 } from '../../../src-main/cli/option-flag.ts';
 import { RAFT_DEFAULTS } from '../../../src-main/consensus/raft/options.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
 import { BUG_CHOICES } from '../../../src-main/scenarios/with-bug.ts';
-import { findOptionsProblem, withOverrides } from '../../../src-main/scenarios/options.ts';
+import { findOptionsProblem, applyOptionOverrides } from '../../../src-main/scenarios/options.ts';
 import { optionsSchema } from '../../../src-main/scenarios/options-schema.ts';
 import { listProfiles, readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
 
@@ -21,7 +21,7 @@ describe('options from a profile, a scenario and the command line', () => {
   });
 
   it('are rejected if the protocol does not have them', () => {
-    expect(findOptionsProblem('raft', withOverrides(paper, { windowSlots: 8 }))?.text).toBe(
+    expect(findOptionsProblem('raft', applyOptionOverrides(paper, { windowSlots: 8 }))?.text).toBe(
       'windowSlots is not an option of Raft',
     );
     expect(() => readRandomScheduleOptions('paxos', ['preVote=true'])).toThrow(
@@ -33,7 +33,7 @@ describe('options from a profile, a scenario and the command line', () => {
   });
 
   it('are merged field by field, with later ones taking precedence', () => {
-    const options = withOverrides(
+    const options = applyOptionOverrides(
       paper,
       { electionTimeoutMs: { max: 400 }, priorities: { n1: 1 }, preVote: true },
       { electionTimeoutMs: { min: 200 }, priorities: { n2: 2 } },
@@ -48,10 +48,10 @@ describe('options from a profile, a scenario and the command line', () => {
   });
 
   it('are rejected if their combination is unsafe, whichever was set last', () => {
-    expect(findOptionsProblem('raft', withOverrides(paper, { reads: 'lease' }))).toMatchObject({
+    expect(findOptionsProblem('raft', applyOptionOverrides(paper, { reads: 'lease' }))).toMatchObject({
       option: 'reads',
     });
-    const etcd = withOverrides(readProfile('etcd').options, { reads: 'lease' });
+    const etcd = applyOptionOverrides(readProfile('etcd').options, { reads: 'lease' });
     expect(findOptionsProblem('raft', etcd)).toBeUndefined();
     expect(() => resolveOptions({ protocol: 'raft', options: etcd }, { checkQuorum: false })).toThrow(
       /reads is set to lease, but checkQuorum is off.*Turn checkQuorum on/,
@@ -150,11 +150,11 @@ describe('--option when the other options are chosen at random', () => {
 
 describe('--bug', () => {
   it('accepts the planted bugs, and lists them if the name is unknown', () => {
-    expect(readBug('commit-old-term')).toBe('commit-old-term');
-    expect(readBug('applied-not-atomic')).toBe('applied-not-atomic');
-    expect(readBug('none')).toBe('none');
-    expect(readBug(undefined)).toBeUndefined();
-    expect(() => readBug('gremlin')).toThrow(
+    expect(parseBugFlag('commit-old-term')).toBe('commit-old-term');
+    expect(parseBugFlag('applied-not-atomic')).toBe('applied-not-atomic');
+    expect(parseBugFlag('none')).toBe('none');
+    expect(parseBugFlag(undefined)).toBeUndefined();
+    expect(() => parseBugFlag('gremlin')).toThrow(
       `--bug gremlin: unknown bug. Available bugs: ${BUG_CHOICES.join(', ')}.`,
     );
   });

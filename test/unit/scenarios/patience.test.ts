@@ -1,7 +1,7 @@
 /** Tests the client timeout of a scenario (`patience`). */
 import { expect, it } from 'vitest';
 import { resolveOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
-import { initialNodeIds } from '../../../src-main/scenarios/header.ts';
+import { createInitialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
@@ -22,7 +22,7 @@ async function waitedMs(patience: string): Promise<number> {
   const scenario = parseScenario('a.yaml', TEXT.replace('PATIENCE', patience));
   const options = resolveOptions(readProfile('raft-paper'), {});
   const events: TraceEvent[] = [];
-  const run = new VirtualRun({ scenario, nodes: initialNodeIds(3), options, seed: 2 }, (event) =>
+  const run = new VirtualRun({ scenario, nodes: createInitialNodeIds(3), options, seed: 2 }, (event) =>
     events.push(event),
   );
   await run.perform();

@@ -2,22 +2,26 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BASIC_PAXOS_BUGS } from '../../../src-main/consensus/basic-paxos/planted-bugs.ts';
-import { resourceFolder } from '../../../src-main/runtime/resources.ts';
-import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
+import { getResourceFolder } from '../../../src-main/runtime/resources.ts';
+import { resolveClusterSetup, listApplicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
 import { appliesToProtocol } from '../../../src-main/scenarios/language/expectation.ts';
-import { bugScenarios, shippedScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
-import { withBug } from '../../../src-main/scenarios/with-bug.ts';
+import {
+  listPlantedBugScenarios,
+  loadBuiltInScenario,
+  listBuiltInScenarios,
+} from '../../../src-main/scenarios/scenario.ts';
+import { replacePlantedBug } from '../../../src-main/scenarios/with-bug.ts';
 import { PLANTED_BUGS } from '../../../src-main/node/planted-bugs.ts';
 
 describe('Every planted bug', () => {
   it('has a scenario of the same name that plants it and names the rule that detects it', () => {
     const own = BASIC_PAXOS_BUGS.map((bug) => `bugs/basic-paxos-${bug}`);
-    expect(bugScenarios().map(({ name }) => name)).toEqual(
+    expect(listPlantedBugScenarios().map(({ name }) => name)).toEqual(
       [...PLANTED_BUGS.map((bug) => `bugs/${bug}`), ...own].sort(),
     );
-    for (const { name, scenario, text } of bugScenarios()) {
+    for (const { name, scenario, text } of listPlantedBugScenarios()) {
       expect(`bugs/${scenario.bug}`).toBe(name.replace('basic-paxos-', ''));
-      for (const protocol of applicableProtocols(scenario)) {
+      for (const protocol of listApplicableProtocols(scenario)) {
         const expected = scenario.expect.filter((expectation) => appliesToProtocol(expectation, protocol));
         expect(expected.map(({ finding }) => finding?.length)).toEqual([1]);
       }
@@ -26,47 +30,53 @@ describe('Every planted bug', () => {
   });
 
   it('has a scenario that runs with every protocol that can have the bug', () => {
-    for (const { scenario } of bugScenarios())
-      for (const protocol of applicableProtocols(scenario))
+    for (const { scenario } of listPlantedBugScenarios())
+      for (const protocol of listApplicableProtocols(scenario))
         expect(resolveClusterSetup(scenario, { protocol }).protocol).toBe(protocol);
-    expect(applicableProtocols(shippedScenario('bugs/stale-read').scenario)).toEqual(['raft', 'paxos']);
-    expect(applicableProtocols(shippedScenario('bugs/ballot-reused').scenario)).toEqual(['paxos']);
-    const { scenario } = shippedScenario('bugs/ballot-reused', 'basic-paxos');
-    expect(applicableProtocols(scenario)).toEqual(['basic-paxos']);
+    expect(listApplicableProtocols(loadBuiltInScenario('bugs/stale-read').scenario)).toEqual([
+      'raft',
+      'paxos',
+    ]);
+    expect(listApplicableProtocols(loadBuiltInScenario('bugs/ballot-reused').scenario)).toEqual(['paxos']);
+    const { scenario } = loadBuiltInScenario('bugs/ballot-reused', 'basic-paxos');
+    expect(listApplicableProtocols(scenario)).toEqual(['basic-paxos']);
   });
 
   it('has a section in the manual that names the rule', () => {
-    const page = readFileSync(path.join(resourceFolder(), 'docs/planted-bugs.md'), 'utf8');
+    const page = readFileSync(path.join(getResourceFolder(), 'docs/planted-bugs.md'), 'utf8');
     const chapters = new Map(page.split(/^## /m).map((text) => [text.split('\n')[0], text]));
-    for (const { scenario } of bugScenarios())
+    for (const { scenario } of listPlantedBugScenarios())
       for (const rule of scenario.expect.flatMap(({ finding }) => finding ?? []))
         expect(chapters.get(scenario.bug)).toContain(`\`${rule}\``);
   });
 
   it('is found by name, but is not listed among the regular scenarios', () => {
-    expect(shippedScenario('bugs/stale-read').scenario.bug).toBe('stale-read');
-    expect(shippedScenarios().filter(({ scenario }) => scenario.bug !== undefined)).toEqual([]);
-    expect(() => shippedScenario('bugs/gremlin')).toThrow(
+    expect(loadBuiltInScenario('bugs/stale-read').scenario.bug).toBe('stale-read');
+    expect(listBuiltInScenarios().filter(({ scenario }) => scenario.bug !== undefined)).toEqual([]);
+    expect(() => loadBuiltInScenario('bugs/gremlin')).toThrow(
       /Available scenarios: bugs\/accept-below-promise, /,
     );
   });
 });
 
 describe('A scenario with a planted bug', () => {
-  const { scenario } = shippedScenario('bugs/stale-read');
+  const { scenario } = loadBuiltInScenario('bugs/stale-read');
 
   it('runs the same steps without the bug, and then expects no finding', () => {
-    const sound = withBug(scenario, 'none');
+    const sound = replacePlantedBug(scenario, 'none');
     expect(sound.bug).toBeUndefined();
     expect(sound.steps).toBe(scenario.steps);
     expect(sound.expect).toEqual([{ noFinding: true }]);
   });
 
   it('can be run with another bug, as can any other scenario', () => {
-    expect(withBug(scenario, 'commit-old-term')).toEqual({ ...scenario, bug: 'commit-old-term' });
-    const everyday = shippedScenario('lost-reply').scenario;
-    expect(withBug(everyday, 'retry-applies-twice')).toEqual({ ...everyday, bug: 'retry-applies-twice' });
-    expect(withBug(everyday, 'none')).toBe(everyday);
-    expect(withBug(scenario, undefined)).toBe(scenario);
+    expect(replacePlantedBug(scenario, 'commit-old-term')).toEqual({ ...scenario, bug: 'commit-old-term' });
+    const everyday = loadBuiltInScenario('lost-reply').scenario;
+    expect(replacePlantedBug(everyday, 'retry-applies-twice')).toEqual({
+      ...everyday,
+      bug: 'retry-applies-twice',
+    });
+    expect(replacePlantedBug(everyday, 'none')).toBe(everyday);
+    expect(replacePlantedBug(scenario, undefined)).toBe(scenario);
   });
 });

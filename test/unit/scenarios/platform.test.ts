@@ -1,14 +1,18 @@
 /** Checks that scenarios that need SIGSTOP are rejected on Windows before anything starts. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
-  assertTrialsRunHere,
+  assertPlatformSupportsTrials,
   readExperiment,
-  shippedExperimentFile,
-  withEngine,
+  getBuiltInExperimentPath,
+  switchExperimentEngine,
 } from '../../../src-main/experiments/trials/experiment.ts';
-import { planOwnScenario, planScenario } from '../../../src-main/lab/run-plans.ts';
-import { findUnsupportedByPlatform } from '../../../src-main/scenarios/language/unsupported-features.ts';
-import { bugScenarios, parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
+import { planUserScenario, planScenario } from '../../../src-main/lab/run-plans.ts';
+import { findStepUnsupportedByPlatform } from '../../../src-main/scenarios/language/unsupported-features.ts';
+import {
+  listPlantedBugScenarios,
+  parseScenario,
+  listBuiltInScenarios,
+} from '../../../src-main/scenarios/scenario.ts';
 
 function textWith(steps: readonly string[]): string {
   return `format: quorum-lab/scenario
@@ -21,9 +25,10 @@ ${[...steps, 'end: run'].map((step) => `  - ${step}`).join('\n')}
 }
 
 function pathOfFlaw(steps: readonly string[], platform: NodeJS.Platform): string | undefined {
-  return findUnsupportedByPlatform(parseScenario('mine.yaml', textWith(steps)).steps, platform)?.path.join(
-    '.',
-  );
+  return findStepUnsupportedByPlatform(
+    parseScenario('mine.yaml', textWith(steps)).steps,
+    platform,
+  )?.path.join('.');
 }
 
 function pretendWindows(): void {
@@ -56,9 +61,9 @@ describe('the platform check', () => {
   });
 
   it('rejects only the shipped scenario that the manual names', () => {
-    const all = [...shippedScenarios(), ...bugScenarios()];
+    const all = [...listBuiltInScenarios(), ...listPlantedBugScenarios()];
     const refused = all.filter(
-      ({ scenario }) => findUnsupportedByPlatform(scenario.steps, 'win32') !== undefined,
+      ({ scenario }) => findStepUnsupportedByPlatform(scenario.steps, 'win32') !== undefined,
     );
     expect(refused.map(({ name }) => name)).toEqual(['membership-crashes']);
   });
@@ -67,7 +72,7 @@ describe('the platform check', () => {
 describe('on Windows', () => {
   it('the window rejects a scenario with the file, the line and a workaround', () => {
     pretendWindows();
-    expect(() => planOwnScenario('mine.yaml', textWith(['kill: n1', 'pause: n2']))).toThrow(
+    expect(() => planUserScenario('mine.yaml', textWith(['kill: n1', 'pause: n2']))).toThrow(
       /^mine\.yaml:7:5: "Mine" cannot run .* no SIGSTOP.*--engine simulation/,
     );
     expect(() => planScenario('membership-crashes')).toThrow('no SIGSTOP');
@@ -75,8 +80,12 @@ describe('on Windows', () => {
 
   it('an experiment that pauses a node runs only in the simulation', () => {
     pretendWindows();
-    const { experiment } = readExperiment(shippedExperimentFile('coordinated-omission'));
-    expect(() => assertTrialsRunHere(withEngine(experiment, 'process'))).toThrow('no SIGSTOP');
-    expect(() => assertTrialsRunHere(withEngine(experiment, 'simulation'))).not.toThrow();
+    const { experiment } = readExperiment(getBuiltInExperimentPath('coordinated-omission'));
+    expect(() => assertPlatformSupportsTrials(switchExperimentEngine(experiment, 'process'))).toThrow(
+      'no SIGSTOP',
+    );
+    expect(() =>
+      assertPlatformSupportsTrials(switchExperimentEngine(experiment, 'simulation')),
+    ).not.toThrow();
   });
 });

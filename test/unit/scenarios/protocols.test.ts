@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { resolveClusterSetup, describeIgnoredOptions } from '../../../src-main/scenarios/cluster-setup.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { parseScenario, shippedScenario } from '../../../src-main/scenarios/scenario.ts';
+import { parseScenario, loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
-import { withBug } from '../../../src-main/scenarios/with-bug.ts';
+import { replacePlantedBug } from '../../../src-main/scenarios/with-bug.ts';
 
 const paxos = (more: string, cluster = '') =>
   parseScenario(
@@ -13,7 +13,7 @@ const paxos = (more: string, cluster = '') =>
 
 describe('the protocol of a scenario', () => {
   it('comes from its profile unless overridden', () => {
-    const { scenario } = shippedScenario('leader-crash');
+    const { scenario } = loadBuiltInScenario('leader-crash');
     expect(resolveClusterSetup(scenario).protocol).toBe('raft');
     expect(resolveClusterSetup(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
     expect(resolveClusterSetup(paxos('')).protocol).toBe('paxos');
@@ -25,7 +25,7 @@ describe('the protocol of a scenario', () => {
     expect(etcd.options).not.toHaveProperty('preVote');
     expect(etcd.leftOut).toContain('preVote');
     expect(readProfile('etcd').leftOut).toEqual([]);
-    const random = resolveClusterSetup(shippedScenario('random').scenario, { protocol: 'paxos' });
+    const random = resolveClusterSetup(loadBuiltInScenario('random').scenario, { protocol: 'paxos' });
     expect(describeIgnoredOptions(random)).toBe('Options ignored because Paxos does not have them: preVote');
     expect(random.options).toMatchObject({ snapshotEveryEntries: 1000, reads: 'read-index' });
   });
@@ -81,7 +81,7 @@ describe('the protocol of a scenario', () => {
   });
 
   it('rejects a bug that only another protocol can have', () => {
-    const scenario = withBug(shippedScenario('leader-crash').scenario, 'accept-below-promise');
+    const scenario = replacePlantedBug(loadBuiltInScenario('leader-crash').scenario, 'accept-below-promise');
     expect(() => resolveClusterSetup(scenario)).toThrow(
       'Raft does not support the planted bug accept-below-promise',
     );
@@ -107,7 +107,7 @@ describe('the protocol of a scenario', () => {
   });
 
   it('does not run a Raft scenario with membership changes under Paxos', () => {
-    const { scenario } = shippedScenario('membership');
+    const { scenario } = loadBuiltInScenario('membership');
     expect(() => resolveClusterSetup(scenario, { protocol: 'paxos' })).toThrow(
       /^"[^"]+" cannot be run with Paxos: Paxos does not support the step "add"/,
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
+import { parseScenario, listBuiltInScenarios } from '../../../src-main/scenarios/scenario.ts';
 
 const head = `format: quorum-lab/scenario
 version: 1
@@ -204,6 +204,6 @@ describe('options of a scenario', () => {
 
 describe('shipped scenarios', () => {
   it('can all be parsed', () => {
-    expect(shippedScenarios().map(({ name }) => name)).toContain('membership');
+    expect(listBuiltInScenarios().map(({ name }) => name)).toContain('membership');
   });
 });

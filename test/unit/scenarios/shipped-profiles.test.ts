@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { leaseDurationMs } from '../../../src-main/consensus/log-options.ts';
+import { computeLeaseDurationMs } from '../../../src-main/consensus/log-options.ts';
 import type { RaftOptions } from '../../../src-main/consensus/raft/options.ts';
 import { listProfiles, readProfile } from '../../../src-main/scenarios/profile.ts';
 
@@ -12,8 +12,8 @@ it('enables PreVote for every system that uses it, but not for the paper or Infl
 });
 
 it('matches the lease durations of the real systems: 2.5 s in Consul, 9 s in TiKV', () => {
-  expect(Math.round(leaseDurationMs(shipped('consul')) / 100)).toBe(25);
-  expect(Math.round(leaseDurationMs(shipped('tikv')) / 1_000)).toBe(9);
+  expect(Math.round(computeLeaseDurationMs(shipped('consul')) / 100)).toBe(25);
+  expect(Math.round(computeLeaseDurationMs(shipped('tikv')) / 1_000)).toBe(9);
 });
 
 it('matches the snapshot intervals and retained entries of the real systems', () => {

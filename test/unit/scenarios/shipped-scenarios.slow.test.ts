@@ -8,24 +8,26 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
+import { resolveClusterSetup, listApplicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
-import { parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
-import { complaints, paced } from '../../cluster/a-scenario.ts';
+import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
+import { parseScenario, listBuiltInScenarios } from '../../../src-main/scenarios/scenario.ts';
+import { listFailures, withRateLimit } from '../../cluster/a-scenario.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'scenarios-'))));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('shipped scenarios in the simulation', () => {
-  const simulated = shippedScenarios().filter(({ scenario }) => scenario.engines.includes('simulation'));
+  const simulated = listBuiltInScenarios().filter(({ scenario }) => scenario.engines.includes('simulation'));
   it.each(
-    simulated.flatMap((one) => applicableProtocols(one.scenario).map((protocol) => ({ ...one, protocol }))),
+    simulated.flatMap((one) =>
+      listApplicableProtocols(one.scenario).map((protocol) => ({ ...one, protocol })),
+    ),
   )(
     '$name with $protocol meets its expectations',
     async ({ name, protocol, text: written }) => {
-      const text = paced(written.replace('nemesis: { for: 42s }', 'nemesis: { for: 12s }'));
+      const text = withRateLimit(written.replace('nemesis: { for: 42s }', 'nemesis: { for: 12s }'));
       const scenario = parseScenario(name, text);
       const { profile, nodes } = scenario.cluster;
       const { options } = resolveClusterSetup(scenario, { protocol });
@@ -41,8 +43,8 @@ describe('shipped scenarios in the simulation', () => {
       // Each run gets its own folder, so that a run that times out does not fail the next one.
       const own = path.join(folder, `${name}-${protocol}`);
       const traceFile = path.join(own, 'run.qlab');
-      const result = await runSimulated({ scenario, header, options, folder: own, traceFile });
-      expect(complaints(result)).toEqual([]);
+      const result = await runSimulatedScenario({ scenario, header, options, folder: own, traceFile });
+      expect(listFailures(result)).toEqual([]);
       expect(result.engine).toBe('simulation');
     },
     180_000,

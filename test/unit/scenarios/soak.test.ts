@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ScenarioStep } from '../../../src-main/scenarios/language/step.ts';
 import { stepSchema } from '../../../src-main/scenarios/language/step.ts';
-import { SoakRounds } from '../../../src-main/scenarios/performing/soak.ts';
+import { SoakTestPlanner } from '../../../src-main/scenarios/performing/soak.ts';
 
 const REST_MS = 12_000;
 const steps: ScenarioStep[] = [{ nemesis: { for: '40s' } }, { heal: 'all' }].map((step) =>
@@ -13,7 +13,7 @@ const steps: ScenarioStep[] = [{ nemesis: { for: '40s' } }, { heal: 'all' }].map
  * @returns The duration of the faults in each round, and the time at which the last round ended.
  */
 function soak(forMs: number | undefined): { faultsMs: number[]; endedMs: number } {
-  const rounds = new SoakRounds(steps, forMs);
+  const rounds = new SoakTestPlanner(steps, forMs);
   const faultsMs: number[] = [];
   let nowMs = 0;
   for (let round = rounds.next(nowMs); round !== undefined; round = rounds.next(nowMs)) {

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readScenario } from '../../../src-main/scenarios/scenario.ts';
 import { readText } from '../../../src-main/scenarios/text-file.ts';
-import { readActions } from '../../../src-main/simulation/schedule/read.ts';
+import { parseScheduleActions } from '../../../src-main/simulation/schedule/read.ts';
 
 const SCENARIO = `format: quorum-lab/scenario
 version: 1
@@ -47,5 +47,5 @@ it('a scenario in another encoding is rejected with the line and how to fix it',
 
 it('a byte order mark in JSON is ignored', () => {
   const actions = [{ atNs: 5, kind: 'fault', fault: { type: 'kill', node: '@0' }, forNs: 7 }];
-  expect(readActions(readText(saved(`\ufeff${JSON.stringify(actions)}`)))).toEqual(actions);
+  expect(parseScheduleActions(readText(saved(`\ufeff${JSON.stringify(actions)}`)))).toEqual(actions);
 });

@@ -1,7 +1,7 @@
 import type { ClientSession } from '../../../src-main/node/client/session.ts';
-import type { Request } from '../../../src-main/node/host/ports.ts';
+import type { IncomingClientRequest } from '../../../src-main/node/host/ports.ts';
 import { SimulatedClients } from '../../../src-main/simulation/engine/clients.ts';
-import { Journal, toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
+import { EventJournal, toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { SimulatedLinks } from '../../../src-main/simulation/engine/links.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
@@ -13,7 +13,7 @@ import type { VirtualClientLink } from '../../../src-main/simulation/engine/virt
 import type { LinkQuality } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { answerTo, type Ended, type Script, type SessionChanges } from '../node/scripted-answers.ts';
+import { answerTo, type CallResult, type Script, type SessionChanges } from '../node/scripted-answers.ts';
 
 const MS = 1e6;
 /** Every message takes 1 ms, in both directions. */
@@ -33,7 +33,7 @@ export class ScriptedNode implements ConnectionTarget {
     this.#timeline = timeline;
   }
 
-  request(request: Request): void {
+  request(request: IncomingClientRequest): void {
     const said = this.#script(request);
     if (said === 'silence') return;
     if (said === 'death') {
@@ -58,14 +58,14 @@ export class ScriptedNode implements ConnectionTarget {
 }
 
 /** Creates nodes that send scripted replies in virtual time, and connects a client session to them. */
-export function nodesInVirtualTime(
+export function createVirtualNodes(
   scripts: Record<string, Script>,
   changes: SessionChanges = {},
   quality: LinkQuality = steady,
 ) {
   const timeline = new VirtualTimeline();
   const events: TraceEvent[] = [];
-  const journal = new Journal(
+  const journal = new EventJournal(
     timeline,
     toJournalListener((event) => events.push(event)),
   );
@@ -84,8 +84,8 @@ export function nodesInVirtualTime(
   const clients = new SimulatedClients({ timeline, links, recorder: journal.source('load', 1), nodes });
   const plan = { timeoutMs: 5000, reads: 'log', retries: false, ...changes } as const;
   const session: ClientSession = clients.connect('load', plan, () => 0);
-  const begin = (id: string, what: ClientCall, node?: string): { ended?: Ended; endedMs?: number } => {
-    const begun: { ended?: Ended; endedMs?: number } = {};
+  const begin = (id: string, what: ClientCall, node?: string): { ended?: CallResult; endedMs?: number } => {
+    const begun: { ended?: CallResult; endedMs?: number } = {};
     const asking = node === undefined ? {} : { node };
     session.call(
       id,
@@ -102,7 +102,7 @@ export function nodesInVirtualTime(
     while (timeline.next(untilMs * MS));
   };
   /** Makes a call and advances time until it completes. */
-  const call = (id: string, what: ClientCall, node?: string): Ended => {
+  const call = (id: string, what: ClientCall, node?: string): CallResult => {
     const begun = begin(id, what, node);
     while (begun.ended === undefined) {
       if (!timeline.next(Infinity)) throw new Error(`${id} never completed`);

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { RandomChoices } from '../../../src-main/simulation/schedule/random-choices.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
-import { ok, put, redirect, type Said, type SessionChanges } from '../node/scripted-answers.ts';
-import { nodesInVirtualTime } from './answers-in-virtual-time.ts';
+import { ok, put, redirect, type ScriptedResponse, type SessionChanges } from '../node/scripted-answers.ts';
+import { createVirtualNodes } from './answers-in-virtual-time.ts';
 
 /** The interval between probes while no leader is known. */
 const PROBE_MS = 10;
@@ -20,7 +20,7 @@ const retrying: SessionChanges = {
 
 describe('a session in virtual time', () => {
   it('follows three redirects immediately, then waits before the next attempt', () => {
-    const { begin, run, asked } = nodesInVirtualTime({ n1: () => redirect('n2'), n2: () => redirect('n1') });
+    const { begin, run, asked } = createVirtualNodes({ n1: () => redirect('n2'), n2: () => redirect('n1') });
     begin('c1/1', put, 'n1');
     run(30);
     expect(asked.slice(0, 5)).toEqual([
@@ -35,7 +35,7 @@ describe('a session in virtual time', () => {
 
   it('probes with one operation at a time while there is no leader, and sends all once there is one', () => {
     let leads = false;
-    const { begin, run, asked } = nodesInVirtualTime({
+    const { begin, run, asked } = createVirtualNodes({
       n1: () => (leads ? ok() : redirect(null)),
       n2: () => redirect(leads ? 'n1' : null),
     });
@@ -50,7 +50,7 @@ describe('a session in virtual time', () => {
   });
 
   it('retries on another node only after the retry timeout', () => {
-    const { begin, run, asked } = nodesInVirtualTime({ n1: () => 'silence', n2: () => ok(3) }, retrying);
+    const { begin, run, asked } = createVirtualNodes({ n1: () => 'silence', n2: () => ok(3) }, retrying);
     const begun = begin('c1/1', put, 'n1');
     run(1000);
     expect(asked.map(({ what }) => what)).toEqual(['c1/1 n1', 'c1/1 n2']);
@@ -60,8 +60,8 @@ describe('a session in virtual time', () => {
   });
 
   it('abandons an operation at its timeout and sends no further requests', () => {
-    const silence = (): Said => 'silence';
-    const { begin, run, asked, timeline } = nodesInVirtualTime({ n1: silence, n2: silence }, retrying);
+    const silence = (): ScriptedResponse => 'silence';
+    const { begin, run, asked, timeline } = createVirtualNodes({ n1: silence, n2: silence }, retrying);
     const begun = begin('c1/1', put);
     run(3000);
     expect(begun.ended?.outcome).toBe('unknown');
@@ -75,7 +75,7 @@ describe('a session in virtual time', () => {
 
 describe('a connection to a simulated node', () => {
   it('delivers a reply that the node sent before it crashed', () => {
-    const { begin, run, nodes } = nodesInVirtualTime({ n1: () => ok(2) });
+    const { begin, run, nodes } = createVirtualNodes({ n1: () => ok(2) });
     const begun = begin('c1/1', put, 'n1');
     run(1);
     nodes.get('n1')?.die();
@@ -84,7 +84,7 @@ describe('a connection to a simulated node', () => {
   });
 
   it('does not deliver a request to the next incarnation of the node', () => {
-    const { begin, run, nodes, asked } = nodesInVirtualTime({ n1: () => ok() });
+    const { begin, run, nodes, asked } = createVirtualNodes({ n1: () => ok() });
     const begun = begin('c1/1', put, 'n1');
     run(0.5);
     nodes.get('n1')?.die();
@@ -99,7 +99,7 @@ describe('a connection to a simulated node', () => {
 
   it('delivers a request and its reply once, even if the links duplicate every message', () => {
     const links = { delayNs: { min: 1e6, max: 1e6 }, loss: 0, duplicate: 1, straggle: 0 };
-    const { begin, run, asked } = nodesInVirtualTime({ n1: () => ok() }, {}, links);
+    const { begin, run, asked } = createVirtualNodes({ n1: () => ok() }, {}, links);
     const begun = begin('c1/1', put, 'n1');
     run(100);
     expect(asked).toHaveLength(1);
@@ -117,15 +117,15 @@ function atRandom(seed: number, retries: boolean) {
   const taken = new Set<string>();
   const nodes = ['n1', 'n2', 'n3'];
   const taking = dice.pick([0.02, 0.1, 0.4]);
-  const script = ({ operation }: { operation: string }): Said => {
+  const script = ({ operation }: { operation: string }): ScriptedResponse => {
     const afterMs = dice.chance(0.3) ? dice.between(0, 200) : 0;
     if (!dice.chance(taking)) return { ...redirect(dice.pick([null, ...nodes])), afterMs };
     taken.add(operation);
     const uncertain = { outcome: 'uncertain', reason: 'leadership was lost' } as const;
-    return dice.pick<Said>([{ ...ok(), afterMs }, { ...uncertain, afterMs }, 'silence', 'death']);
+    return dice.pick<ScriptedResponse>([{ ...ok(), afterMs }, { ...uncertain, afterMs }, 'silence', 'death']);
   };
   const links = { delayNs: { min: 1e6, max: 9e6 }, loss: dice.pick([0, 0.1]), duplicate: 0.5, straggle: 0.2 };
-  const run = nodesInVirtualTime(
+  const run = createVirtualNodes(
     Object.fromEntries(nodes.map((id) => [id, script])),
     { ...retrying, timeoutMs: dice.pick([60, 200, 600]), retries },
     links,

@@ -4,7 +4,7 @@ import { toJournalListener } from '../../../src-main/simulation/engine/journal.t
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/failpoint-names.ts';
-import { linksBetween } from '../../../src-main/trace/model/faults/links.ts';
+import { listLinksBetween } from '../../../src-main/trace/model/faults/links.ts';
 import { MS, plainSchedule, quiet, writer } from './plain-schedule.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -48,13 +48,13 @@ function* storm(simulation: Simulation, advance: (ms: number) => void): Generato
   for (let round = 0; round < ROUNDS_MAX; round++) {
     const leader = simulation.leader?.id ?? 'n1';
     const [behind = 'n2'] = NODES.filter((node) => node !== leader);
-    const away = book.inject({ type: 'partition', links: linksBetween([leader], NODES) });
+    const away = book.inject({ type: 'partition', links: listLinksBetween([leader], NODES) });
     advance(400);
     yield;
     book.end(away);
     advance(400);
     yield;
-    const cut = book.inject({ type: 'partition', links: linksBetween(NODES, [behind]) });
+    const cut = book.inject({ type: 'partition', links: listLinksBetween(NODES, [behind]) });
     advance(400);
     yield;
     book.end(cut);

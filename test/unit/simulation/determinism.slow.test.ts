@@ -3,12 +3,12 @@ import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
-import { createFaultAction, MS, plainSchedule, watch } from './plain-schedule.ts';
+import { createFaultAction, MS, plainSchedule, runWithTrace } from './plain-schedule.ts';
 
 describe('a schedule', () => {
   it('produces the same trace every time, event by event', () => {
     for (const seed of [7, 8, 9]) {
-      const [first, second] = [watch(generateSchedule(seed)), watch(generateSchedule(seed))];
+      const [first, second] = [runWithTrace(generateSchedule(seed)), runWithTrace(generateSchedule(seed))];
       expect(second.trace).toEqual(first.trace);
       expect(second.hash).toBe(first.hash);
     }
@@ -24,14 +24,14 @@ describe('a schedule', () => {
   });
 
   it('has the same hash whether or not its trace is kept', () => {
-    expect(watch(generateSchedule(11)).hash).toBe(runSchedule(generateSchedule(11)).hash);
+    expect(runWithTrace(generateSchedule(11)).hash).toBe(runSchedule(generateSchedule(11)).hash);
   });
 
   it('runs identically up to the time of a removed action', () => {
     const early = createFaultAction(700 * MS, { type: 'pause', node: 'n2' }, 100 * MS);
     const late = createFaultAction(1_200 * MS, { type: 'kill', node: 'n1' }, 100 * MS);
-    const both = watch(plainSchedule({ actions: [early, late] }));
-    const one = watch(plainSchedule({ actions: [early] }));
+    const both = runWithTrace(plainSchedule({ actions: [early, late] }));
+    const one = runWithTrace(plainSchedule({ actions: [early] }));
     const before = (trace: typeof both.trace) => trace.filter(({ atNs }) => atNs < late.atNs);
     expect(before(one.trace)).toEqual(before(both.trace));
     expect(one.hash).not.toBe(both.hash);

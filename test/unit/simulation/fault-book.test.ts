@@ -3,8 +3,8 @@ import { toJournalListener } from '../../../src-main/simulation/engine/journal.t
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
-import { allLinks } from '../../../src-main/trace/model/faults/links.ts';
-import { figuresOf } from '../node/door-bench.ts';
+import { listAllLinks } from '../../../src-main/trace/model/faults/links.ts';
+import { sampleStats } from '../node/door-bench.ts';
 import { MS, plainSchedule, quiet, writer, type Plan } from './plain-schedule.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -73,15 +73,15 @@ describe('a simulated cluster with injected faults', () => {
   it('delays messages by the requested distribution', () => {
     const stage = new Stage({ clients: [writer('c1', 2_000, 5)] });
     const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
-    stage.book.inject({ type: 'delay', links: allLinks(NODES), delay });
-    const { mean, deviation } = figuresOf(transits(stage.during(() => stage.advance(20_000))));
+    stage.book.inject({ type: 'delay', links: listAllLinks(NODES), delay });
+    const { mean, deviation } = sampleStats(transits(stage.during(() => stage.advance(20_000))));
     expect(Math.abs(mean - 20)).toBeLessThan(0.5);
     expect(Math.abs(deviation - 5)).toBeLessThan(0.5);
   });
 
   it('drops 10% of the messages, with the fault as the reason', () => {
     const stage = new Stage({ clients: [writer('c1', 4_000, 1)] });
-    const fault = stage.book.inject({ type: 'loss', links: allLinks(NODES), share: 0.1 });
+    const fault = stage.book.inject({ type: 'loss', links: listAllLinks(NODES), share: 0.1 });
     const events = stage.during(() => stage.advance(20_000));
     const dropped = of(events, 'drop').length;
     const share = dropped / of(events, 'arrive').length;
@@ -105,7 +105,7 @@ describe('a simulated cluster with injected faults', () => {
 
   it('holds messages, and nodes with frozen clocks act only when one is released', () => {
     const stage = new Stage({ clients: [] });
-    stage.book.inject({ type: 'hold', links: allLinks(NODES) });
+    stage.book.inject({ type: 'hold', links: listAllLinks(NODES) });
     for (const node of NODES) stage.book.inject({ type: 'clock-freeze', node });
     stage.advance(50);
     const still = stage.during(() => stage.advance(60_000));
@@ -129,7 +129,7 @@ describe('a simulated cluster with injected faults', () => {
 
   it('delivers all held messages when the hold ends, and resumes committing', () => {
     const stage = new Stage();
-    const hold = stage.book.inject({ type: 'hold', links: allLinks(NODES) });
+    const hold = stage.book.inject({ type: 'hold', links: listAllLinks(NODES) });
     stage.advance(40);
     const held = of(stage.events, 'hold').length;
     expect(held).toBeGreaterThan(0);
@@ -145,7 +145,7 @@ describe('a simulated cluster with injected faults', () => {
     const fault = stage.book.inject({ type: 'clock-freeze', node: follower });
     stage.book.inject({
       type: 'partition',
-      links: allLinks(NODES).filter((link) => link.endsWith(follower)),
+      links: listAllLinks(NODES).filter((link) => link.endsWith(follower)),
     });
     const stands = (events: readonly TraceEvent[]) =>
       of(events, 'role').filter((event) => event.source === follower && event.to !== 'follower').length;
@@ -184,7 +184,7 @@ describe('a simulated cluster with injected faults', () => {
   it('drops in-flight messages when connections are reset', () => {
     const links = { ...quiet, delayNs: { min: 5 * MS, max: 5 * MS } };
     const stage = new Stage({ environment: { links }, clients: [writer('c1', 500, 1)] });
-    const fault = stage.book.inject({ type: 'reset', links: allLinks(NODES), everyMs: 20 });
+    const fault = stage.book.inject({ type: 'reset', links: listAllLinks(NODES), everyMs: 20 });
     const events = stage.during(() => stage.advance(500));
     expect(of(events, 'drop').filter(({ reason }) => reason === `reset (${fault})`).length).toBeGreaterThan(
       5,
@@ -228,7 +228,7 @@ describe('a simulated cluster with injected faults', () => {
 
   it('keeps held messages and drops new ones if a partition starts during a hold', () => {
     const stage = new Stage();
-    const links = allLinks(NODES);
+    const links = listAllLinks(NODES);
     stage.book.inject({ type: 'hold', links });
     stage.advance(40);
     const partition = stage.book.inject({ type: 'partition', links });
@@ -246,7 +246,7 @@ describe('a simulated cluster with injected faults', () => {
   it('produces the same trace for the same faults', () => {
     const run = () => {
       const stage = new Stage();
-      stage.book.inject({ type: 'loss', links: allLinks(NODES), share: 0.2 });
+      stage.book.inject({ type: 'loss', links: listAllLinks(NODES), share: 0.2 });
       stage.book.inject({ type: 'delay', links: ['n1>n2'], delay: { kind: 'pareto', minMs: 2, shape: 2 } });
       stage.advance(3_000);
       return stage.simulation.journal.hash;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { ScheduleAction } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
-import { linksBetween } from '../../../src-main/trace/model/faults/links.ts';
+import { listLinksBetween } from '../../../src-main/trace/model/faults/links.ts';
 import {
   eventsOf,
   createFaultAction,
@@ -10,7 +10,7 @@ import {
   MS,
   plainSchedule,
   quiet,
-  watch,
+  runWithTrace,
   writer,
 } from './plain-schedule.ts';
 
@@ -26,7 +26,7 @@ const SAME_INSTANT = -2;
 
 describe('a cluster in virtual time', () => {
   it('elects a leader and completes all client operations if there are no faults', () => {
-    const run = watch(plainSchedule());
+    const run = runWithTrace(plainSchedule());
     expect(run.finding).toBeUndefined();
     const completed = eventsOf(run, 'complete');
     expect(completed).toHaveLength(60);
@@ -35,7 +35,9 @@ describe('a cluster in virtual time', () => {
   });
 
   it('numbers the events of every incarnation from 1 without gaps', () => {
-    const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }));
+    const run = runWithTrace(
+      plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }),
+    );
     const last = new Map<string, number>();
     for (const { source, incarnation, seq } of run.trace) {
       const name = `${source}/${incarnation}`;
@@ -48,8 +50,10 @@ describe('a cluster in virtual time', () => {
 
 describe('network faults', () => {
   it('a partition blocks all messages between its sides until it ends', () => {
-    const links = [...linksBetween(['@0'], ['@1', '@2']), ...linksBetween(['@1', '@2'], ['@0'])];
-    const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'partition', links }, FOR)] }));
+    const links = [...listLinksBetween(['@0'], ['@1', '@2']), ...listLinksBetween(['@1', '@2'], ['@0'])];
+    const run = runWithTrace(
+      plainSchedule({ actions: [createFaultAction(AT, { type: 'partition', links }, FOR)] }),
+    );
     const span = faultSpan(run, 'partition');
     const [leader] = span.target.split('>');
     const heard = eventsOf(run, 'deliver').filter(
@@ -64,7 +68,7 @@ describe('network faults', () => {
 
   it('a one-way partition blocks only one direction', () => {
     const cut = createFaultAction(AT, { type: 'partition', links: ['@1>@0'] });
-    const run = watch(plainSchedule({ actions: [cut] }));
+    const run = runWithTrace(plainSchedule({ actions: [cut] }));
     const span = faultSpan(run, 'partition');
     const [from = '', to = ''] = span.target.split('>');
     const taken = eventsOf(run, 'deliver').filter(({ atNs }) => atNs > span.fromNs + 1 * MS);
@@ -75,7 +79,7 @@ describe('network faults', () => {
 
   it('messages on a link stay in order unless straggling is enabled', () => {
     const overtaken = (straggle: number): number => {
-      const run = watch(plainSchedule({ environment: { links: { ...quiet, straggle } } }));
+      const run = runWithTrace(plainSchedule({ environment: { links: { ...quiet, straggle } } }));
       let count = 0;
       const newest = new Map<string, number>();
       for (const { source, from, message } of eventsOf(run, 'arrive')) {
@@ -93,7 +97,9 @@ describe('network faults', () => {
 
 describe('process faults', () => {
   it('a killed node does nothing until it restarts from its disk', () => {
-    const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }));
+    const run = runWithTrace(
+      plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }),
+    );
     const span = faultSpan(run, 'kill');
     const [first, second] = eventsOf(run, 'node-started').filter(({ source }) => source === span.target);
     expect(second?.atNs).toBeCloseTo(span.toNs, SAME_INSTANT);
@@ -112,7 +118,7 @@ describe('process faults', () => {
   });
 
   it('a paused node does nothing, and receives the queued messages when it resumes', () => {
-    const run = watch(
+    const run = runWithTrace(
       plainSchedule({ actions: [createFaultAction(AT, { type: 'pause', node: '@1' }, FOR)] }),
     );
     const span = faultSpan(run, 'pause');
@@ -133,7 +139,7 @@ describe('process faults', () => {
     ['answer-before-send', 'answer'],
   ] as const)('a node can crash at the crash point %s', (point, last) => {
     const kill = createFaultAction(AT, { type: 'kill', node: '@0', point, nth: 2 }, FOR);
-    const run = watch(plainSchedule({ actions: [kill] }));
+    const run = runWithTrace(plainSchedule({ actions: [kill] }));
     const { fromNs, toNs, target } = faultSpan(run, 'kill');
     const [death] = eventsOf(run, 'process-exited');
     expect(death).toMatchObject({ node: target, reason: 'killed' });
@@ -148,7 +154,7 @@ describe('process faults', () => {
 
   it('a power loss keeps synced writes and loses the in-flight write', () => {
     const loss = createFaultAction(AT, { type: 'power-loss', node: '@1', kept: 0 }, FOR);
-    const run = watch(plainSchedule({ actions: [loss] }));
+    const run = runWithTrace(plainSchedule({ actions: [loss] }));
     const { target } = faultSpan(run, 'power-loss');
     const synced = eventsOf(run, 'persist-completed').filter(
       ({ source, incarnation }) => source === target && incarnation === 1,
@@ -168,7 +174,9 @@ describe('process faults', () => {
       command: { kind: 'change-membership', changes: [{ kind, node: 'n2' }], transition: 'auto' },
     });
     const wipe = createFaultAction(AT, { type: 'wiped-disk', node: 'n2' }, 50 * MS);
-    const run = watch(plainSchedule({ actions: [wipe, ask(1_200, 'remove'), ask(1_400, 'add-learner')] }));
+    const run = runWithTrace(
+      plainSchedule({ actions: [wipe, ask(1_200, 'remove'), ask(1_400, 'add-learner')] }),
+    );
     const [first, second] = eventsOf(run, 'node-started').filter(({ source }) => source === 'n2');
     expect(second).toMatchObject({ incarnation: 2, lastIndex: 0, term: 0, applied: 0 });
     expect(second?.storageId).not.toBe(first?.storageId);
@@ -184,7 +192,7 @@ describe('process faults', () => {
   it('a disk that is needed for a quorum is not wiped', () => {
     const wipe = (node: string, atMs: number): ScheduleAction =>
       createFaultAction(atMs * MS, { type: 'wiped-disk', node }, 50 * MS);
-    const run = watch(plainSchedule({ actions: [wipe('n1', 500), wipe('n2', 600), wipe('n3', 700)] }));
+    const run = runWithTrace(plainSchedule({ actions: [wipe('n1', 500), wipe('n2', 600), wipe('n3', 700)] }));
     const wiped = eventsOf(run, 'fault-started').filter(({ type }) => type === 'wiped-disk');
     expect(wiped.map(({ targets }) => targets)).toEqual([['n1']]);
     const refused = eventsOf(run, 'operator').flatMap(({ refused: why }) => why ?? []);
@@ -197,7 +205,7 @@ describe('process faults', () => {
 
 describe('machine faults', () => {
   it('slow-apply lets commits continue, and the node catches up afterwards', () => {
-    const run = watch(
+    const run = runWithTrace(
       plainSchedule({ actions: [createFaultAction(AT, { type: 'slow-apply', node: '@1' }, FOR)] }),
     );
     const span = faultSpan(run, 'slow-apply');
@@ -210,7 +218,7 @@ describe('machine faults', () => {
 
   it('a slow disk delays writes', () => {
     const write = { kind: 'uniform', minMs: 40, maxMs: 60 } as const;
-    const run = watch(
+    const run = runWithTrace(
       plainSchedule({ actions: [createFaultAction(AT, { type: 'slow-disk', node: '@1', write }, FOR)] }),
     );
     const span = faultSpan(run, 'slow-disk');
@@ -227,7 +235,7 @@ describe('machine faults', () => {
 
   it('a fast clock fires timers early, and a frozen clock fires none', () => {
     const beats = (fault: Fault): number => {
-      const run = watch(plainSchedule({ actions: [createFaultAction(AT, fault, FOR)], clients: [] }));
+      const run = runWithTrace(plainSchedule({ actions: [createFaultAction(AT, fault, FOR)], clients: [] }));
       const span = faultSpan(run, fault.type);
       return eventsOf(run, 'timer-fired').filter(
         (event) => event.source === span.target && during(span, event) && event.timer === 'heartbeat',
@@ -275,7 +283,7 @@ describe('operator commands', () => {
       ask(800, 'add-voter', 'n4'),
       ask(1_000, 'remove', '@0'),
     ];
-    const run = watch(plainSchedule({ actions }));
+    const run = runWithTrace(plainSchedule({ actions }));
     const committed = eventsOf(run, 'configuration').filter(({ stage }) => stage === 'committed');
     const final = committed.at(-1)?.configuration;
     expect(final?.voters).toHaveLength(3);
@@ -289,7 +297,7 @@ describe('operator commands', () => {
       { atNs: 700 * MS, kind: 'operator', command: { kind: 'snapshot', node: '@0' } },
       { atNs: 900 * MS, kind: 'operator', command: { kind: 'transfer-leadership', to: '@1' } },
     ];
-    const run = watch(plainSchedule({ actions }));
+    const run = runWithTrace(plainSchedule({ actions }));
     expect(eventsOf(run, 'snapshot').map(({ stage }) => stage)).toContain('saved');
     const leaders = eventsOf(run, 'role').filter(({ to }) => to === 'leader');
     expect(leaders).toHaveLength(2);
@@ -299,7 +307,7 @@ describe('operator commands', () => {
 
 describe('clients', () => {
   it('retry with the same id if a reply is lost, and the operation is applied once', () => {
-    const run = watch(
+    const run = runWithTrace(
       plainSchedule({
         environment: { clientLinks: { ...quiet, loss: 0.4 } },
         clients: [writer('c1', 20, 5)],
@@ -322,7 +330,7 @@ describe('clients', () => {
     }));
     const client = { ...writer('c1', 0), calls };
     const options = { reads: 'lease', checkQuorum: true } as const;
-    const run = watch(plainSchedule({ options, clients: [client], untilMs: 3_000 }));
+    const run = runWithTrace(plainSchedule({ options, clients: [client], untilMs: 3_000 }));
     expect(eventsOf(run, 'complete').map(({ outcome, read }) => [outcome, read])).toEqual([
       ['ok', undefined],
       ['ok', 'read-index'],

@@ -3,23 +3,30 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { forkSchedule, type ForkContinuation } from '../../../src-main/simulation/fork/fork-schedule.ts';
+import { forkSchedule, type ForkChanges } from '../../../src-main/simulation/fork/fork-schedule.ts';
 import { forkTrace } from '../../../src-main/simulation/fork/fork-trace.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
-import { allLinks } from '../../../src-main/trace/model/faults/links.ts';
+import { listAllLinks } from '../../../src-main/trace/model/faults/links.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { eventsOf, createFaultAction, MS, plainSchedule, watch, type Watched } from './plain-schedule.ts';
+import {
+  eventsOf,
+  createFaultAction,
+  MS,
+  plainSchedule,
+  runWithTrace,
+  type TracedRun,
+} from './plain-schedule.ts';
 
 const from = (atNs: number) => ({ runId: 'r', title: 'the first run', atNs });
-const upTo = ({ trace }: Watched, atNs: number) => trace.filter((event) => event.atNs <= atNs);
-const after = ({ trace }: Watched, atNs: number) => trace.filter((event) => event.atNs > atNs);
+const upTo = ({ trace }: TracedRun, atNs: number) => trace.filter((event) => event.atNs <= atNs);
+const after = ({ trace }: TracedRun, atNs: number) => trace.filter((event) => event.atNs > atNs);
 
 /** Returns continuations that each change the run in a different way. */
-function continuations(schedule: Schedule, atNs: number): ForkContinuation[] {
+function continuations(schedule: Schedule, atNs: number): ForkChanges[] {
   const { electionTimeoutMs } = schedule.options;
   const kill = createFaultAction(atNs + 5 * MS, { type: 'power-loss', node: '@0' }, 300 * MS);
   const slower = { heartbeatMs: schedule.options.heartbeatMs * 1.5 };
@@ -31,11 +38,11 @@ describe('a forked simulation', () => {
   it('matches the original run event by event up to the fork point, and differs afterwards', () => {
     for (const seed of [3, 21, 22, 40, 57, 58]) {
       const schedule = generateSchedule(seed);
-      const whole = watch(schedule);
+      const whole = runWithTrace(schedule);
       for (const share of [0.15, 0.5, 0.85]) {
         const atNs = Math.round(whole.endedNs * share);
         for (const continuation of continuations(schedule, atNs)) {
-          const fork = watch(forkSchedule(schedule, from(atNs), continuation));
+          const fork = runWithTrace(forkSchedule(schedule, from(atNs), continuation));
           expect(upTo(fork, atNs), `seed ${seed} at ${atNs}`).toEqual(upTo(whole, atNs));
           expect(after(fork, atNs)).not.toEqual(after(whole, atNs));
           expect(fork.finding?.rule ?? 'none', `seed ${seed} at ${atNs}`).toBe('none');
@@ -46,9 +53,9 @@ describe('a forked simulation', () => {
 
   it('continues like the original run if nothing is changed', () => {
     const schedule = generateSchedule(12);
-    const whole = watch(schedule);
+    const whole = runWithTrace(schedule);
     const atNs = Math.round(whole.endedNs / 2);
-    const fork = watch(forkSchedule(schedule, from(atNs), {}));
+    const fork = runWithTrace(forkSchedule(schedule, from(atNs), {}));
     const others = ({ source }: { source: string }): boolean => source !== 'lab';
     expect(fork.trace.filter(others)).toEqual(whole.trace.filter(others));
     const [forked] = eventsOf(fork, 'operator').filter((event) => 'from' in event.command);
@@ -57,9 +64,9 @@ describe('a forked simulation', () => {
 
   it('can be forked again, before or after the first fork point', () => {
     const first = forkSchedule(generateSchedule(5), from(400 * MS), { seed: 9 });
-    const whole = watch(first);
+    const whole = runWithTrace(first);
     for (const atNs of [200 * MS, 900 * MS]) {
-      const fork = watch(forkSchedule(first, from(atNs), { options: { heartbeatMs: 20 } }));
+      const fork = runWithTrace(forkSchedule(first, from(atNs), { options: { heartbeatMs: 20 } }));
       expect(upTo(fork, atNs)).toEqual(upTo(whole, atNs));
     }
   });
@@ -68,7 +75,7 @@ describe('a forked simulation', () => {
     const kill = createFaultAction(900 * MS, { type: 'kill', node: 'n3' }, 500 * MS);
     const schedule = plainSchedule({ actions: [kill], untilMs: 4_000 });
     const options = { electionTimeoutMs: { min: 1_000, max: 1_200 }, heartbeatMs: 200 };
-    const fork = watch(forkSchedule(schedule, from(1_000 * MS), { options }));
+    const fork = runWithTrace(forkSchedule(schedule, from(1_000 * MS), { options }));
     const told = eventsOf(fork, 'operator').find(({ command }) => 'options' in command);
     expect(told?.command).toEqual({ kind: 'set-options', options });
     const armed = eventsOf(fork, 'timer-armed').filter(
@@ -82,10 +89,10 @@ describe('a forked simulation', () => {
     const schedule = generateSchedule(12);
     const stableNs = schedule.stable?.atNs ?? NaN;
     const atNs = stableNs + 1 * MS;
-    const links = allLinks(schedule.voters);
+    const links = listAllLinks(schedule.voters);
     const cut = createFaultAction(atNs + 10 * MS, { type: 'partition', links }, 60_000 * MS);
-    const fork = watch(forkSchedule(schedule, from(atNs), { actions: [cut] }));
-    expect(upTo(fork, atNs)).toEqual(upTo(watch(schedule), atNs));
+    const fork = runWithTrace(forkSchedule(schedule, from(atNs), { actions: [cut] }));
+    expect(upTo(fork, atNs)).toEqual(upTo(runWithTrace(schedule), atNs));
     expect(
       eventsOf(fork, 'fault-started').some(
         ({ type, atNs: begunNs }) => type === 'partition' && begunNs > atNs,
@@ -96,8 +103,7 @@ describe('a forked simulation', () => {
 
   it('rejects options that cannot be changed at run time, and actions before the fork point', () => {
     const schedule = plainSchedule();
-    const fork = (continuation: ForkContinuation) => () =>
-      forkSchedule(schedule, from(500 * MS), continuation);
+    const fork = (continuation: ForkChanges) => () => forkSchedule(schedule, from(500 * MS), continuation);
     expect(fork({ options: { clientSessions: false } })).toThrow(
       'The option clientSessions cannot be changed while the cluster is running',
     );
@@ -131,7 +137,7 @@ describe('the trace of a simulation', () => {
     const schedule = generateSchedule(7);
     const traceFile = path.join(folder, 'first.qlab');
     const { endedNs, events } = await writeSimulatedTrace(schedule, traceFile, header(schedule));
-    const held = readSchedule(scenarioOf(traceFile));
+    const held = parseSchedule(scenarioOf(traceFile));
     expect(held).toEqual(schedule);
     const atNs = Math.round(endedNs / 2);
     const file = path.join(folder, 'fork.qlab');
@@ -146,7 +152,7 @@ describe('the trace of a simulation', () => {
     });
     expect(result.sameEvents).toBeGreaterThan(0);
     expect(result.sameEvents).toBeLessThan(events);
-    expect(readSchedule(scenarioOf(file))).toEqual(forked);
+    expect(parseSchedule(scenarioOf(file))).toEqual(forked);
     expect(result.events).toBe(runSchedule(forked).events);
   });
 

@@ -6,14 +6,14 @@ import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import type { SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { countScheduledEvents } from '../../../src-main/simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../../../src-main/simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { RunHeader } from '../../../src-main/trace/trace-messages.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { plainSchedule, watch } from './plain-schedule.ts';
+import { plainSchedule, runWithTrace } from './plain-schedule.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 describe('random schedules', () => {
@@ -50,7 +50,7 @@ describe('a planted bug', () => {
     expect(shrunk.finding.rule).toBe(rule);
     expect(countScheduledEvents(shrunk.schedule)).toBeLessThan(countScheduledEvents(schedule));
     // The shrunk schedule is self-contained, and violates nothing without the bug.
-    const read = readSchedule(JSON.stringify(shrunk.schedule));
+    const read = parseSchedule(JSON.stringify(shrunk.schedule));
     expect(runSchedule(read).finding).toEqual(shrunk.finding);
     expect(runSchedule({ ...read, bug: null }).finding).toBeUndefined();
   });
@@ -87,7 +87,11 @@ describe('the trace of a simulated run', () => {
     const trace = openTrace(file);
     try {
       const info = trace.query('info', {});
-      expect(info).toMatchObject({ status: 'complete', events: watch(schedule).trace.length, gaps: 0 });
+      expect(info).toMatchObject({
+        status: 'complete',
+        events: runWithTrace(schedule).trace.length,
+        gaps: 0,
+      });
       const id = finding.events.at(-1) ?? '';
       expect(trace.query('event', { id })?.event).toMatchObject({ atNs: finding.atNs });
       expect(findingsIn(file)).toEqual([

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { simulatedBugsOf, type SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
+import { listSimulatedBugs, type SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { sized } from '../../full-size.ts';
 
@@ -72,8 +72,8 @@ function find(protocol: ProtocolId, bug: SimulatedBug, rule: string): Schedule {
 }
 
 describe.each(PROTOCOLS)('a bug planted in %s', (protocol) => {
-  it.each(simulatedBugsOf(protocol))('%s is found, and the same schedule passes without it', (bug) => {
-    const schedule = readSchedule(JSON.stringify(find(protocol, bug, shownBy(protocol, bug))));
+  it.each(listSimulatedBugs(protocol))('%s is found, and the same schedule passes without it', (bug) => {
+    const schedule = parseSchedule(JSON.stringify(find(protocol, bug, shownBy(protocol, bug))));
     expect(runSchedule({ ...schedule, bug: null }).finding).toBeUndefined();
   });
 });

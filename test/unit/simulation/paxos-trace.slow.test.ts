@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { createChecks } from '../../../src-main/checks/model/checks.ts';
-import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
+import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
+import { getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { ElectionDetector } from '../../../src-main/trace/model/elections.ts';
-import { initialState, reduce } from '../../../src-main/trace/model/reducer.ts';
+import { createInitialClusterState, reduceClusterState } from '../../../src-main/trace/model/reducer.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
@@ -30,7 +30,7 @@ it('replaying the events of a Paxos run reproduces the state of its replicas, in
   let compared = 0;
   for (const seed of SEEDS) {
     const { simulation, events } = run(seed);
-    const state = events.reduce(reduce, initialState([]));
+    const state = events.reduce(reduceClusterState, createInitialClusterState([]));
     for (const { id, status } of simulation.nodes.values()) {
       if (status === undefined) continue;
       const folded = state.nodes.find((node) => node.id === id);
@@ -47,7 +47,7 @@ it('replaying the events of a Paxos run reproduces the state of its replicas, in
 it('all rules also hold if the events of a run are checked in trace order', () => {
   for (const seed of SEEDS) {
     const { simulation, events } = run(seed);
-    const checks = createChecks({ facts: { protocol: 'paxos', ...simulation.options } });
+    const checks = createInvariantChecker({ facts: { protocol: 'paxos', ...simulation.options } });
     const byTime = [...events].sort(
       (one, other) =>
         one.atNs - other.atNs ||
@@ -74,8 +74,8 @@ it('leader changes are detected as in Raft, with ballots instead of terms', () =
     const byBallot = leaders.sort(([one], [other]) => one - other);
     expect(told.map(({ term, leader }) => [term, leader])).toEqual(byBallot);
     for (const { term, candidates, voters } of told) {
-      expect(candidates).toContain(proposerOf(term));
-      expect(voters).toContain(proposerOf(term));
+      expect(candidates).toContain(getBallotProposer(term));
+      expect(voters).toContain(getBallotProposer(term));
     }
   }
 });

@@ -71,26 +71,29 @@ export function plainSchedule(plan: Plan = {}): Schedule {
   };
 }
 
-export interface Watched extends RunResult {
+export interface TracedRun extends RunResult {
   readonly trace: readonly TraceEvent[];
 }
 
 /** Runs a schedule and keeps every event. */
-export function watch(schedule: Schedule): Watched {
+export function runWithTrace(schedule: Schedule): TracedRun {
   const trace: TraceEvent[] = [];
   const result = runSchedule(schedule, (event) => trace.push(event));
   return { ...result, trace };
 }
 
 export function eventsOf<K extends TraceEvent['kind']>(
-  { trace }: Watched,
+  { trace }: TracedRun,
   kind: K,
 ): Extract<TraceEvent, { kind: K }>[] {
   return trace.filter((event): event is Extract<TraceEvent, { kind: K }> => event.kind === kind);
 }
 
 /** Returns the start time, end time and target of the first fault of this type. */
-export function faultSpan(watched: Watched, type: string): { fromNs: number; toNs: number; target: string } {
+export function faultSpan(
+  watched: TracedRun,
+  type: string,
+): { fromNs: number; toNs: number; target: string } {
   const begun = eventsOf(watched, 'fault-started').find((event) => event.type === type);
   if (begun === undefined) throw new Error(`no fault of type ${type} started`);
   const ended = eventsOf(watched, 'fault-ended').find((event) => event.fault === begun.fault);

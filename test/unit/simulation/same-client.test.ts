@@ -4,18 +4,25 @@
  */
 import { expect, it } from 'vitest';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
-import { nodesOverTcp } from '../node/answers-over-tcp.ts';
-import { ok, put, redirect, type Ended, type Script, type SessionChanges } from '../node/scripted-answers.ts';
-import { nodesInVirtualTime } from './answers-in-virtual-time.ts';
+import { startScriptedNodes } from '../node/answers-over-tcp.ts';
+import {
+  ok,
+  put,
+  redirect,
+  type CallResult,
+  type Script,
+  type SessionChanges,
+} from '../node/scripted-answers.ts';
+import { createVirtualNodes } from './answers-in-virtual-time.ts';
 
 interface Case {
   readonly what: string;
   /** A factory, because scripts have state and each transport needs fresh ones. */
   readonly scripts: () => Record<string, Script>;
   readonly session: SessionChanges;
-  readonly ends: Partial<Ended>;
+  readonly ends: Partial<CallResult>;
   /** The alternative outcome over sockets, where an attempt may be in flight at the timeout. */
-  readonly orUnderWay?: Partial<Ended>;
+  readonly orUnderWay?: Partial<CallResult>;
   readonly call?: ClientCall;
 }
 
@@ -113,10 +120,10 @@ const cases: readonly Case[] = [
 it.each(cases)(
   'a call $what has the same outcome over sockets and in virtual time',
   async ({ scripts, session, ends, orUnderWay = ends, call: what = put }) => {
-    const real = await nodesOverTcp(scripts(), session);
+    const real = await startScriptedNodes(scripts(), session);
     const ended = await real.call('c1/1', what, 'n1');
     expect(ended).toMatchObject(ended.outcome === orUnderWay.outcome ? orUnderWay : ends);
-    const simulated = nodesInVirtualTime(scripts(), session);
+    const simulated = createVirtualNodes(scripts(), session);
     expect(simulated.call('c1/1', what, 'n1')).toMatchObject(ends);
     // The recorded events also agree.
     const recorded = simulated.events.filter(({ kind }) => kind === 'complete');

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
 import { SIMULATED_BUGS } from '../../../src-main/simulation/schedule/bias.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 
 const drawn = Array.from({ length: 400 }, (_, at) => generateSchedule(at + 1));
@@ -76,17 +76,17 @@ describe('generated schedules', () => {
 
   it('survive a JSON round trip, with any planted bug', () => {
     const some = [...drawn.slice(0, 50), ...SIMULATED_BUGS.map((bug) => generateSchedule(3, { bug }))];
-    for (const schedule of some) expect(readSchedule(JSON.stringify(schedule))).toEqual(schedule);
+    for (const schedule of some) expect(parseSchedule(JSON.stringify(schedule))).toEqual(schedule);
   });
 });
 
 describe('a schedule file', () => {
   it('is rejected with the path of the invalid field', () => {
     const schedule = generateSchedule(1);
-    expect(() => readSchedule('{')).toThrow('invalid JSON');
-    expect(() => readSchedule(JSON.stringify({ ...schedule, voters: [] }))).toThrow('voters');
+    expect(() => parseSchedule('{')).toThrow('invalid JSON');
+    expect(() => parseSchedule(JSON.stringify({ ...schedule, voters: [] }))).toThrow('voters');
     const actions = [{ atNs: 1, kind: 'explode' }];
-    expect(() => readSchedule(JSON.stringify({ ...schedule, actions }))).toThrow('actions.0.kind');
+    expect(() => parseSchedule(JSON.stringify({ ...schedule, actions }))).toThrow('actions.0.kind');
     const wrong: readonly [object, string][] = [
       [{ type: 'kill', node: '@9' }, 'actions.0.fault.node: expected a node name from n1 to n9'],
       [{ type: 'kill', node: '@0', point: 'write' }, 'actions.0.fault.point'],
@@ -98,12 +98,12 @@ describe('a schedule file', () => {
     ];
     for (const [fault, why] of wrong) {
       const planned = [{ atNs: 1, kind: 'fault', fault }];
-      expect(() => readSchedule(JSON.stringify({ ...schedule, actions: planned }))).toThrow(why);
+      expect(() => parseSchedule(JSON.stringify({ ...schedule, actions: planned }))).toThrow(why);
     }
-    expect(() => readSchedule(JSON.stringify({ ...schedule, version: 3 }))).toThrow(
+    expect(() => parseSchedule(JSON.stringify({ ...schedule, version: 3 }))).toThrow(
       'version: only schedule versions 1 and 2 are supported',
     );
     const options = { ...schedule.options, reads: 'lease', checkQuorum: false };
-    expect(() => readSchedule(JSON.stringify({ ...schedule, options }))).toThrow('checkQuorum is off');
+    expect(() => parseSchedule(JSON.stringify({ ...schedule, options }))).toThrow('checkQuorum is off');
   });
 });

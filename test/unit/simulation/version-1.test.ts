@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { readActions, readSchedule } from '../../../src-main/simulation/schedule/read.ts';
+import { parseScheduleActions, parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 
 const folder = path.resolve(import.meta.dirname, '../../golden/schedules');
 const textOf = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
@@ -11,21 +11,21 @@ const answers = JSON.parse(textOf('v1.answers.json')) as Record<string, { rule: 
 /** Stored schedules in version 1 of the format, with the finding that each must produce. */
 describe('a version 1 schedule', () => {
   it.each(Object.entries(answers))('%s still reproduces its finding', (name, answer) => {
-    const schedule = readSchedule(textOf(`${name}.schedule.json`));
+    const schedule = parseSchedule(textOf(`${name}.schedule.json`));
     expect(runSchedule(schedule).finding).toMatchObject(answer);
     expect(runSchedule({ ...schedule, bug: null }).finding).toBeUndefined();
   });
 
   it('is saved as version 1 again and replays identically', () => {
-    const schedule = readSchedule(textOf('v1-drawn-whole.schedule.json'));
+    const schedule = parseSchedule(textOf('v1-drawn-whole.schedule.json'));
     const again = JSON.stringify(schedule);
     expect(again).toContain('"version":1');
-    expect(runSchedule(readSchedule(again))).toEqual(runSchedule(schedule));
+    expect(runSchedule(parseSchedule(again))).toEqual(runSchedule(schedule));
   });
 
   it('can be read as a list of actions, with every kind of fault', () => {
     const files = readdirSync(folder).filter((name) => name.endsWith('.schedule.json'));
-    const kinds = files.flatMap((name) => readActions(textOf(name)).map(({ kind }) => kind));
+    const kinds = files.flatMap((name) => parseScheduleActions(textOf(name)).map(({ kind }) => kind));
     expect([...new Set(kinds)].sort()).toEqual(
       expect.arrayContaining([
         'clock',

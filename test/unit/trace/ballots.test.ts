@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatScenarioResult } from '../../../src-main/cli/format-scenario-result.ts';
 import { BallotTracker } from '../../../src-main/trace/model/ballots.ts';
-import type { BallotBucket, BallotRow } from '../../../src-main/trace/model/ballots.ts';
+import type { BallotOutcomeBucket, BallotRow } from '../../../src-main/trace/model/ballots.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { duelTrace, type DuelTrace } from './duel-trace.ts';
@@ -23,8 +23,10 @@ afterAll(() => {
   rmSync(duel.folder, { recursive: true });
 });
 
-const sum = (crowds: readonly Pick<BallotBucket, 'chosen' | 'outbid'>[], of: 'chosen' | 'outbid'): number =>
-  crowds.reduce((total, one) => total + one[of], 0);
+const sum = (
+  crowds: readonly Pick<BallotOutcomeBucket, 'chosen' | 'outbid'>[],
+  of: 'chosen' | 'outbid',
+): number => crowds.reduce((total, one) => total + one[of], 0);
 
 describe('the ballots of duelling proposers', () => {
   it('record that each preempted ballot lost to a higher ballot of the other proposer', () => {

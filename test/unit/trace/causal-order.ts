@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { eventId } from '../../../src-main/trace/model/events.ts';
+import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
@@ -11,9 +11,9 @@ export function expectCausalOrder(file: string): string[] {
   const database = openDatabase(file, { readonly: true });
   const events = [...readAllEvents(database)];
   database.close();
-  const places = new Map(events.map((event, place) => [eventId(event), place]));
+  const places = new Map(events.map((event, place) => [formatEventId(event), place]));
   const early = events.filter((event, place) => {
-    const previous = eventId({ ...event, seq: event.seq - 1 });
+    const previous = formatEventId({ ...event, seq: event.seq - 1 });
     const causes = [event.cause, 'message' in event ? event.message : undefined, previous];
     return causes.some((id) => (places.get(id ?? '') ?? -1) > place);
   });

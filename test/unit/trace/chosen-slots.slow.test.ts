@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
+import { getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
@@ -127,7 +127,7 @@ describe('a Paxos trace', () => {
       const writes = writesOf(await record(seed)).filter(({ isFound }) => !isFound);
       const proposed = writes.flatMap(({ node, atNs, runs }) =>
         runs
-          .filter(({ ballot = 0 }) => proposerOf(ballot) === node)
+          .filter(({ ballot = 0 }) => getBallotProposer(ballot) === node)
           .map(({ first, term, ballot = 0 }) => ({ node, atNs, slot: first, term, ballot })),
       );
       const again = proposed.filter(({ term, ballot }) => ballot > term);

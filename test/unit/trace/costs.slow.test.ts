@@ -17,10 +17,10 @@ import {
   createFaultAction,
   MS,
   plainSchedule,
-  watch,
+  runWithTrace,
   writer,
   type Plan,
-  type Watched,
+  type TracedRun,
 } from '../simulation/plain-schedule.ts';
 import { elect, replicate, sampleHeader, SampleRun, startNode } from './sample-run.ts';
 
@@ -48,7 +48,7 @@ function isOfEntries(type: string, body: object): boolean {
 }
 
 /** Counts how often a node accepted a slot while the slot just below it was empty. */
-function gapsIn(watched: Watched): number {
+function gapsIn(watched: TracedRun): number {
   const highest = new Map<string, number>();
   let gaps = 0;
   for (const event of watched.trace) {
@@ -120,7 +120,9 @@ describe('The cost of consensus', () => {
       // A new Raft leader first appends a no-op entry.
       expect(costs).toMatchObject({ noOps: protocol === 'raft' ? 1 : 0, slotsRecovered: 0 });
       expect(costs).toMatchObject({ downtimeMs: null, changeMessages: null, changeBytes: null });
-      const sent = eventsOf(watch(schedule), 'send').filter(({ type, body }) => isOfEntries(type, body));
+      const sent = eventsOf(runWithTrace(schedule), 'send').filter(({ type, body }) =>
+        isOfEntries(type, body),
+      );
       expect(sent).toHaveLength(2 * (nodes - 1) * (30 + (costs.noOps ?? 0)));
       expect(costs.bytes).toBeCloseTo(
         sent.reduce((sum, { bytes }) => sum + bytes, 0) / (30 + (costs.noOps ?? 0)),
@@ -141,7 +143,7 @@ describe('The cost of consensus', () => {
         untilMs: 3_000,
       });
       const { costs, file } = await costsOf(schedule);
-      const watched = watch(schedule);
+      const watched = runWithTrace(schedule);
       const killedNs = eventsOf(watched, 'fault-started')[0]?.atNs ?? Infinity;
       const won = eventsOf(watched, 'role').find(({ to, atNs }) => to === 'leader' && atNs > killedNs);
       const after = eventsOf(watched, 'send').filter(({ atNs }) => atNs >= killedNs);

@@ -4,11 +4,11 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
-import { OutlineDigest, outlineKey } from '../../../src-main/trace/model/run-outline.ts';
-import type { OutlineScope } from '../../../src-main/trace/model/run-outline.ts';
+import { EventSequenceDigest, getEventComparisonKey } from '../../../src-main/trace/model/run-outline.ts';
+import type { RunComparisonScope } from '../../../src-main/trace/model/run-outline.ts';
 import { describeSourceDifference, findDivergence } from '../../../src-main/trace/model/divergence.ts';
-import type { OutlineQuery, ComparedRun } from '../../../src-main/trace/model/divergence.ts';
-import { eventId } from '../../../src-main/trace/model/events.ts';
+import type { RunOutlineQuery, ComparedRun } from '../../../src-main/trace/model/divergence.ts';
+import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
@@ -16,7 +16,7 @@ import {
   createFaultAction,
   MS,
   plainSchedule,
-  watch,
+  runWithTrace,
   writer,
   type Plan,
 } from '../simulation/plain-schedule.ts';
@@ -33,7 +33,7 @@ function listed(courses: Record<string, readonly string[]>): ComparedRun & { ask
       const keys = courses[params.source] ?? [];
       const from = params.after === undefined ? 0 : Number(params.after.split('/')[2]);
       const part = keys.slice(from, from + params.limit);
-      const digest = new OutlineDigest();
+      const digest = new EventSequenceDigest();
       for (const key of part) digest.add(key);
       const idOf = (at: number): string => `${params.source}/1/${from + at + 1}`;
       return Promise.resolve({
@@ -45,7 +45,7 @@ function listed(courses: Record<string, readonly string[]>): ComparedRun & { ask
           ? part.map((key, at) => ({ id: idOf(at), atNs: from + at, key, text: `does ${key}` }))
           : [],
       });
-    }) satisfies OutlineQuery,
+    }) satisfies RunOutlineQuery,
   };
   return run;
 }
@@ -141,14 +141,19 @@ describe('two traces of one schedule', () => {
   });
 
   /** Finds the divergence by brute force: source by source, event by event. */
-  function expected(a: Plan, b: Plan, scope: OutlineScope): { a?: TraceEvent; b?: TraceEvent } | undefined {
+  function expected(
+    a: Plan,
+    b: Plan,
+    scope: RunComparisonScope,
+  ): { a?: TraceEvent; b?: TraceEvent } | undefined {
     const pairs: { a?: TraceEvent; b?: TraceEvent; atNs: number }[] = [];
     const courseOf = (events: readonly TraceEvent[], source: string): TraceEvent[] =>
-      events.filter((event) => event.source === source && outlineKey(event, scope) !== undefined);
-    const [one, other] = [watch(plainSchedule(a)).trace, watch(plainSchedule(b)).trace];
+      events.filter((event) => event.source === source && getEventComparisonKey(event, scope) !== undefined);
+    const [one, other] = [runWithTrace(plainSchedule(a)).trace, runWithTrace(plainSchedule(b)).trace];
     for (const source of sources) {
       const [x, y] = [courseOf(one, source), courseOf(other, source)];
-      const key = (event: TraceEvent | undefined): string | undefined => event && outlineKey(event, scope);
+      const key = (event: TraceEvent | undefined): string | undefined =>
+        event && getEventComparisonKey(event, scope);
       for (let at = 0; at < Math.max(x.length, y.length); at++) {
         if (key(x[at]) === key(y[at])) continue;
         const [left, right] = [x[at], y[at]];
@@ -170,8 +175,8 @@ describe('two traces of one schedule', () => {
       for (const scope of ['everything', 'elections'] as const) {
         const found = await findDivergence(compared(first), compared(second), { sources, scope });
         const wanted = expected(plan(), other, scope);
-        expect(found?.first.a?.id).toBe(wanted?.a && eventId(wanted.a));
-        expect(found?.first.b?.id).toBe(wanted?.b && eventId(wanted.b));
+        expect(found?.first.a?.id).toBe(wanted?.a && formatEventId(wanted.a));
+        expect(found?.first.b?.id).toBe(wanted?.b && formatEventId(wanted.b));
       }
     }
   });

@@ -8,8 +8,8 @@ import path from 'node:path';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
-import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
-import { shippedScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
+import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
+import { listBuiltInScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
 
 export interface DuelTrace {
   /** A temporary folder that the caller must remove. */
@@ -21,7 +21,7 @@ export interface DuelTrace {
 
 export async function duelTrace(): Promise<DuelTrace> {
   const folder = mkdtempSync(path.join(tmpdir(), 'duel-'));
-  const shipped = shippedScenarios().find(({ name }) => name === 'duel');
+  const shipped = listBuiltInScenarios().find(({ name }) => name === 'duel');
   if (shipped === undefined) throw new Error('the scenario duel is not shipped');
   const { scenario, text } = shipped;
   const { title, cluster } = scenario;
@@ -32,6 +32,6 @@ export async function duelTrace(): Promise<DuelTrace> {
     nodes: cluster.nodes,
   });
   const file = path.join(folder, 'run.qlab');
-  const result = await runSimulated({ scenario, header, options, folder, traceFile: file });
+  const result = await runSimulatedScenario({ scenario, header, options, folder, traceFile: file });
   return { folder, file, scenario, result };
 }

@@ -9,7 +9,7 @@ import {
   createFaultAction,
   MS,
   plainSchedule,
-  watch,
+  runWithTrace,
   writer,
 } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
@@ -20,7 +20,7 @@ it('the metrics of a run match an independent count of its events', async () => 
     actions: [createFaultAction(900 * MS, { type: 'kill', node: '@0' }, 400 * MS)],
     untilMs: 2_500,
   });
-  const watched = watch(schedule);
+  const watched = runWithTrace(schedule);
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-figures-'));
   try {
     const file = path.join(folder, 'run.qlab');

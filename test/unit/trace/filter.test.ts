@@ -2,7 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { StepResult, QueryResult, TimelineFilter } from '../../../src-main/trace/model/queries.ts';
+import type {
+  TimelineStepResult,
+  QueryResult,
+  TimelineFilter,
+} from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -135,8 +139,8 @@ describe('stepping with a filter', () => {
     direction: 'next' | 'previous',
     filter: TimelineFilter,
     kind: 'event' | 'message' = 'event',
-  ): StepResult | null =>
-    trace.query('step', { kind, atNs: ms * MS, direction, filter }) as StepResult | null;
+  ): TimelineStepResult | null =>
+    trace.query('step', { kind, atNs: ms * MS, direction, filter }) as TimelineStepResult | null;
 
   it('stops only at matching events, in both directions', () => {
     expect(step(0, 'next', { types: ['truncate'] })).toMatchObject({ atNs: 720 * MS });

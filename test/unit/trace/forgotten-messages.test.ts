@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { DensityWriter } from '../../../src-main/trace/recorder/density.ts';
-import { Retention } from '../../../src-main/trace/recorder/retention.ts';
+import { EventDensityWriter } from '../../../src-main/trace/recorder/density.ts';
+import { RetentionEnforcer } from '../../../src-main/trace/recorder/retention.ts';
 import { MessageTableWriter } from '../../../src-main/trace/recorder/messages.ts';
 import { openForRecording } from '../../../src-main/trace/recorder/trace-file.ts';
 import type { SqliteDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -60,10 +60,10 @@ interface InFlight {
  * @param look Called just before n3 resumes.
  */
 function record(isPauseRecorded: boolean, look: () => void = () => undefined): void {
-  const density = new DensityWriter(database);
+  const density = new EventDensityWriter(database);
   const messages = new MessageTableWriter(database, density);
   let seq = 0;
-  const forgetting = new Retention(database, WINDOWS, () => ++seq);
+  const forgetting = new RetentionEnforcer(database, WINDOWS, () => ++seq);
   const keyframe = database.prepare("INSERT INTO keyframe VALUES (?, 'lab', 1, 1, '{}')");
   let inFlight: InFlight[] = [];
   for (let ms = EVERY_MS; ms <= END_MS; ms += EVERY_MS) {

@@ -8,7 +8,7 @@ import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
 import { TABLE_DOCS } from '../../../src-main/trace/schema-docs.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
-import { APPLICATION_ID, SCHEMA_VERSION, expectedSchemaObjects } from '../../../src-main/trace/schema.ts';
+import { APPLICATION_ID, SCHEMA_VERSION, getExpectedSchemaObjects } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import type { SqliteDatabase } from '../../../src-main/trace/sqlite.ts';
 import { queriesIn, sqlIn } from '../../golden/docs/sql.ts';
@@ -222,7 +222,7 @@ describe('the manual’s page on the trace format', () => {
   });
 
   it('documents exactly the columns that a trace has', () => {
-    const columns = [...expectedSchemaObjects()]
+    const columns = [...getExpectedSchemaObjects()]
       .filter(([, statement]) => statement.startsWith('CREATE TABLE'))
       .map(([table]) => {
         const names = database

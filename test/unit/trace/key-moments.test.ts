@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { KeyMoments } from '../../../src-main/trace/model/queries.ts';
+import type { RunHighlights } from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -20,7 +20,7 @@ beforeEach(async () => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-function ask(): KeyMoments {
+function ask(): RunHighlights {
   const trace = openTrace(file);
   try {
     return trace.query('keyMoments', {});

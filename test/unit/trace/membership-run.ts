@@ -3,7 +3,7 @@
  * as a learner, receives a snapshot, replaces n1 through a joint configuration, and becomes the leader by a
  * leadership transfer. Finally, n1 is removed.
  */
-import type { Configuration, ProgressState } from '../../../src-main/consensus/replica.ts';
+import type { Configuration, FollowerProgressState } from '../../../src-main/consensus/replica.ts';
 import type { EventId } from '../../../src-main/trace/model/events.ts';
 import { MS, SampleRun, replicate } from './sample-run.ts';
 
@@ -135,7 +135,7 @@ function progress(
   leader: string,
   peer: string,
   match: number,
-  state: ProgressState = 'replicate',
+  state: FollowerProgressState = 'replicate',
 ): void {
   run.record(leader, { kind: 'progress', peer, match, next: match + 1, state, inFlight: 0 });
 }

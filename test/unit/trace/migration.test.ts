@@ -14,14 +14,14 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { migrate, schemaForVersion } from '../../../src-main/trace/migrate/migrate.ts';
+import { migrateTraceDatabase, getSchemaForVersion } from '../../../src-main/trace/migrate/migrate.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import type { LaneSegment } from '../../../src-main/trace/model/timeline-rows.ts';
 import type { ElectionRow } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { fileNeedsMigration } from '../../../src-main/trace/reader/check-trace-file.ts';
 import { verifyTrace } from '../../../src-main/trace/reader/verify.ts';
-import { recorderToken } from '../../../src-main/runtime/liveness.ts';
+import { getProcessIdentityToken } from '../../../src-main/runtime/liveness.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { migrateExternalTrace } from '../../../src-main/trace/writer/migrate-external.ts';
@@ -57,7 +57,7 @@ function interruptMigration(): void {
   // This makes the journal complete before the last page is written.
   database.pragma('synchronous = OFF');
   database.exec('BEGIN');
-  migrate(database);
+  migrateTraceDatabase(database);
   const journal = readFileSync(`${file}-journal`);
   database.exec('COMMIT');
   database.close();
@@ -116,7 +116,7 @@ describe.each([1, 2, 3, 4])('a trace of version %i', (version) => {
       .all();
     expect(database.pragma('user_version', { simple: true })).toBe(SCHEMA_VERSION);
     database.close();
-    expect(new Map(objects as [string, string][])).toEqual(schemaForVersion(SCHEMA_VERSION));
+    expect(new Map(objects as [string, string][])).toEqual(getSchemaForVersion(SCHEMA_VERSION));
     const made = { note: '', created_at: '2026-01-01T00:00:00.000Z' };
     expect(bookmarks).toMatchObject([
       { at_ns: 300_000_000, event: 'n2/1/4', title: 'Here it began', ...made },
@@ -165,7 +165,7 @@ describe('a trace of version 2 that is still being recorded', () => {
     copyFileSync(join(GOLDEN, 'v2.qlab'), file);
     const database = openDatabase(file);
     const recording = "UPDATE run SET status = 'recording', recorder_pid = ?, recorder_token = ?";
-    database.prepare(recording).run(process.pid, recorderToken());
+    database.prepare(recording).run(process.pid, getProcessIdentityToken());
     expect(() => openTrace(file)).toThrow(
       /is being recorded by an earlier version of Quorum Lab\. Open it after/,
     );

@@ -6,12 +6,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../src-main/trace/exchange/export.ts';
-import type { ReplyStage, BallotPhase, SlotSpan } from '../../../src-main/trace/model/ballot-progress.ts';
-import type { EntryStory } from '../../../src-main/trace/model/stories.ts';
+import type {
+  AcceptorReplyStatus,
+  BallotPhase,
+  PaxosSlotRange,
+} from '../../../src-main/trace/model/ballot-progress.ts';
+import type { EntryLifecycle } from '../../../src-main/trace/model/stories.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from './sample-run.ts';
-import { wordsOfRaft } from './words-of-raft.ts';
+import { listRaftOnlyWords } from './words-of-raft.ts';
 
 let folder: string;
 let file: string;
@@ -35,7 +39,7 @@ interface Held {
   ballot: number;
 }
 
-function slotsOf(spans: readonly SlotSpan[] = []): number[] {
+function slotsOf(spans: readonly PaxosSlotRange[] = []): number[] {
   return spans.flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, at) => first + at));
 }
 
@@ -82,7 +86,7 @@ describe('a Paxos trace', () => {
       .prepare('SELECT first, term FROM entry WHERE ballot > term ORDER BY from_ns LIMIT 1')
       .get() as { first: number; term: number };
     database.close();
-    const story = trace.query('entryStory', { index: again.first, term: again.term }) as EntryStory;
+    const story = trace.query('entryStory', { index: again.first, term: again.term }) as EntryLifecycle;
     const stages = new Set(story.moments.map(({ stage }) => stage));
     expect([...stages]).toEqual(
       expect.arrayContaining(['created', 'adopted', 'appended', 'durable', 'acknowledged']),
@@ -113,7 +117,7 @@ describe('a Paxos trace', () => {
       trace.close();
       const sentences = [...events, ...marks].map(({ text }) => text);
       expect(sentences.length).toBeGreaterThan(1_000);
-      expect(new Set(sentences.flatMap(wordsOfRaft))).toEqual(new Set());
+      expect(new Set(sentences.flatMap(listRaftOnlyWords))).toEqual(new Set());
       expect(sentences.some((text) => /leads ballot \d+\.n\d/.test(text))).toBe(true);
       expect(sentences.filter((text) => /ballot \d{3}/.test(text))).toEqual([]);
     },
@@ -129,7 +133,7 @@ describe('a Paxos trace', () => {
       const text = readFileSync(out, 'utf8').replaceAll(/^(\S+ \{.*?\} \d+ \S+) \S+/gm, '$1');
       expect(text).toMatch(/ballot \d+\.n\d/);
       expect(text).toMatch(format === 'shiviz' ? /sends Accept .*, slots \d/ : /Accept to .*"slots":"\d/);
-      expect(new Set(wordsOfRaft(text))).toEqual(new Set());
+      expect(new Set(listRaftOnlyWords(text))).toEqual(new Set());
     }
   });
 
@@ -157,7 +161,7 @@ describe('a Paxos trace', () => {
     const trace = openTrace(file);
     const { elections } = trace.query('elections', {});
     expect(elections.length).toBeGreaterThan(1);
-    const stages = new Set<ReplyStage>();
+    const stages = new Set<AcceptorReplyStatus>();
     for (const { term, leader, electedNs, firstCommitNs, voters } of elections) {
       const at = (atNs: number) => trace.query('ballot', { ballot: term, atNs, slot: 'first' });
       const counted = (phase?: BallotPhase): string[] =>

@@ -2,7 +2,10 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { columnsFromJson, columnsFromEvent } from '../../../src-main/trace/recorder/payload-facts.ts';
+import {
+  extractColumnsFromJson,
+  extractColumnsFromEvent,
+} from '../../../src-main/trace/recorder/payload-facts.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { SpoolReader } from '../../../src-main/trace/spool/reader.ts';
 import { writeSampleRun } from './sample-run.ts';
@@ -16,7 +19,9 @@ it('The columns extracted from a payload’s JSON text match those of the parsed
   for (const name of readdirSync(run.spoolFolder)) {
     const reader = new SpoolReader(join(run.spoolFolder, name));
     for (const { json } of reader.read().events) {
-      expect(columnsFromJson(json), json).toEqual(columnsFromEvent(JSON.parse(json) as EventPayload));
+      expect(extractColumnsFromJson(json), json).toEqual(
+        extractColumnsFromEvent(JSON.parse(json) as EventPayload),
+      );
       looked++;
     }
     reader.close();
@@ -38,5 +43,5 @@ it.each([
   ['an escaped id', '{"kind":"drop","message":"n\\u0031/1/2","reason":""}', null, 'n1/1/2'],
 ])('extracts the right columns for %s', (_, json, term, cause) => {
   const { kind } = JSON.parse(json) as EventPayload;
-  expect(columnsFromJson(json)).toEqual({ kind, term, cause });
+  expect(extractColumnsFromJson(json)).toEqual({ kind, term, cause });
 });

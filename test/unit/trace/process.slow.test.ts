@@ -6,12 +6,12 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { RecordedSnapshot } from '../../../src-main/trace/model/live-snapshot.ts';
+import type { RecorderStatusSnapshot } from '../../../src-main/trace/model/live-snapshot.ts';
 import type {
-  FromReader,
-  FromRecorder,
-  ToReader,
-  ToRecorder,
+  MessageFromReader,
+  MessageFromRecorder,
+  MessageToReader,
+  MessageToRecorder,
   TraceLimits,
 } from '../../../src-main/trace/trace-messages.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
@@ -75,8 +75,8 @@ function startRecorder(
   run: SampleRun,
   givesWay = false,
   limits: TraceLimits = {},
-): Peer<FromRecorder, ToRecorder> {
-  const recorder = new Peer<FromRecorder, ToRecorder>('recorder/main.ts');
+): Peer<MessageFromRecorder, MessageToRecorder> {
+  const recorder = new Peer<MessageFromRecorder, MessageToRecorder>('recorder/main.ts');
   const { spoolFolder } = run;
   const traceFile = join(folder, 'run.qlab');
   recorder.say({ kind: 'start', traceFile, spoolFolder, header: sampleHeader(), givesWay, limits });
@@ -84,9 +84,9 @@ function startRecorder(
 }
 
 function snapshotWith(
-  recorder: Peer<FromRecorder, ToRecorder>,
-  matches: (snapshot: RecordedSnapshot) => boolean,
-): Promise<{ snapshot: RecordedSnapshot }> {
+  recorder: Peer<MessageFromRecorder, MessageToRecorder>,
+  matches: (snapshot: RecorderStatusSnapshot) => boolean,
+): Promise<{ snapshot: RecorderStatusSnapshot }> {
   return recorder.hear('snapshot', ({ snapshot }) => {
     recorder.say({ kind: 'snapshotTaken' });
     return matches(snapshot);
@@ -202,7 +202,7 @@ describe('a recorder process', () => {
     const run = writeSampleRun(folder);
     const recorder = startRecorder(run);
     await recorder.hear('ready');
-    const reader = new Peer<FromReader, ToReader>('reader/main.ts');
+    const reader = new Peer<MessageFromReader, MessageToReader>('reader/main.ts');
     reader.say({ kind: 'start', traceFile: join(folder, 'run.qlab') });
     await reader.hear('ready');
     recorder.child.kill('SIGINT');
@@ -261,20 +261,20 @@ describe('a reader process', () => {
     recorder.say({ kind: 'close', reason: 'the test is over' });
     await recorder.hear('closed');
 
-    const reader = new Peer<FromReader, ToReader>('reader/main.ts');
+    const reader = new Peer<MessageFromReader, MessageToReader>('reader/main.ts');
     reader.say({ kind: 'start', traceFile: join(folder, 'run.qlab') });
     await reader.hear('ready');
     reader.say({ kind: 'query', id: 7, query: 'elections', params: {} });
     const { id, json } = await reader.hear('answer');
     expect(id).toBe(7);
     expect(JSON.parse(json)).toMatchObject({ elections: [{ term: 1 }, { term: 3 }] });
-    reader.say({ kind: 'query', id: 8, query: 'nonsense', params: {} } as unknown as ToReader);
+    reader.say({ kind: 'query', id: 8, query: 'nonsense', params: {} } as unknown as MessageToReader);
     expect(await reader.hear('error')).toMatchObject({
       id: 8,
       error: 'unknown trace query "nonsense"',
     });
 
-    const refusing = new Peer<FromReader, ToReader>('reader/main.ts');
+    const refusing = new Peer<MessageFromReader, MessageToReader>('reader/main.ts');
     refusing.say({ kind: 'start', traceFile: join(folder, 'absent.qlab') });
     expect((await refusing.hear('refused')).error).toMatch(/absent\.qlab does not exist/);
   });

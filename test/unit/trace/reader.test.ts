@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { StepResult, QueryParams } from '../../../src-main/trace/model/queries.ts';
+import type { TimelineStepResult, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -39,9 +39,9 @@ function step(
   ms: number,
   direction: 'next' | 'previous',
   id?: string,
-): StepResult | null {
+): TimelineStepResult | null {
   const asked = { kind, atNs: ms * MS, direction, ...(id === undefined ? {} : { id }) };
-  return trace.query('step', asked) as StepResult | null;
+  return trace.query('step', asked) as TimelineStepResult | null;
 }
 
 describe('a reader query', () => {

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { REASON_CODES } from '../../../src-main/consensus/reasons.ts';
 import { parseExercise } from '../../../src-main/exercises/exercise.ts';
-import { listScripts } from '../../../src-main/exercises/play.ts';
-import { playRecorded } from '../../../src-main/exercises/play-recorded.ts';
-import { Journal } from '../../../src-main/simulation/engine/journal.ts';
+import { listAttemptScripts } from '../../../src-main/exercises/play.ts';
+import { runAndRecordAttempt } from '../../../src-main/exercises/play-recorded.ts';
+import { EventJournal } from '../../../src-main/simulation/engine/journal.ts';
 import { addReasonCodes } from '../../../src-main/trace/migrate/reason-codes.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { formatBallot } from '../../../src-main/consensus/paxos/ballots.ts';
@@ -40,10 +40,10 @@ solution: [{ pause: n1 }, { heal: cut }, { campaign: n3 }, { wait: n2 is leader 
 
 /** Plays the exercise with every recorded reason passed through `reword`. */
 async function play(reword: (text: string) => string) {
-  const take = Journal.prototype.take;
+  const take = EventJournal.prototype.take;
   let hash = '';
-  const spy = vi.spyOn(Journal.prototype, 'take').mockImplementation(function (
-    this: Journal,
+  const spy = vi.spyOn(EventJournal.prototype, 'take').mockImplementation(function (
+    this: EventJournal,
     head,
     payload,
     ...rest
@@ -58,12 +58,12 @@ async function play(reword: (text: string) => string) {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const traceFile = path.join(folder, 'run.qlab');
   const place = () => ({ folder, traceFile, started: () => undefined, cleanUp: () => undefined });
-  const [solution] = listScripts(EXERCISE, 'simulation');
+  const [solution] = listAttemptScripts(EXERCISE, 'simulation');
   const {
     runId: _id,
     trace: _trace,
     ...grade
-  } = await playRecorded(EXERCISE, solution, { engine: 'simulation', seed: 1, place });
+  } = await runAndRecordAttempt(EXERCISE, solution, { engine: 'simulation', seed: 1, place });
   spy.mockRestore();
   const trace = openDatabase(traceFile, { readonly: true });
   const codes = trace

@@ -2,15 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { countHeldMessages, LISTED_HELD_MESSAGES_MAX } from '../../../src-main/trace/model/held-messages.ts';
-import { initialState, reduce, upgradeStoredState } from '../../../src-main/trace/model/reducer.ts';
+import {
+  createInitialClusterState,
+  reduceClusterState,
+  upgradeStoredState,
+} from '../../../src-main/trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../../../src-main/trace/model/state.ts';
 
 /** Reduces the events to a state. The nth event happens at n ms. */
 function fold(...events: [source: string, payload: EventPayload][]): ClusterState {
-  const state = initialState(['n1', 'n2']);
+  const state = createInitialClusterState(['n1', 'n2']);
   for (const [at, [source, payload]] of events.entries()) {
     const head = { source, incarnation: 1, seq: at + 1, atNs: (at + 1) * 1_000_000, step: 0 };
-    reduce(state, { ...head, ...payload } as TraceEvent);
+    reduceClusterState(state, { ...head, ...payload } as TraceEvent);
   }
   return state;
 }
@@ -194,7 +198,7 @@ describe('the state of a node', () => {
       ...{ autoLeave: false, storage: {} },
     };
     const removed = { ...n1(started), configuration: { configuration, index: 4, committed: false } };
-    const state = { ...initialState([]), nodes: [{ ...removed, role: 'candidate' as const }] };
+    const state = { ...createInitialClusterState([]), nodes: [{ ...removed, role: 'candidate' as const }] };
     expect(upgradeStoredState(state).nodes[0]?.votes).toEqual([]);
   });
 
@@ -205,7 +209,7 @@ describe('the state of a node', () => {
       ['n1', { kind: 'role', from: 'follower', to: 'candidate', term: 3, reason: '' }],
     );
     expect(node).toMatchObject({ term: 3, votedFor: null, role: 'candidate', leader: null, votes: ['n1'] });
-    const keyframe = { ...initialState([]), nodes: [{ ...node, votes: [] }] };
+    const keyframe = { ...createInitialClusterState([]), nodes: [{ ...node, votes: [] }] };
     expect(upgradeStoredState(keyframe).nodes[0]?.votes).toEqual(['n1']);
     const voted = n1(
       started,

@@ -4,7 +4,7 @@
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventId } from '../../../src-main/trace/model/events.ts';
+import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import type { EventId, EventPayload } from '../../../src-main/trace/model/events.ts';
 import type { RunHeader } from '../../../src-main/trace/trace-messages.ts';
 import { SpoolWriter } from '../../../src-main/trace/spool/writer.ts';
@@ -64,7 +64,7 @@ export class SampleRun {
   }
 
   record(source: string, payload: EventPayload, cause?: EventId): EventId {
-    return eventId(this.writer(source).record(payload, ++this.#step, cause, this.nowNs));
+    return formatEventId(this.writer(source).record(payload, ++this.#step, cause, this.nowNs));
   }
 
   /** Records a send and, unless the options say otherwise, the arrival and delivery of the message. */

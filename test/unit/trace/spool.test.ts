@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeF
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { eventId } from '../../../src-main/trace/model/events.ts';
+import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import { SpoolReader } from '../../../src-main/trace/spool/reader.ts';
 import type { SpooledEvent } from '../../../src-main/trace/spool/reader.ts';
 import { SpoolWriter } from '../../../src-main/trace/spool/writer.ts';
@@ -51,7 +51,7 @@ describe('a spool', () => {
     expect(() => writer.lastId()).toThrow('no events yet');
     expect(writer.nextId()).toBe('n1/2/1');
     const head = writer.record({ kind: 'apply', from: 1, to: 2, hash: 201 }, 5, 'n2/1/7');
-    expect(eventId(head)).toBe('n1/2/1');
+    expect(formatEventId(head)).toBe('n1/2/1');
     expect(head.atNs).toBeGreaterThan(0);
     writer.record({ kind: 'node-stopped', reason: 'a\tb\nc "ü"' }, 0);
     expect(writer.lastId()).toBe('n1/2/2');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
-import type { EntryStory, StoryStage } from '../../../src-main/trace/model/stories.ts';
+import type { EntryLifecycle, LifecycleStage } from '../../../src-main/trace/model/stories.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { createFaultAction, MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
@@ -30,18 +30,18 @@ async function traceOf(name: string, plan: Plan): Promise<OpenTrace> {
   return trace;
 }
 
-function story(trace: OpenTrace, index: number, term?: number): EntryStory {
+function story(trace: OpenTrace, index: number, term?: number): EntryLifecycle {
   const found = trace.query('entryStory', { index, ...(term === undefined ? {} : { term }) });
   if (found === null) throw new Error(`no node had entry ${index}`);
   return found;
 }
 
 /** Returns the stages that the entry went through on a node, in order. */
-function stagesOn(entry: EntryStory, node: string): StoryStage[] {
+function stagesOn(entry: EntryLifecycle, node: string): LifecycleStage[] {
   return entry.moments.filter(({ where }) => where === node).map(({ stage }) => stage);
 }
 
-function creatorOf(entry: EntryStory): string {
+function creatorOf(entry: EntryLifecycle): string {
   return entry.moments.find(({ stage }) => stage === 'created')?.where ?? '';
 }
 

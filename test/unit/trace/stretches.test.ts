@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   findUncoveredIntervals,
-  totalDurationNs,
+  getTotalDurationNs,
   addInterval,
 } from '../../../src-main/trace/model/time-intervals.ts';
 import type { TimeInterval } from '../../../src-main/trace/model/time-intervals.ts';
@@ -19,7 +19,7 @@ describe('time intervals', () => {
     ]);
     expect(addInterval(two, interval(0, 10))).toEqual([interval(0, 20), interval(40, 50)]);
     expect(addInterval(two, interval(15, 45))).toEqual([interval(10, 50)]);
-    expect(totalDurationNs(addInterval(two, interval(42, 60)))).toBe(30);
+    expect(getTotalDurationNs(addInterval(two, interval(42, 60)))).toBe(30);
   });
 
   it('leave the gaps between them as the uncovered parts of another interval', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { validateQueryResult } from '../../../src-main/trace/reader/validate-result.ts';
 import {
-  grantedColumn,
-  messageRank,
-  RANK_ELECTION,
-  RANK_ENTRIES,
+  getGrantedColumnValue,
+  getMessagePriority,
+  MESSAGE_PRIORITY_ELECTION,
+  MESSAGE_PRIORITY_ENTRIES,
 } from '../../../src-main/trace/recorder/message-facts.ts';
 
 describe('a query result from an external trace', () => {
@@ -22,10 +22,10 @@ describe('a query result from an external trace', () => {
 
 describe('messages of an unknown protocol', () => {
   it('are ranked by name, and their replies are read from the common field names', () => {
-    expect(messageRank('MsgVote', {})).toBe(RANK_ELECTION);
-    expect(messageRank('Accept', { entries: [] })).toBe(RANK_ENTRIES);
-    expect(grantedColumn('PromiseReply', { granted: true })).toBe(1);
-    expect(grantedColumn('AcceptReply', { success: false })).toBe(0);
-    expect(grantedColumn('Accept', {})).toBe(null);
+    expect(getMessagePriority('MsgVote', {})).toBe(MESSAGE_PRIORITY_ELECTION);
+    expect(getMessagePriority('Accept', { entries: [] })).toBe(MESSAGE_PRIORITY_ENTRIES);
+    expect(getGrantedColumnValue('PromiseReply', { granted: true })).toBe(1);
+    expect(getGrantedColumnValue('AcceptReply', { success: false })).toBe(0);
+    expect(getGrantedColumnValue('Accept', {})).toBe(null);
   });
 });

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { eventId } from '../../../src-main/trace/model/events.ts';
+import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import { openSpool } from '../../../src-main/trace/spool/open-spool.ts';
 
 let folder: string;
@@ -20,7 +20,7 @@ describe('a process that does not record', () => {
     const ids: string[] = [];
     for (const operation of ['c1/1', 'c1/2', 'c1/3']) {
       const id = spool.nextId();
-      expect(eventId(spool.record({ kind: 'request', operation }, 1))).toBe(id);
+      expect(formatEventId(spool.record({ kind: 'request', operation }, 1))).toBe(id);
       ids.push(id);
     }
     spool.flush();

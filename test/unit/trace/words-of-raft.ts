@@ -9,7 +9,7 @@ const RAFT =
  * Returns each Raft term in the text, with its context. Hyphenated names such as `vote-in-write` are ignored,
  * because they are the same for every protocol.
  */
-export function wordsOfRaft(text: string): string[] {
+export function listRaftOnlyWords(text: string): string[] {
   return [...text.matchAll(RAFT)].map(({ index, 0: word }) =>
     text
       .slice(Math.max(0, index - 40), index + word.length + 40)

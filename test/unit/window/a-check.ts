@@ -1,9 +1,9 @@
 /** Fixtures for the result of checking a small trace. */
-import type { Explanation, RuleVerdict, TraceCheck } from '../../../src-main/api/index.ts';
+import type { ViolationExplanation, RuleVerdict, TraceCheckResult } from '../../../src-main/api/index.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 /** A stale read: the key is set to "on" and then to "off", after which a client still reads "on". */
-export function staleRead(changes: Partial<Explanation> = {}): Explanation {
+export function staleRead(changes: Partial<ViolationExplanation> = {}): ViolationExplanation {
   const write = { id: 'c1/5', process: 'c1', text: 'write off', invoked: 5e9, completed: 6e9 };
   const read = { id: 'c2/7', process: 'c2', text: 'read on', invoked: 7e9, completed: 8e9 };
   return {
@@ -28,9 +28,9 @@ export function rule(id: string, changes: Partial<RuleVerdict> = {}): RuleVerdic
 }
 
 export function traceCheck(
-  explanation: Explanation | null = null,
+  explanation: ViolationExplanation | null = null,
   rules: readonly RuleVerdict[] = [rule('election-safety'), rule('log-matching')],
-): TraceCheck {
+): TraceCheckResult {
   return {
     protocol: 'raft',
     coverage: FULL_COVERAGE,

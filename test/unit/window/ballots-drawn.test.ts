@@ -3,8 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { BallotRow, NodeBallot } from '../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
-import { makePalette } from '../../../src-renderer/drawing/palette.ts';
-import { findBallotAt, placeBallots } from '../../../src-renderer/features/timeline/picture/ballots.ts';
+import { createPalette } from '../../../src-renderer/drawing/palette.ts';
+import {
+  findBallotAtPosition,
+  layoutBallots,
+} from '../../../src-renderer/features/timeline/picture/ballots.ts';
 import {
   drawBallotLabels,
   drawBallots,
@@ -15,14 +18,14 @@ import {
   describeBallotHistory,
   findCompetingProposers,
   groupBallotsBySlot,
-  slotContestTitles,
+  getSlotTitleAlternatives,
 } from '../../../src-renderer/wording/ballots.ts';
 import { colour } from './plain-colours.ts';
 import { recordedCanvas } from './recorded-canvas.ts';
 
 const WORDS = getVocabulary('basic-paxos');
 const hueOf = (hue: number): string => (hue === 1 ? '#0000a0' : '#a0a000');
-const palette = makePalette({ colour, term: hueOf, curve: hueOf, rem: 16 }, WORDS);
+const palette = createPalette({ colour, term: hueOf, curve: hueOf, rem: 16 }, WORDS);
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2', 'n3'], faultRows: 1 });
 /** One pixel is one millisecond. */
 const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
@@ -56,7 +59,7 @@ const won = ballot({
 });
 
 function drawn(ballots: readonly BallotRow[]) {
-  const placed = placeBallots({ ballots, crowds: [] }, layout, axis, 1e9);
+  const placed = layoutBallots({ ballots, crowds: [] }, layout, axis, 1e9);
   const { context, drawn: calls } = recordedCanvas();
   drawBallots(context, placed, palette);
   drawPreemptions(context, placed, palette);
@@ -87,8 +90,8 @@ describe('a ballot on its lane', () => {
 
   it('is found under the pointer', () => {
     const { placed } = drawn([lost, won]);
-    expect(findBallotAt(placed, 'n1', 400)).toMatchObject({ row: { ballot: 201 } });
-    expect(findBallotAt(placed, 'n2', 400)).toBeUndefined();
+    expect(findBallotAtPosition(placed, 'n1', 400)).toMatchObject({ row: { ballot: 201 } });
+    expect(findBallotAtPosition(placed, 'n2', 400)).toBeUndefined();
   });
 });
 
@@ -113,7 +116,7 @@ describe('thousands of ballots', () => {
       ...{ node: 'n3', fromNs: at * 1e8, toNs: (at + 1) * 1e8 },
       ...{ chosen: 70, outbid: at },
     }));
-    const { runs } = placeBallots({ ballots: [], crowds }, layout, axis, 1e9);
+    const { runs } = layoutBallots({ ballots: [], crowds }, layout, axis, 1e9);
     expect(runs).toMatchObject([{ chosen: 210, outbid: 3, x: 0, endX: 300, lane: { node: 'n3' } }]);
   });
 });
@@ -130,7 +133,7 @@ describe('the description of a ballot', () => {
 
   it('says which node first proposed the value of a slot and which node had to adopt it', () => {
     const [contest] = groupBallotsBySlot([lost, won]);
-    expect(contest && slotContestTitles(contest, WORDS)[0]).toBe(
+    expect(contest && getSlotTitleAlternatives(contest, WORDS)[0]).toBe(
       'slot 1: put lamp on; n2 proposed it first, so n1 had to adopt it, after 1 preempted ballot',
     );
   });

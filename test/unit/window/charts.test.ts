@@ -1,26 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import { computeBoxPlot } from '../../../src-renderer/components/charts/box-plot.ts';
-import { brushToRect, brushFromCorners } from '../../../src-renderer/components/charts/brush.ts';
+import {
+  selectionToPixelRect,
+  createSelectionFromCorners,
+} from '../../../src-renderer/components/charts/brush.ts';
 import type { PlotBounds } from '../../../src-renderer/components/charts/brush.ts';
 import { renderChartSvg } from '../../../src-renderer/components/charts/chart-export.ts';
-import { placeLabel } from '../../../src-renderer/components/charts/curve-labels.ts';
+import { findLabelPosition } from '../../../src-renderer/components/charts/curve-labels.ts';
 import { tableToCsv } from '../../../src-renderer/components/charts/chart-table.ts';
 import {
-  confidenceBandEdge,
-  curveToBins,
+  computeConfidenceBandEdge,
+  cdfToHistogramBins,
   cdfFromBuckets,
   cdfFromValues,
-  ksDistance,
-  ksDistanceAtPoints,
-  logBinEdges,
-  logAxisRange,
+  computeKsDistance,
+  computeKsDistanceToSparseCdf,
+  computeLogBinEdges,
+  computeLogAxisRange,
   findNearestIndex,
-  curveQuantile,
-  cumulativeFractionAt,
+  getQuantileFromCdf,
+  evaluateCdf,
   downsampleCurve,
 } from '../../../src-renderer/components/charts/curves.ts';
 import { SvgContext } from '../../../src-renderer/components/charts/svg-context.ts';
-import { selectedTrials, togglePoint, trialRows } from '../../../src-renderer/features/experiments/points.ts';
+import {
+  filterTrialsBySelection,
+  toggleGridPointVisibility,
+  buildTrialRows,
+} from '../../../src-renderer/features/experiments/points.ts';
 
 describe('a cumulative distribution', () => {
   it('gives the fraction of values at or below a given value', () => {
@@ -31,22 +38,22 @@ describe('a cumulative distribution', () => {
       { value: 30, share: 0.75 },
       { value: 40, share: 1 },
     ]);
-    expect([9, 10, 25, 99].map((value) => cumulativeFractionAt(curve, value))).toEqual([0, 0.25, 0.5, 1]);
-    expect(curveQuantile(curve, 0.5)).toBe(20);
+    expect([9, 10, 25, 99].map((value) => evaluateCdf(curve, value))).toEqual([0, 0.25, 0.5, 1]);
+    expect(getQuantileFromCdf(curve, 0.5)).toBe(20);
   });
 
   it('treats timed-out values as larger than all others', () => {
     const curve = cdfFromValues([10, 20], 2);
     expect(curve.at(-1)).toEqual({ value: 20, share: 0.5 });
-    expect(curveQuantile(curve, 0.9)).toBeNull();
+    expect(getQuantileFromCdf(curve, 0.9)).toBeNull();
   });
 
   it('keeps its ends and its median when downsampled', () => {
     const curve = downsampleCurve(cdfFromValues(Array.from({ length: 10_000 }, (_, at) => at + 1)));
     expect(curve.length).toBeLessThanOrEqual(400);
     expect([curve[0]?.value, curve.at(-1)?.value]).toEqual([1, 10_000]);
-    expect(curveQuantile(curve, 0.5)).toBeGreaterThan(4_900);
-    expect(curveQuantile(curve, 0.5)).toBeLessThan(5_100);
+    expect(getQuantileFromCdf(curve, 0.5)).toBeGreaterThan(4_900);
+    expect(getQuantileFromCdf(curve, 0.5)).toBeLessThan(5_100);
   });
 
   it('can be built from histogram buckets, and compared with points by the largest distance', () => {
@@ -55,23 +62,23 @@ describe('a cumulative distribution', () => {
       { toMs: 2, count: 1 },
     ]);
     expect(curve.map(({ share }) => share)).toEqual([0.75, 1]);
-    expect(ksDistanceAtPoints(curve, [{ value: 1, share: 0.5 }])).toBe(0.25);
-    expect(ksDistanceAtPoints(curve, [])).toBeNull();
+    expect(computeKsDistanceToSparseCdf(curve, [{ value: 1, share: 0.5 }])).toBe(0.25);
+    expect(computeKsDistanceToSparseCdf(curve, [])).toBeNull();
   });
 
   it('has a symmetric KS distance to another distribution, evaluated at the values of both', () => {
     const [one, other] = [cdfFromValues([150]), cdfFromValues([300])];
-    expect([ksDistance(one, other), ksDistance(other, one)]).toEqual([1, 1]);
-    expect(ksDistance(cdfFromValues([1, 2, 3, 4]), cdfFromValues([2, 2, 3]))).toBeCloseTo(0.25, 12);
-    expect(ksDistance(cdfFromValues([2, 2]), cdfFromValues([2, 2, 2]))).toBe(0);
-    expect(ksDistance(one, [])).toBeNull();
+    expect([computeKsDistance(one, other), computeKsDistance(other, one)]).toEqual([1, 1]);
+    expect(computeKsDistance(cdfFromValues([1, 2, 3, 4]), cdfFromValues([2, 2, 3]))).toBeCloseTo(0.25, 12);
+    expect(computeKsDistance(cdfFromValues([2, 2]), cdfFromValues([2, 2, 2]))).toBe(0);
+    expect(computeKsDistance(one, [])).toBeNull();
   });
 });
 
 describe('bins', () => {
   it('count every value once, including the values on the outer edges', () => {
     const curve = cdfFromValues([1, 1.5, 3, 9.9, 10]);
-    const bins = curveToBins(curve, logBinEdges(logAxisRange([curve]), 7));
+    const bins = cdfToHistogramBins(curve, computeLogBinEdges(computeLogAxisRange([curve]), 7));
     expect(bins).toHaveLength(7);
     expect(bins[0]?.from).toBe(1);
     expect(bins.at(-1)?.to).toBeCloseTo(10, 9);
@@ -83,18 +90,18 @@ describe('bins', () => {
       ...Array.from({ length: 9_990 }, () => 2),
       ...Array.from({ length: 10 }, () => 50),
     ]);
-    expect(curveToBins(curve, [1, 10, 100]).map(({ share }) => share)).toEqual([
+    expect(cdfToHistogramBins(curve, [1, 10, 100]).map(({ share }) => share)).toEqual([
       0.999,
       expect.closeTo(0.001, 9),
     ]);
   });
 
   it('span a range with round bounds', () => {
-    const ends = (...values: number[]) => logAxisRange([cdfFromValues(values)]);
+    const ends = (...values: number[]) => computeLogAxisRange([cdfFromValues(values)]);
     expect(ends(83, 1_240)).toEqual({ min: 50, max: 2_000 });
     expect(ends(100, 500)).toEqual({ min: 100, max: 500 });
     expect(ends(20)).toEqual({ min: 10, max: 20 });
-    expect(logAxisRange([])).toEqual({ min: 1, max: 1_000 });
+    expect(computeLogAxisRange([])).toEqual({ min: 1, max: 1_000 });
   });
 });
 
@@ -132,18 +139,18 @@ describe('the brush that selects trials', () => {
   };
 
   it('selects the rectangle between two corners, in either order', () => {
-    const brush = brushFromCorners([100, 110], [200, 0], plot);
+    const brush = createSelectionFromCorners([100, 110], [200, 0], plot);
     expect(brush.trials).toEqual([5, 10]);
     expect(brush.values[0]).toBeCloseTo(100, 6);
     expect(brush.values[1]).toBeCloseTo(1_000, 6);
-    expect(brushFromCorners([200, 0], [100, 110], plot)).toEqual(brush);
-    const box = brushToRect(brush, plot);
+    expect(createSelectionFromCorners([200, 0], [100, 110], plot)).toEqual(brush);
+    const box = selectionToPixelRect(brush, plot);
     expect(box.left).toBeCloseTo(100, 6);
     expect(box.height).toBeCloseTo(100, 6);
   });
 
   it('returns the trials inside it, slowest first', () => {
-    const rows = trialRows(
+    const rows = buildTrialRows(
       {
         point: 0,
         trials: [1, 2, 3, 4],
@@ -154,8 +161,8 @@ describe('the brush that selects trials', () => {
       },
       'election',
     );
-    expect(selectedTrials(rows, null).map(({ trial }) => trial)).toEqual([4, 2, 1]);
-    const selected = selectedTrials(rows, { trials: [2, 9], values: [300, 500] });
+    expect(filterTrialsBySelection(rows, null).map(({ trial }) => trial)).toEqual([4, 2, 1]);
+    const selected = filterTrialsBySelection(rows, { trials: [2, 9], values: [300, 500] });
     expect(selected).toEqual([
       { trial: 2, value: 400, open: false, recorded: true, parts: { election: 400, splitVotes: 1 } },
     ]);
@@ -164,10 +171,10 @@ describe('the brush that selects trials', () => {
 
 describe('the selected configurations', () => {
   it('keep their colours as others are toggled, and are limited to six', () => {
-    const three = [0, 1, 2].reduce<(number | null)[]>(togglePoint, []);
-    expect(togglePoint(three, 1)).toEqual([0, null, 2]);
-    expect(togglePoint([0, null, 2], 7)).toEqual([0, 7, 2]);
-    expect(togglePoint([0, 1, 2, 3, 4, 5], 6)).toEqual([1, 2, 3, 4, 5, 6]);
+    const three = [0, 1, 2].reduce<(number | null)[]>(toggleGridPointVisibility, []);
+    expect(toggleGridPointVisibility(three, 1)).toEqual([0, null, 2]);
+    expect(toggleGridPointVisibility([0, null, 2], 7)).toEqual([0, 7, 2]);
+    expect(toggleGridPointVisibility([0, 1, 2, 3, 4, 5], 6)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 });
 
@@ -261,19 +268,19 @@ describe('a curve label', () => {
   const curve = Array.from({ length: 101 }, (_, at) => ({ x: at * 2, y: 100 - at }));
 
   it('is placed as close to the end of the curve as possible, without overlapping another label', () => {
-    const first = placeLabel(curve, size, plot, []);
+    const first = findLabelPosition(curve, size, plot, []);
     expect(first).toMatchObject({ ...size });
     expect(first?.left).toBeGreaterThan(100);
-    const second = placeLabel(curve, size, plot, first ? [first] : []);
+    const second = findLabelPosition(curve, size, plot, first ? [first] : []);
     expect(second).not.toEqual(first);
-    expect(placeLabel(curve, { width: 300, height: 10 }, plot, [])).toBeNull();
+    expect(findLabelPosition(curve, { width: 300, height: 10 }, plot, [])).toBeNull();
   });
 });
 
 describe('the confidence band of a distribution', () => {
   it('has a width that depends on the sample size, and stays between 0 and 1', () => {
     const curve = cdfFromValues(Array.from({ length: 100 }, (_, at) => at + 1));
-    const [low, high] = [confidenceBandEdge(curve, 100, -1), confidenceBandEdge(curve, 100, 1)];
+    const [low, high] = [computeConfidenceBandEdge(curve, 100, -1), computeConfidenceBandEdge(curve, 100, 1)];
     expect((high[49]?.share ?? 0) - (low[49]?.share ?? 0)).toBeCloseTo(0.2716, 3);
     expect(low[0]?.share).toBe(0);
     expect(high.at(-1)?.share).toBe(1);

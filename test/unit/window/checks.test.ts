@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { FindingRow } from '../../../src-main/api/index.ts';
 import { useChecksStore } from '../../../src-renderer/features/checks/checks-store.ts';
-import { layoutContradiction } from '../../../src-renderer/features/checks/contradiction-layout.ts';
+import { layoutViolationDiagram } from '../../../src-renderer/features/checks/contradiction-layout.ts';
 import { mergeFindings, buildRuleRows } from '../../../src-renderer/features/checks/check-rows.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
@@ -77,7 +77,7 @@ describe('the findings', () => {
 });
 
 describe('the diagram of a linearizability violation', () => {
-  const layout = layoutContradiction(staleRead(), 800);
+  const layout = layoutViolationDiagram(staleRead(), 800);
 
   it('has one lane per client, with a bar from each call to its return', () => {
     expect(layout.lanes.map(({ name }) => name)).toEqual(['c1', 'c2']);
@@ -99,7 +99,7 @@ describe('the diagram of a linearizability violation', () => {
       invoked: from,
       completed: to,
     });
-    const drawn = layoutContradiction(
+    const drawn = layoutViolationDiagram(
       staleRead({
         contradiction: [long('a', 1, 6), long('b', 2, 7), long('c', 3, null), long('d', 4, 8)],
         lastOrder: ['c', 'b', 'a'].map((id) => ({ id, leaves: id })),
@@ -128,7 +128,7 @@ describe('the diagram of a linearizability violation', () => {
       invoked: at * 1e6,
       completed: at * 1e6 + 5e5,
     }));
-    const { ticks, failsX, bars } = layoutContradiction(
+    const { ticks, failsX, bars } = layoutViolationDiagram(
       staleRead({ contradiction: many, stuckAt: 'c8/1', failsAt: 85e5, origin: null, lastOrder: [] }),
       600,
     );

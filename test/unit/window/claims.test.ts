@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ClaimMetric, ClaimReport } from '../../../src-main/api/index.ts';
 import {
-  formatClaimExpectation,
-  formatClaimValue,
+  formatRequiredRange,
+  formatMetricWithUnit,
   countClaimVerdicts,
   getVerdictWarning,
   explainClaimVerdict,
@@ -46,12 +46,12 @@ const unmeasured: ClaimReport = {
 
 describe('the description of a claim', () => {
   it('formats counts without decimals and ratios with ×', () => {
-    expect(formatClaimValue(figure)).toBe('1,174 ms');
-    expect(formatClaimValue({ value: 1.0000000000000002, unit: '' })).toBe('1');
-    expect(formatClaimValue({ value: 1.083, unit: 'times' })).toBe('1.08×');
-    expect(formatClaimValue({ value: null, unit: 'ms' })).toBe('–');
-    expect(formatClaimExpectation('at most 1500 ms')).toBe('should be at most 1,500 ms');
-    expect(formatClaimExpectation('at most 1.2 times')).toBe('should be at most 1.2×');
+    expect(formatMetricWithUnit(figure)).toBe('1,174 ms');
+    expect(formatMetricWithUnit({ value: 1.0000000000000002, unit: '' })).toBe('1');
+    expect(formatMetricWithUnit({ value: 1.083, unit: 'times' })).toBe('1.08×');
+    expect(formatMetricWithUnit({ value: null, unit: 'ms' })).toBe('–');
+    expect(formatRequiredRange('at most 1500 ms')).toBe('should be at most 1,500 ms');
+    expect(formatRequiredRange('at most 1.2 times')).toBe('should be at most 1.2×');
   });
 
   it('names the missing feature, and says whether the rest of the claim holds', () => {

@@ -7,22 +7,26 @@ import {
 } from '../../../src-main/trace/model/time-format.ts';
 import { parseConsoleLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import {
-  flightLabel,
-  messagesInFlightAt,
-  animatedMessagesAt,
+  formatMessageLabel,
+  getMessagesInFlightAtTime,
+  getAnimatedMessagesAtTime,
   planMessageAnimations,
 } from '../../../src-renderer/features/cluster/topology/flights.ts';
-import { layoutTopology, linkLine } from '../../../src-renderer/features/cluster/topology/layout.ts';
+import { layoutTopology, computeLinkLine } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import { LiveVoteAnimator } from '../../../src-renderer/features/cluster/topology/live-votes.ts';
 import {
   parseLocationQuery,
   formatLocationQuery,
 } from '../../../src-renderer/features/places/location-store.ts';
 import { parseSelection } from '../../../src-renderer/stores/selection.ts';
-import { defaultSettings, readSettings, writeSettings } from '../../../src-renderer/stores/settings.ts';
+import {
+  createDefaultSettings,
+  parseSettings,
+  serializeSettings,
+} from '../../../src-renderer/stores/settings.ts';
 import { listActiveProblems } from '../../../src-renderer/wording/faults.ts';
 import { bytes } from '../../../src-renderer/wording/format.ts';
-import { nodeDetail, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
+import { getNodeDetailLine, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node, RUN } from './fake-lab.ts';
 
 function vote(changes: Partial<MessageRow> = {}): MessageRow {
@@ -56,7 +60,8 @@ const REPLY = vote({
 
 describe('messages in flight', () => {
   it('are, at a paused cursor, those sent and not yet delivered, with both bounds inclusive', () => {
-    const at = (ns: number): number[] => messagesInFlightAt([vote()], ns).map((flight) => flight.progress);
+    const at = (ns: number): number[] =>
+      getMessagesInFlightAtTime([vote()], ns).map((flight) => flight.progress);
     expect(at(999_999)).toEqual([]);
     expect(at(1_000_000)).toEqual([0]);
     expect(at(1_050_000)).toEqual([0.5]);
@@ -71,7 +76,9 @@ describe('messages in flight', () => {
       ['n1/1/7', 1_000_000, 1_000_000 + least],
       ['n2/1/9', 1_000_000 + least, 1_000_000 + 2 * least],
     ]);
-    expect(animatedMessagesAt(plan, 1_000_000 + least / 2).map((flight) => flight.progress)).toEqual([0.5]);
+    expect(getAnimatedMessagesAtTime(plan, 1_000_000 + least / 2).map((flight) => flight.progress)).toEqual([
+      0.5,
+    ]);
   });
 
   it('keep their real duration if it is long enough to see', () => {
@@ -81,15 +88,15 @@ describe('messages in flight', () => {
 
   it('stop partway if they were dropped', () => {
     const lost = vote({ fate: 'dropped', deliveredNs: null, arrivedNs: null });
-    const [flight] = animatedMessagesAt(planMessageAnimations([lost], 1 / 200), 1_000_000 + 2_000_000);
+    const [flight] = getAnimatedMessagesAtTime(planMessageAnimations([lost], 1 / 200), 1_000_000 + 2_000_000);
     expect(flight).toMatchObject({ lost: true, progress: 0.6 });
   });
 
   it('are labelled by their meaning', () => {
-    expect(flightLabel(REPLY)).toBe('vote');
-    expect(flightLabel({ ...REPLY, granted: false })).toBe('no vote');
-    expect(flightLabel(vote({ type: 'AppendEntries', entries: 12 }))).toBe('12 entries');
-    expect(flightLabel(vote({ type: 'AppendEntries', entries: 0 }))).toBe('');
+    expect(formatMessageLabel(REPLY)).toBe('vote');
+    expect(formatMessageLabel({ ...REPLY, granted: false })).toBe('no vote');
+    expect(formatMessageLabel(vote({ type: 'AppendEntries', entries: 12 }))).toBe('12 entries');
+    expect(formatMessageLabel(vote({ type: 'AppendEntries', entries: 0 }))).toBe('');
   });
 });
 
@@ -140,8 +147,8 @@ describe('the layout of nodes', () => {
 
   it('draws the two directions of a link side by side, from border to border', () => {
     const box = { width: 100, height: 50 };
-    const there = linkLine({ x: 0, y: 0 }, { x: 400, y: 0 }, box, 4, 6);
-    const back = linkLine({ x: 400, y: 0 }, { x: 0, y: 0 }, box, 4, 6);
+    const there = computeLinkLine({ x: 0, y: 0 }, { x: 400, y: 0 }, box, 4, 6);
+    const back = computeLinkLine({ x: 400, y: 0 }, { x: 0, y: 0 }, box, 4, 6);
     expect(there).toEqual({ from: { x: 56, y: 4 }, to: { x: 344, y: 4 } });
     expect(back.from.y).toBe(-4);
   });
@@ -296,9 +303,11 @@ describe('formatting', () => {
     expect(formatTimestamp(2.460112e9, 6)).toBe('2.460112 s');
   });
   it('summarizes the state of a node', () => {
-    expect(nodeDetail(node('n1', { votedFor: 'n3', lastIndex: 10 }), 10, 0)).toBe('vote n3');
-    expect(nodeDetail(node('n1', { lastIndex: 1_152 }), 1_366, 0)).toBe('behind by 214');
-    expect(nodeDetail(node('n1', { status: 'killed', statusSinceNs: 1e9 }), 0, 1.9e9)).toBe('900 ms ago');
+    expect(getNodeDetailLine(node('n1', { votedFor: 'n3', lastIndex: 10 }), 10, 0)).toBe('vote n3');
+    expect(getNodeDetailLine(node('n1', { lastIndex: 1_152 }), 1_366, 0)).toBe('behind by 214');
+    expect(getNodeDetailLine(node('n1', { status: 'killed', statusSinceNs: 1e9 }), 0, 1.9e9)).toBe(
+      '900 ms ago',
+    );
     expect(describeNodeStatus(node('n1', { role: 'leader', term: 5, roleSinceNs: 1e9 }), 1.4e9)).toBe(
       'leader of term 5 for 400 ms',
     );
@@ -321,19 +330,19 @@ describe('the window’s URL', () => {
 describe('settings', () => {
   it('round-trip through storage', () => {
     const settings = {
-      ...defaultSettings(),
+      ...createDefaultSettings(),
       theme: 'light',
       traceGbMax: 5,
       sizes: { inspector: 25 },
       keys: { a: ['Y'] },
     } as const;
-    expect(readSettings(writeSettings({ ...settings, keys: { a: ['Y'] } }))).toEqual(settings);
+    expect(parseSettings(serializeSettings({ ...settings, keys: { a: ['Y'] } }))).toEqual(settings);
   });
   it('keep the valid fields of a damaged file and use defaults for the rest', () => {
-    expect(readSettings('{')).toEqual(defaultSettings());
+    expect(parseSettings('{')).toEqual(createDefaultSettings());
     expect(
-      readSettings(JSON.stringify({ format: 'quorum-lab-settings', version: 9, theme: 'light' })),
-    ).toEqual(defaultSettings());
+      parseSettings(JSON.stringify({ format: 'quorum-lab-settings', version: 9, theme: 'light' })),
+    ).toEqual(createDefaultSettings());
     const damaged = {
       format: 'quorum-lab-settings',
       version: 1,
@@ -343,6 +352,9 @@ describe('settings', () => {
       sizes: { a: -1 },
       keys: { b: 'x' },
     };
-    expect(readSettings(JSON.stringify(damaged))).toEqual({ ...defaultSettings(), density: 'projector' });
+    expect(parseSettings(JSON.stringify(damaged))).toEqual({
+      ...createDefaultSettings(),
+      density: 'projector',
+    });
   });
 });

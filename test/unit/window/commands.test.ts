@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { keyLabel, keyName } from '../../../src-renderer/commands/keys.ts';
-import { matchScore, rankMatches } from '../../../src-renderer/commands/match.ts';
+import { formatShortcut, toShortcutName } from '../../../src-renderer/commands/keys.ts';
+import { computeMatchScore, rankMatches } from '../../../src-renderer/commands/match.ts';
 import {
-  commandForKey,
-  commandKey,
-  commandState,
+  findCommandByShortcut,
+  getCommandShortcut,
+  getCommandAvailability,
   defineCommand,
   defineCommands,
-  listedCommands,
+  registeredCommands,
   runCommand,
 } from '../../../src-renderer/commands/registry.ts';
-import { clusterCommands } from '../../../src-renderer/features/cluster/cluster-commands.ts';
+import { createClusterCommands } from '../../../src-renderer/features/cluster/cluster-commands.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
@@ -35,7 +35,14 @@ function press(
   key: string,
   modifiers: Partial<Record<'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey', boolean>> = {},
 ) {
-  return keyName({ key, ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, ...modifiers });
+  return toShortcutName({
+    key,
+    ctrlKey: false,
+    metaKey: false,
+    altKey: false,
+    shiftKey: false,
+    ...modifiers,
+  });
 }
 
 describe('key names', () => {
@@ -56,9 +63,9 @@ describe('key names', () => {
     expect(press('Shift', { shiftKey: true })).toBeUndefined();
   });
   it('are displayed as on the keycap', () => {
-    expect([' ', 'ArrowRight'].map((key) => keyLabel(press(key) ?? ''))).toEqual(['Space', '→']);
-    expect(keyLabel('Shift+ArrowLeft')).toBe('Shift ←');
-    expect(keyLabel('Ctrl++')).toBe('Ctrl +');
+    expect([' ', 'ArrowRight'].map((key) => formatShortcut(press(key) ?? ''))).toEqual(['Space', '→']);
+    expect(formatShortcut('Shift+ArrowLeft')).toBe('Shift ←');
+    expect(formatShortcut('Ctrl++')).toBe('Ctrl +');
   });
 });
 
@@ -77,10 +84,10 @@ describe('the command registry', () => {
       keys: ['X'],
       run: () => undefined,
     });
-    expect(commandForKey('X')).toBe('a');
+    expect(findCommandByShortcut('X')).toBe('a');
     dispose();
-    expect(commandForKey('X')).toBeUndefined();
-    expect(listedCommands.value.some((command) => command.id === 'a')).toBe(false);
+    expect(findCommandByShortcut('X')).toBeUndefined();
+    expect(registeredCommands.value.some((command) => command.id === 'a')).toBe(false);
   });
 
   it('prefers an enabled command to a disabled one, and the later of two enabled commands', () => {
@@ -88,7 +95,7 @@ describe('the command registry', () => {
     define('second', ['X']);
     define('refused', ['X'], () => 'not today.');
     define('absent', ['X'], () => false);
-    expect(commandForKey('X')).toBe('second');
+    expect(findCommandByShortcut('X')).toBe('second');
   });
 
   it('announces why a command cannot run, and does not run it', () => {
@@ -109,9 +116,9 @@ describe('the command registry', () => {
   it('uses the keys from the settings instead of the default keys', () => {
     define('a', ['X']);
     useSettingsStore().keys = { a: ['Y'] };
-    expect(commandForKey('X')).toBeUndefined();
-    expect(commandForKey('Y')).toBe('a');
-    expect(commandKey('a')).toBe('Y');
+    expect(findCommandByShortcut('X')).toBeUndefined();
+    expect(findCommandByShortcut('Y')).toBe('a');
+    expect(getCommandShortcut('a')).toBe('Y');
   });
 });
 
@@ -123,23 +130,23 @@ describe('the cluster commands', () => {
     await useRunStore().open(RUN);
     lab.push(snapshotAt(2e9));
     await settle();
-    disposers.push(defineCommands(clusterCommands()));
+    disposers.push(defineCommands(createClusterCommands()));
     lab.on('execute', () => ({ text: 'done' }));
   });
   const sent = (): unknown => lab.calls.findLast(({ method }) => method === 'execute')?.params;
 
   it('require a selected node, which a number key selects', async () => {
-    expect(commandState('cluster.kill')).toBe('select a node first (keys 1 to 9).');
-    runCommand(commandForKey('3') ?? '');
+    expect(getCommandAvailability('cluster.kill')).toBe('select a node first (keys 1 to 9).');
+    runCommand(findCommandByShortcut('3') ?? '');
     await settle();
     expect(useSelectionStore().nodeId).toBe('n3');
-    runCommand(commandForKey('K') ?? '');
+    runCommand(findCommandByShortcut('K') ?? '');
     await settle();
     expect(sent()).toEqual({ runId: RUN, command: { kind: 'kill', node: 'n3' } });
   });
 
   it('bind no number key beyond the number of nodes', () => {
-    expect(commandForKey('4')).toBeUndefined();
+    expect(findCommandByShortcut('4')).toBeUndefined();
   });
 
   it('resume a paused node with the pause command', async () => {
@@ -152,11 +159,11 @@ describe('the cluster commands', () => {
 
   it('disable Kill for a killed node, and Heal all for a healthy cluster', () => {
     useSelectionStore().select('node', 'n1');
-    expect(commandState('cluster.heal')).toBe('all nodes are up and no fault is active.');
+    expect(getCommandAvailability('cluster.heal')).toBe('all nodes are up and no fault is active.');
     lab.push(snapshotAt(3e9, { state: clusterState(3e9, [node('n1', { status: 'killed' })]) }));
-    expect(commandState('cluster.kill')).toBe('n1 is not running.');
-    expect(commandState('cluster.restart')).toBe(true);
-    expect(commandState('cluster.heal')).toBe(true);
+    expect(getCommandAvailability('cluster.kill')).toBe('n1 is not running.');
+    expect(getCommandAvailability('cluster.restart')).toBe(true);
+    expect(getCommandAvailability('cluster.heal')).toBe(true);
   });
 });
 
@@ -168,8 +175,8 @@ describe('command search', () => {
     expect(rankMatches('str', names, String)).toContain('Stop the run');
   });
   it('requires every typed word to match', () => {
-    expect(matchScore('stop run', 'Stop the run')).not.toBeNull();
-    expect(matchScore('stop cat', 'Stop the run')).toBeNull();
+    expect(computeMatchScore('stop run', 'Stop the run')).not.toBeNull();
+    expect(computeMatchScore('stop cat', 'Stop the run')).toBeNull();
   });
   it('keeps the original order for an empty query', () => {
     expect(rankMatches(' ', names, String)).toEqual(names);

@@ -10,10 +10,10 @@ import type {
 import { formatLink, parseLink } from '../../../src-main/api/links.ts';
 import type { Viewport } from '../../../src-renderer/drawing/viewport.ts';
 import {
-  alignmentTime,
-  alignmentChoices,
+  getAlignmentTimeNs,
+  listAlignmentChoices,
   formatAlignmentChoice,
-  defaultAlignment,
+  chooseDefaultAlignment,
 } from '../../../src-renderer/features/compare/alignment.ts';
 import type { AlignableRun } from '../../../src-renderer/features/compare/alignment.ts';
 import { useCompareStore } from '../../../src-renderer/features/compare/compare-store.ts';
@@ -23,24 +23,24 @@ import {
   buildMetricsTable,
   formatMetricValue,
   formatRatio,
-  metricRowLabel,
-  formatSideValue,
+  formatMetricRowLabel,
+  formatRunMetricValue,
 } from '../../../src-renderer/features/compare/metrics-table.ts';
 import type { MetricRow, RunMetricsInput } from '../../../src-renderer/features/compare/metrics-table.ts';
-import { linkSides } from '../../../src-renderer/features/compare/linked-sides.ts';
+import { syncComparedTimelines } from '../../../src-renderer/features/compare/linked-sides.ts';
 import type { ComparisonSide } from '../../../src-renderer/features/compare/linked-sides.ts';
-import { setupWarning } from '../../../src-renderer/features/compare/setup-warning.ts';
+import { getSetupMismatchWarning } from '../../../src-renderer/features/compare/setup-warning.ts';
 import {
   parseLocationQuery,
   useLocationStore,
   formatLocationQuery,
 } from '../../../src-renderer/features/places/location-store.ts';
-import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
+import { useComparisonRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
-import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
+import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 function election(number: number, changes: Partial<ElectionRow> = {}): ElectionRow {
   return {
@@ -77,9 +77,9 @@ describe('the alignment of two runs', () => {
   };
 
   it('defaults to the first fault in each run that removed the leader', () => {
-    const a = alignmentChoices(killed);
-    const b = alignmentChoices({ ...killed, faults: [fault('f1', 'kill', 'n1', 2e9)] });
-    expect(defaultAlignment(a, b)).toEqual({ a: 'fault:f2', b: 'fault:f1' });
+    const a = listAlignmentChoices(killed);
+    const b = listAlignmentChoices({ ...killed, faults: [fault('f1', 'kill', 'n1', 2e9)] });
+    expect(chooseDefaultAlignment(a, b)).toEqual({ a: 'fault:f2', b: 'fault:f1' });
     expect(a.map(formatAlignmentChoice)).toContain('kill n1, the leader – 2.000 s');
   });
 
@@ -88,17 +88,17 @@ describe('the alignment of two runs', () => {
     const follower = { ...killed, faults: [fault('f1', 'kill', 'n3', 1.5e9)] };
     const none = { ...killed, elections: [], faults: [], bookmarks: [] };
     const usual = (a: AlignableRun, b: AlignableRun) =>
-      defaultAlignment(alignmentChoices(a), alignmentChoices(b));
+      chooseDefaultAlignment(listAlignmentChoices(a), listAlignmentChoices(b));
     expect(usual(killed, follower)).toEqual({ a: 'fault:f1', b: 'fault:f1' });
     expect(usual(killed, quiet)).toEqual({ a: 'leader', b: 'leader' });
     expect(usual(killed, none)).toEqual({ a: 'start', b: 'start' });
   });
 
   it('is looked up by key, accepts an arbitrary time, and falls back to the start for an unknown key', () => {
-    const choices = alignmentChoices(killed);
-    expect(alignmentTime(choices, 'election:2')).toBe(2e9);
-    expect(alignmentTime(choices, 'at:1234')).toBe(1_234);
-    expect(alignmentTime(choices, 'bookmark:gone')).toBe(0);
+    const choices = listAlignmentChoices(killed);
+    expect(getAlignmentTimeNs(choices, 'election:2')).toBe(2e9);
+    expect(getAlignmentTimeNs(choices, 'at:1234')).toBe(1_234);
+    expect(getAlignmentTimeNs(choices, 'bookmark:gone')).toBe(0);
   });
 });
 
@@ -131,10 +131,12 @@ describe('the table of metrics', () => {
 
   it('shows bounds and unknown values, and computes no difference from them', () => {
     const own = run([election(1, { detectionMs: 150 })]);
-    const logs = { ...own, info: { ...own.info, coverage: formatCoverage('server-logs', true) } };
+    const logs = { ...own, info: { ...own.info, coverage: getImportFormatCoverage('server-logs', true) } };
     const shown = (title: RegExp, name: string): string[] => {
       const row = rows(own, logs, title)[name];
-      return row ? [formatSideValue(row, 'a'), formatSideValue(row, 'b'), formatDifference(row)] : [];
+      return row
+        ? [formatRunMetricValue(row, 'a'), formatRunMetricValue(row, 'b'), formatDifference(row)]
+        : [];
     };
     expect(shown(/^Election 1/, 'detection')).toEqual(['150', '≥ 150', '–']);
     expect(shown(/^Run$/, 'faults')).toEqual(['1', 'unknown', '–']);
@@ -174,7 +176,7 @@ describe('the table of metrics', () => {
     const [first] = buildMetricsTable(raft, paxos);
     expect(first?.title).toBe('Cost');
     const texts = first?.rows.map((row) => [
-      metricRowLabel(row),
+      formatMetricRowLabel(row),
       formatMetricValue(row.a, row.unit),
       formatMetricValue(row.b, row.unit),
     ]);
@@ -240,7 +242,9 @@ describe('two linked timelines', () => {
     const active = ref<ComparisonSide>('a');
     const alignNs = shallowRef({ a: 300, b: 100 });
     const scope = effectScope();
-    scope.run(() => linkSides(both, { now: () => ({ active: active.value, alignNs: alignNs.value }) }));
+    scope.run(() =>
+      syncComparedTimelines(both, { now: () => ({ active: active.value, alignNs: alignNs.value }) }),
+    );
     both.a.timeline.view = { fromNs: 250, toNs: 350 };
     both.a.cursor.seek(310);
     expect(both.b.timeline.view).toEqual({ fromNs: 50, toNs: 150 });
@@ -273,23 +277,23 @@ describe('the warning about different setups', () => {
   const there = { ...here, machine: { os: 'Linux', cpu: 'Large', cores: 16 } };
 
   it('names both machines', () => {
-    expect(setupWarning(here, there)).toMatch(
+    expect(getSetupMismatchWarning(here, there)).toMatch(
       /different machines.* A: 2 × Small, Linux\. B: 16 × Large, Linux\.$/,
     );
   });
 
   it('names both engines', () => {
-    expect(setupWarning({ ...here, simulated: {} }, here)).toMatch(
+    expect(getSetupMismatchWarning({ ...here, simulated: {} }, here)).toMatch(
       /different engines.*A ran in the simulation, and B ran on real processes\.$/,
     );
-    expect(setupWarning(here, { ...here, options: { imported: { format: 'server-logs' } } })).toContain(
-      'B was imported',
-    );
+    expect(
+      getSetupMismatchWarning(here, { ...here, options: { imported: { format: 'server-logs' } } }),
+    ).toContain('B was imported');
   });
 
   it('is absent for the same machine, and for two simulations on any machines', () => {
-    expect(setupWarning(here, here)).toBeNull();
-    expect(setupWarning({ ...here, simulated: {} }, { ...there, simulated: {} })).toBeNull();
+    expect(getSetupMismatchWarning(here, here)).toBeNull();
+    expect(getSetupMismatchWarning({ ...here, simulated: {} }, { ...there, simulated: {} })).toBeNull();
   });
 });
 
@@ -311,7 +315,7 @@ describe('a link to a comparison', () => {
     const { lab } = openWindow();
     lab.setRuns(summary(), summary({ runId: OTHER_RUN, title: 'Another' }));
     lab.onQuery('bookmarks', () => ({ bookmarks: [] }));
-    const [place, other, view] = [useLocationStore(), useOtherRunStore(), useViewStore()];
+    const [place, other, view] = [useLocationStore(), useComparisonRunStore(), useViewStore()];
     await place.goToLink(formatLink({ runId: RUN, view: 'compare', with: OTHER_RUN, alignB: 'at:12' }));
     await settle();
     expect(view.name).toBe('compare');

@@ -1,23 +1,23 @@
 /** Tests the summary of a finished run and where the cursor is placed. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { KeyMoments, ScenarioVerdict } from '../../../src-main/api/index.ts';
+import type { RunHighlights, ScenarioVerdict } from '../../../src-main/api/index.ts';
 import { getVocabulary } from '../../../src-main/api/index.ts';
 import { useRunOutcomeStore } from '../../../src-renderer/features/ending/run-outcome-store.ts';
-import { describeKeyMoments } from '../../../src-renderer/features/ending/describe-key-moments.ts';
+import { describeKeyEvents } from '../../../src-renderer/features/ending/describe-key-moments.ts';
 import { useLocationStore } from '../../../src-renderer/features/places/location-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
-import { wordsOfRaft } from '../trace/words-of-raft.ts';
+import { listRaftOnlyWords } from '../trace/words-of-raft.ts';
 import { openWindow, RUN, settle, snapshotAt, summary, type FakeLab } from './fake-lab.ts';
 
-const NONE: KeyMoments = {
+const NONE: RunHighlights = {
   leaderLost: null,
   recovered: null,
   unanswered: null,
   firstFinding: null,
   upNs: 1e9,
 };
-const CRASH: KeyMoments = {
+const CRASH: RunHighlights = {
   leaderLost: { atNs: 2e9, leader: 'n3', election: 2 },
   recovered: { atNs: 2.5e9, by: 'commit', elected: 'n2' },
   unanswered: { fromNs: 1.999e9, toNs: 2.505e9, operation: 'c1/7' },
@@ -31,8 +31,8 @@ const UNMET: ScenarioVerdict = {
 };
 
 describe('the descriptions of key moments', () => {
-  const texts = (moments: KeyMoments, verdict?: ScenarioVerdict, protocol = 'raft'): string[] =>
-    describeKeyMoments(moments, verdict, getVocabulary(protocol)).map(({ text }) => text);
+  const texts = (moments: RunHighlights, verdict?: ScenarioVerdict, protocol = 'raft'): string[] =>
+    describeKeyEvents(moments, verdict, getVocabulary(protocol)).map(({ text }) => text);
 
   it('are at most five, in time order, with the client downtime after the leader loss that caused it', () => {
     expect(texts(CRASH, UNMET)).toEqual([
@@ -43,7 +43,7 @@ describe('the descriptions of key moments', () => {
       'not met: no finding',
     ]);
     expect(texts(NONE)).toEqual([]);
-    const early = { ...CRASH.firstFinding, atNs: 1.5e9 } as KeyMoments['firstFinding'];
+    const early = { ...CRASH.firstFinding, atNs: 1.5e9 } as RunHighlights['firstFinding'];
     expect(texts({ ...CRASH, firstFinding: early })[0]).toBe('first finding: “Lease and ReadIndex” violated');
     const short = { fromNs: 1e9, toNs: 1.05e9, operation: null };
     expect(texts({ ...NONE, unanswered: short })).toEqual([]);
@@ -54,7 +54,7 @@ describe('the descriptions of key moments', () => {
       ({ fromNs: election * 1e9, toNs: null, leader, endedBy: null, election }) as const;
     const later = Array.from({ length: 10 }, (_, at) => loss(`n${(at % 3) + 1}`, at + 3));
     const lost = { ...CRASH, unanswered: null, firstFinding: null };
-    const told = describeKeyMoments(lost, undefined, getVocabulary('raft'), later);
+    const told = describeKeyEvents(lost, undefined, getVocabulary('raft'), later);
     expect(told.map(({ text }) => text)).toEqual([
       ...[
         'leader n3 lost',
@@ -70,7 +70,7 @@ describe('the descriptions of key moments', () => {
   });
 
   it('link to the items that explain them', () => {
-    const items = describeKeyMoments(CRASH, undefined, getVocabulary('raft')).map(
+    const items = describeKeyEvents(CRASH, undefined, getVocabulary('raft')).map(
       ({ item }) => `${item?.kind} ${item?.id}`,
     );
     expect(items).toEqual(['election 2', 'operation c1/7', 'election 2', 'event n1/1/7']);
@@ -78,11 +78,11 @@ describe('the descriptions of key moments', () => {
 
   it('use no Raft terms for a Paxos run', () => {
     expect(texts(CRASH, undefined, 'paxos')).toContain('next value chosen, n2 is leader');
-    expect(texts(CRASH, undefined, 'paxos').flatMap(wordsOfRaft)).toEqual([]);
+    expect(texts(CRASH, undefined, 'paxos').flatMap(listRaftOnlyWords)).toEqual([]);
   });
 
   it('say how the leaderless time ended if there was nothing to commit', () => {
-    const by = (how: 'election' | 'quorum'): KeyMoments => ({
+    const by = (how: 'election' | 'quorum'): RunHighlights => ({
       ...NONE,
       recovered: { atNs: 3e9, by: how, elected: 'n2' },
     });

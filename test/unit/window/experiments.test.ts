@@ -2,16 +2,16 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { nextTick } from 'vue';
 import type {
   ElectionRow,
-  PointOutcome,
-  ResultsOutcome,
+  GridPointResults,
+  ExperimentResults,
   ResultsSummary,
 } from '../../../src-main/api/index.ts';
 import { describeComparison } from '../../../src-renderer/features/experiments/conclusion.ts';
 import { buildTrialsTable } from '../../../src-renderer/features/experiments/trials-table.ts';
 import { useClaimsStore } from '../../../src-renderer/features/experiments/claims-store.ts';
 import { useExperimentsStore } from '../../../src-renderer/features/experiments/experiments-store.ts';
-import { useOutcomeStore } from '../../../src-renderer/features/experiments/outcome-store.ts';
-import { useLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
+import { useExperimentResultsStore } from '../../../src-renderer/features/experiments/outcome-store.ts';
+import { useRunLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
 import { useBridge } from '../../../src-renderer/stores/bridge.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
@@ -32,7 +32,7 @@ const results: ResultsSummary = {
   bytes: 1_000,
   error: null,
 };
-const point: PointOutcome = {
+const point: GridPointResults = {
   point: 0,
   labels: { range: '150-300' },
   trials: 3,
@@ -52,7 +52,7 @@ const point: PointOutcome = {
   noise: null,
   published: null,
 };
-const outcome: ResultsOutcome = {
+const outcome: ExperimentResults = {
   ...results,
   description: '',
   seed: 1,
@@ -85,7 +85,7 @@ beforeEach(() => {
 
 describe('the results of an experiment', () => {
   it('show their configurations and trials, and request only measures that were collected', async () => {
-    const store = useOutcomeStore();
+    const store = useExperimentResultsStore();
     useExperimentsStore().openId = ID;
     await nextTick();
     await settle();
@@ -100,7 +100,7 @@ describe('the results of an experiment', () => {
   });
 
   it('show newly arriving configurations until the user changes the selection', async () => {
-    const store = useOutcomeStore();
+    const store = useExperimentResultsStore();
     useExperimentsStore().openId = ID;
     await nextTick();
     await settle();
@@ -116,7 +116,7 @@ describe('the results of an experiment', () => {
   });
 
   it('have one request in flight at a time, however often they are refreshed', async () => {
-    const store = useOutcomeStore();
+    const store = useExperimentResultsStore();
     useExperimentsStore().openId = ID;
     await nextTick();
     await settle();
@@ -138,7 +138,7 @@ describe('the results of an experiment', () => {
     lab.setRuns(summary({ durationNs: 5e9 }));
     lab.on('openTrial', () => ({ runId: RUN }));
     lab.onQuery('elections', () => ({ elections: [first, lost] }));
-    const store = useOutcomeStore();
+    const store = useExperimentResultsStore();
     useExperimentsStore().openId = ID;
     await nextTick();
     await settle();
@@ -155,7 +155,7 @@ describe('the results of an experiment', () => {
     lab.on('openTrial', () => {
       throw new Error('No trace of trial 2 was kept.');
     });
-    const store = useOutcomeStore();
+    const store = useExperimentResultsStore();
     useExperimentsStore().openId = ID;
     await nextTick();
     await settle();
@@ -169,7 +169,7 @@ describe('the configurations of an experiment', () => {
   it('are compared with the selected reference', async () => {
     const both = { ...outcome, points: [point, { ...point, point: 1 }] };
     lab.on('experimentOutcome', ({ reference = 0 }: { reference?: number }) => ({ ...both, reference }));
-    const store = useOutcomeStore();
+    const store = useExperimentResultsStore();
     useExperimentsStore().openId = ID;
     await nextTick();
     await settle();
@@ -244,8 +244,8 @@ describe('a file dropped on the window', () => {
   it('is added to the experiments if it is one, replacing an earlier version', async () => {
     const store = useExperimentsStore();
     lab.on('addExperiment', () => ({ experiment: own }));
-    await useLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
-    await useLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
+    await useRunLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
+    await useRunLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
     expect(lab.calls.find(({ method }) => method === 'addExperiment')?.params).toEqual({
       ...{ file: 'mine.yaml', text: 'title: Mine' },
     });
@@ -255,7 +255,7 @@ describe('a file dropped on the window', () => {
   });
 
   it('is run if it is a scenario, with any error shown on Home', async () => {
-    const library = useLibraryStore();
+    const library = useRunLibraryStore();
     const text = 'format: quorum-lab/scenario\ntitle: Mine';
     lab.on('startOwnScenario', () => {
       throw new Error('mine.yaml:2:1: unknown field "titel".');
@@ -269,7 +269,7 @@ describe('a file dropped on the window', () => {
   });
 
   it('is read as UTF-16 if saved that way, and rejected with its file name if the encoding is unsupported', async () => {
-    const library = useLibraryStore();
+    const library = useRunLibraryStore();
     const text = 'format: quorum-lab/scenario\ntitle: Zwölf';
     const sent = () => lab.calls.find(({ method }) => method === 'startOwnScenario')?.params;
     await library.openFile(new File([Uint8Array.from(text, (letter) => letter.charCodeAt(0))], 'mine.yaml'));
@@ -284,7 +284,7 @@ describe('a file dropped on the window', () => {
   it('is sent to the lab together with the other files that may be server logs', async () => {
     lab.on('addExperiment', () => ({ experiment: own }));
     const files = ['n1.log', 'mine.yaml', 'n2.log', 'a.qlab', 'n3.log.1'];
-    await useLibraryStore().openFiles(files.map((name) => file(name, 'title: Mine')));
+    await useRunLibraryStore().openFiles(files.map((name) => file(name, 'title: Mine')));
     expect(lab.opened).toEqual([['a.qlab'], ['n1.log', 'n2.log', 'n3.log.1']]);
   });
 
@@ -293,18 +293,18 @@ describe('a file dropped on the window', () => {
     lab.on('addExperiment', () => {
       throw new Error('mine.yaml:3:1: unknown field "trails".');
     });
-    await useLibraryStore().openFile(file('mine.yml', 'trails: 3'));
+    await useRunLibraryStore().openFile(file('mine.yml', 'trails: 3'));
     expect(store.fileError).toBe('mine.yaml:3:1: unknown field "trails".');
     store.look();
     await settle();
     expect(store.fileError).not.toBeNull();
-    await useLibraryStore().openFile(file('mine.yaml', 'x'.repeat(200_000)));
+    await useRunLibraryStore().openFile(file('mine.yaml', 'x'.repeat(200_000)));
     expect(store.fileError).toMatch(/larger than 100 KiB/);
   });
 });
 
 describe('the comparison of two configurations', () => {
-  const compared = (p50: number, largerP: number): PointOutcome => ({
+  const compared = (p50: number, largerP: number): GridPointResults => ({
     ...point,
     ...{ point: 1, labels: { range: '150-155' } },
     figures: {

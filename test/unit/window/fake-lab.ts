@@ -1,20 +1,20 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { vi } from 'vitest';
 import type {
-  CheckSnapshot,
+  TraceCheckStatus,
   ClusterState,
-  LabBridge,
+  BackendBridge,
   LiveSnapshot,
   NodeState,
   QueryName,
   RunSummary,
   StreamSnapshot,
   TraceInfo,
-  WindowFile,
-  WindowReport,
+  BrowserFile,
+  GeneratedReport,
 } from '../../../src-main/api/index.ts';
 import { provideBridge } from '../../../src-renderer/stores/bridge.ts';
-import type { ConnectionState, WindowBridge } from '../../../src-renderer/bridge/connection.ts';
+import type { ConnectionState, BackendConnection } from '../../../src-renderer/bridge/connection.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 export const RUN = '0199a0b2-7c1e-7000-8000-000000000001';
@@ -144,7 +144,7 @@ function traceInfo(of: RunSummary): TraceInfo {
 type Answer = (params: never) => unknown;
 
 /** A fake lab with no cluster. The test decides what it responds with, and when. */
-export class FakeLab implements WindowBridge {
+export class FakeLab implements BackendConnection {
   readonly host = 'browser';
   connection: ConnectionState = 'connected';
   readonly calls: { method: string; params: object }[] = [];
@@ -152,7 +152,7 @@ export class FakeLab implements WindowBridge {
   readonly #queries = new Map<QueryName, Answer>();
   readonly #live = new Map<string, (snapshot: LiveSnapshot) => void>();
   #check:
-    | { onSnapshot(snapshot: CheckSnapshot): void; onEnd?: ((reason: string) => void) | undefined }
+    | { onSnapshot(snapshot: TraceCheckStatus): void; onEnd?: ((reason: string) => void) | undefined }
     | undefined;
   #connectionListener: ((state: ConnectionState) => void) | undefined;
   #runs: RunSummary[] = [];
@@ -189,7 +189,7 @@ export class FakeLab implements WindowBridge {
    * Sends a progress snapshot to the window's running check or, given a string, ends the check with that
    * error.
    */
-  tellCheck(snapshot: CheckSnapshot | string): void {
+  tellCheck(snapshot: TraceCheckStatus | string): void {
     if (typeof snapshot === 'string') this.#check?.onEnd?.(snapshot);
     else this.#check?.onSnapshot(snapshot);
   }
@@ -225,7 +225,7 @@ export class FakeLab implements WindowBridge {
     const answer = this.#methods.get(method);
     if (!answer) throw new Error(`The fake lab has no handler for the method ${method}.`);
     return answer(params as never);
-  }) as LabBridge['call'];
+  }) as BackendBridge['call'];
 
   readonly subscribe = ((
     stream: string,
@@ -234,7 +234,7 @@ export class FakeLab implements WindowBridge {
     onEnd?: (reason: string) => void,
   ): (() => void) => {
     if (stream === 'checkRun') {
-      const check = { onSnapshot: onSnapshot as unknown as (snapshot: CheckSnapshot) => void, onEnd };
+      const check = { onSnapshot: onSnapshot as unknown as (snapshot: TraceCheckStatus) => void, onEnd };
       this.#check = check;
       return () => {
         if (this.#check === check) this.#check = undefined;
@@ -252,16 +252,16 @@ export class FakeLab implements WindowBridge {
     const runId = params.runId ?? '';
     this.#live.set(runId, onSnapshot as unknown as (snapshot: LiveSnapshot) => void);
     return () => this.#live.delete(runId);
-  }) as LabBridge['subscribe'];
+  }) as BackendBridge['subscribe'];
 
   /** The file names passed to each call of `openFile`. */
   readonly opened: string[][] = [];
-  openFile(...files: readonly WindowFile[]): Promise<{ runId: string }> {
+  openFile(...files: readonly BrowserFile[]): Promise<{ runId: string }> {
     this.opened.push(files.map(({ name }) => name));
     return Promise.reject(new Error('The fake lab cannot open files.'));
   }
-  readonly reports: WindowReport[] = [];
-  saveReport(report: WindowReport): Promise<{ saved: boolean }> {
+  readonly reports: GeneratedReport[] = [];
+  saveReport(report: GeneratedReport): Promise<{ saved: boolean }> {
     this.reports.push(report);
     return Promise.resolve({ saved: true });
   }
@@ -275,7 +275,7 @@ export class FakeLab implements WindowBridge {
 }
 
 /** Fake animation frames that the test advances manually. */
-export class Frames {
+export class FakeFrames {
   #nowMs = 1_000;
   #next: ((nowMs: number) => void) | null = null;
 
@@ -301,9 +301,9 @@ export class Frames {
 }
 
 /** Sets up fresh window stores connected to a new fake lab. */
-export function openWindow(): { lab: FakeLab; frames: Frames } {
+export function openWindow(): { lab: FakeLab; frames: FakeFrames } {
   const lab = new FakeLab();
-  const frames = new Frames();
+  const frames = new FakeFrames();
   frames.install();
   const kept = new Map<string, string>();
   vi.stubGlobal('localStorage', {

@@ -1,17 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
-import type { EntryStory, OperationStory, StoryStep, StoryStage } from '../../../src-main/api/index.ts';
+import type {
+  EntryLifecycle,
+  OperationLifecycle,
+  LifecycleStep,
+  LifecycleStage,
+} from '../../../src-main/api/index.ts';
 import {
   summarizeEntryOutcome,
   summarizeOperationOutcome,
 } from '../../../src-renderer/features/following/entry-outcome.ts';
 import { formatMissingSteps } from '../../../src-renderer/features/following/missing-steps.ts';
 
-function moment(where: string, stage: StoryStage, atMs: number): StoryStep {
+function moment(where: string, stage: LifecycleStage, atMs: number): LifecycleStep {
   const text = `${where} ${stage} it`;
   return { where, stage, atNs: atMs * 1e6, event: `${where}/1/${atMs}`, message: null, outcome: null, text };
 }
-function story(moments: StoryStep[], never: string[] = [], index = 7): EntryStory {
+function story(moments: LifecycleStep[], never: string[] = [], index = 7): EntryLifecycle {
   return {
     ...{
       index,
@@ -37,7 +42,7 @@ const committed = story(
   ['n3'],
 );
 const removed = story([moment('n1', 'created', 1_000), moment('n1', 'truncated', 4_000)], ['n2', 'n3']);
-const held = (of: EntryStory): string =>
+const held = (of: EntryLifecycle): string =>
   summarizeEntryOutcome(of, raft)
     .nodes.map(({ node, holding }) => `${node} ${holding}`)
     .join(', ');
@@ -66,11 +71,11 @@ describe('the outcome of an entry', () => {
 });
 
 describe('the outcome of a client’s write', () => {
-  const fate = (outcome: 'ok' | 'fail' | 'unknown' | 'open', entries: EntryStory[], call = 'put') => {
+  const fate = (outcome: 'ok' | 'fail' | 'unknown' | 'open', entries: EntryLifecycle[], call = 'put') => {
     const of = {
       operation: { call, outcome, invokedNs: 0, completedNs: 36.1e6 },
       entries,
-    } as unknown as OperationStory;
+    } as unknown as OperationLifecycle;
     return summarizeOperationOutcome(
       of,
       entries.map((entry) => summarizeEntryOutcome(entry, raft)),

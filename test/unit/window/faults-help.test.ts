@@ -5,11 +5,11 @@ import page from '../../../resources/docs/faults.md?raw';
 import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,
-  fullFaultTitle,
+  getFullFaultTitle,
   acceptsDuration,
   getFaultScope,
 } from '../../../src-renderer/features/faults/catalogue.ts';
-import { defaultFaultParameters, draftFault } from '../../../src-renderer/features/faults/draft.ts';
+import { defaultFaultParameters, buildFaultFromForm } from '../../../src-renderer/features/faults/draft.ts';
 
 const sections = new Map(
   page
@@ -44,24 +44,24 @@ describe('the fault catalogue', () => {
   });
   it.each(FAULT_CATALOGUE)('offers $type with valid default parameters', (entry) => {
     const targets = getFaultScope(entry) === 'node' ? ['n1'] : ['n1>n2', 'n2>n1'];
-    expect(draftFault(entry, targets, defaultFaultParameters(entry))).toHaveProperty(
+    expect(buildFaultFromForm(entry, targets, defaultFaultParameters(entry))).toHaveProperty(
       'fault.type',
       entry.type,
     );
   });
   it('gives each fault a unique title', () => {
-    expect(new Set(FAULT_CATALOGUE.map(fullFaultTitle)).size).toBe(FAULT_CATALOGUE.length);
+    expect(new Set(FAULT_CATALOGUE.map(getFullFaultTitle)).size).toBe(FAULT_CATALOGUE.length);
     expect(FAULT_GROUPS.every((group) => FAULT_CATALOGUE.some((one) => one.group === group))).toBe(true);
   });
   it('reports an invalid parameter with the message from the schema', () => {
     const delay = FAULT_CATALOGUE.find(({ type }) => type === 'delay');
     if (!delay) throw new Error('no delay');
     const parameters = { delay: { kind: 'fixed', ms: -5 } };
-    expect(draftFault(delay, ['n1>n2'], parameters)).toEqual({
+    expect(buildFaultFromForm(delay, ['n1>n2'], parameters)).toEqual({
       flaw: 'The delay must not be negative.',
       asked: { type: 'delay', links: ['n1>n2'], ...parameters },
     });
-    expect(draftFault(delay, [], defaultFaultParameters(delay))).toEqual({
+    expect(buildFaultFromForm(delay, [], defaultFaultParameters(delay))).toEqual({
       flaw: 'Choose at least one link.',
     });
   });

@@ -1,24 +1,24 @@
 /** Tests how the window handles partitions and links, and how it describes faults. */
 import { describe, expect, it } from 'vitest';
-import { allLinks } from '../../../src-main/api/index.ts';
+import { listAllLinks } from '../../../src-main/api/index.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import {
-  linkAt,
-  placeLinks,
+  findLinkAtPosition,
+  layoutLinks,
   collectLinkFaults,
 } from '../../../src-renderer/features/cluster/topology/links.ts';
 import {
-  partitionedLinks,
-  partitionFromPreset,
-  partitionFromGroups,
+  getLinksCutByPartitions,
+  createPartitionFromPreset,
+  createPartitionFromGroups,
   describePartition,
   findConnectedGroups,
   formatGroups,
-  regroup,
+  moveNodeToGroup,
 } from '../../../src-renderer/features/faults/partitions.ts';
 import {
   listActiveProblems,
-  faultTitle,
+  formatFaultTitle,
   describeFaultEffect,
   isClusterFrozen,
 } from '../../../src-renderer/wording/faults.ts';
@@ -28,33 +28,37 @@ const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 describe('dragging a node', () => {
   it('away from a connected cluster isolates it', () => {
-    const after = regroup([FIVE], 'n1', { kind: 'alone' });
+    const after = moveNodeToGroup([FIVE], 'n1', { kind: 'alone' });
     expect(formatGroups(after)).toBe('n1 | n2 n3 n4 n5');
-    expect(partitionFromGroups(after, FIVE).links).toHaveLength(8);
+    expect(createPartitionFromGroups(after, FIVE).links).toHaveLength(8);
   });
   it('onto another node of its group puts both in a new group', () => {
-    expect(formatGroups(regroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe('n1 n4 | n2 n3 n5');
+    expect(formatGroups(moveNodeToGroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe(
+      'n1 n4 | n2 n3 n5',
+    );
   });
   it('into another group joins that group, and heals the partition if only one group remains', () => {
     const divided = [['n1'], ['n2', 'n3', 'n4', 'n5']];
-    expect(formatGroups(regroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe('n1 n2 | n3 n4 n5');
-    expect(regroup(divided, 'n1', { kind: 'group', with: 'n3' })).toEqual([FIVE]);
+    expect(formatGroups(moveNodeToGroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe(
+      'n1 n2 | n3 n4 n5',
+    );
+    expect(moveNodeToGroup(divided, 'n1', { kind: 'group', with: 'n3' })).toEqual([FIVE]);
   });
   it('into its own group changes nothing', () => {
-    expect(regroup([FIVE], 'n1', { kind: 'group', with: 'n2' })).toEqual([FIVE]);
+    expect(moveNodeToGroup([FIVE], 'n1', { kind: 'group', with: 'n2' })).toEqual([FIVE]);
   });
 });
 
 describe('a partition', () => {
   it('is reconstructed from its blocked links', () => {
-    const cut = partitionFromGroups(
+    const cut = createPartitionFromGroups(
       [
         ['n1', 'n2'],
         ['n3', 'n4', 'n5'],
       ],
       FIVE,
     );
-    const acting = partitionedLinks([{ type: 'partition', targets: cut.links }]);
+    const acting = getLinksCutByPartitions([{ type: 'partition', targets: cut.links }]);
     expect(findConnectedGroups(FIVE, acting)).toEqual([
       ['n1', 'n2'],
       ['n3', 'n4', 'n5'],
@@ -62,23 +66,23 @@ describe('a partition', () => {
   });
   it('previews which nodes will keep a quorum', () => {
     const say = (links: string[]): string => describePartition({ links, shape: '' }, FIVE, FIVE);
-    expect(say(partitionFromPreset('halves', FIVE, 'n4').links)).toBe(
+    expect(say(createPartitionFromPreset('halves', FIVE, 'n4').links)).toBe(
       'Blocks 12 links; n2, n3, n5 keep a quorum.',
     );
-    expect(say(partitionFromPreset('isolate-leader', FIVE, 'n4').links)).toBe(
+    expect(say(createPartitionFromPreset('isolate-leader', FIVE, 'n4').links)).toBe(
       'Blocks 8 links; n1, n2, n3, n5 keep a quorum.',
     );
-    expect(say(partitionFromPreset('bridge', FIVE, 'n4').links)).toBe(
+    expect(say(createPartitionFromPreset('bridge', FIVE, 'n4').links)).toBe(
       'Blocks 8 links; all nodes are still connected indirectly.',
     );
-    expect(say(allLinks(FIVE))).toBe('Blocks 20 links; no side has a quorum.');
-    expect(say(partitionFromPreset('one-way', FIVE, 'n4').links)).toBe(
+    expect(say(listAllLinks(FIVE))).toBe('Blocks 20 links; no side has a quorum.');
+    expect(say(createPartitionFromPreset('one-way', FIVE, 'n4').links)).toBe(
       'Blocks 4 links; all nodes are still connected indirectly.',
     );
   });
   it('has presets for halves with the leader in the minority, and for a ring in which each node reaches a majority', () => {
-    expect(partitionFromPreset('halves', FIVE, 'n4').shape).toBe('n1 n4 | n2 n3 n5');
-    const ring = new Set(partitionFromPreset('majority-ring', FIVE, 'n1').links);
+    expect(createPartitionFromPreset('halves', FIVE, 'n4').shape).toBe('n1 n4 | n2 n3 n5');
+    const ring = new Set(createPartitionFromPreset('majority-ring', FIVE, 'n1').links);
     for (const to of FIVE)
       expect(
         FIVE.filter((from) => from !== to && !ring.has(`${from}>${to}`)),
@@ -89,7 +93,7 @@ describe('a partition', () => {
 
 describe('a fault', () => {
   const title = (type: string, targets: string[], parameters: object = {}): string =>
-    faultTitle({ type, targets, parameters });
+    formatFaultTitle({ type, targets, parameters });
   it('is named with its parameters and targets', () => {
     expect(
       title('delay', ['n3>n4', 'n4>n3'], { delay: { kind: 'normal', meanMs: 200, deviationMs: 40 } }),
@@ -111,13 +115,13 @@ describe('a fault', () => {
 
 describe('a link in the topology view', () => {
   const layout = layoutTopology(2, { width: 900, height: 600 }, 16);
-  const links = placeLinks(['n1', 'n2'], layout, 16);
+  const links = layoutLinks(['n1', 'n2'], layout, 16);
   it('is picked as the direction nearest to the pointer, within a maximum distance', () => {
     for (const { name, line } of links) {
       const middle = { x: (line.from.x + line.to.x) / 2, y: (line.from.y + line.to.y) / 2 };
-      expect(linkAt(links, middle, 16)).toBe(name);
+      expect(findLinkAtPosition(links, middle, 16)).toBe(name);
     }
-    expect(linkAt(links, { x: 5, y: 5 }, 16)).toBeNull();
+    expect(findLinkAtPosition(links, { x: 5, y: 5 }, 16)).toBeNull();
   });
   it('shows its active faults and the number of held messages', () => {
     const held = { id: 'n1/1/9', from: 'n1', type: 'AppendEntries', term: 2, sinceNs: 5 };

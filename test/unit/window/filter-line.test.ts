@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { completionsAt, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
+import { getFilterCompletions, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
 
 const RAFT = { nodes: ['n1', 'n2', 'n3'], protocol: 'raft' };
 
@@ -56,7 +56,7 @@ describe('a filter line', () => {
 
 describe('completions of a filter line', () => {
   const texts = (line: string, caret = line.length): string[] =>
-    completionsAt(line, caret, RAFT).map(({ text }) => text);
+    getFilterCompletions(line, caret, RAFT).map(({ text }) => text);
 
   it('offer the fields, then their values', () => {
     expect(texts('')).toEqual(['node:', 'type:', 'term:', 'fate:']);
@@ -71,9 +71,9 @@ describe('completions of a filter line', () => {
   });
 
   it('are inserted at the caret and keep the rest of the line', () => {
-    const [completion] = completionsAt('term:5 no some text', 'term:5 no'.length, RAFT);
+    const [completion] = getFilterCompletions('term:5 no some text', 'term:5 no'.length, RAFT);
     expect(completion).toMatchObject({ text: 'node:', line: 'term:5 node: some text', caret: 12 });
-    const [value] = completionsAt('node:n', 6, RAFT);
+    const [value] = getFilterCompletions('node:n', 6, RAFT);
     expect(value).toMatchObject({ line: 'node:n1 ', caret: 8 });
   });
 

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
 import type {
-  EntryStory,
+  EntryLifecycle,
   EventDetail,
   MessageRow,
-  StoryStep,
+  LifecycleStep,
   TraceEvent,
 } from '../../../src-main/api/index.ts';
 import {
@@ -13,8 +13,8 @@ import {
   parseFollowTarget,
 } from '../../../src-renderer/features/following/follow-target.ts';
 import { buildFollowedEntry } from '../../../src-renderer/features/following/followed-story.ts';
-import { followingCommands } from '../../../src-renderer/features/following/following-commands.ts';
-import { useFollowingStore } from '../../../src-renderer/features/following/following-store.ts';
+import { createFollowCommands } from '../../../src-renderer/features/following/following-commands.ts';
+import { useFollowedItemStore } from '../../../src-renderer/features/following/following-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -38,7 +38,7 @@ const SENT: MessageRow = {
   granted: null,
 };
 
-function moment(where: string, stage: StoryStep['stage'], atNs: number, seq: number): StoryStep {
+function moment(where: string, stage: LifecycleStep['stage'], atNs: number, seq: number): LifecycleStep {
   return {
     where,
     stage,
@@ -50,7 +50,7 @@ function moment(where: string, stage: StoryStep['stage'], atNs: number, seq: num
   };
 }
 
-const ENTRY: EntryStory = {
+const ENTRY: EntryLifecycle = {
   index: 7,
   term: 2,
   otherTerms: [],
@@ -110,14 +110,14 @@ afterEach(() => {
 });
 
 function command(id: string): { state: boolean | string; run: () => unknown } {
-  const found = followingCommands().find((candidate) => candidate.id === id);
+  const found = createFollowCommands().find((candidate) => candidate.id === id);
   if (!found) throw new Error(`unknown command ${id}`);
   return { state: found.when?.() ?? true, run: found.run };
 }
 
 describe('a followed entry', () => {
   it('provides its messages and marked steps for drawing, and lists its missing steps', async () => {
-    const following = useFollowingStore();
+    const following = useFollowedItemStore();
     await following.follow({ kind: 'entry', index: 7, term: null });
     expect(following.followed).toMatchObject({
       kind: 'entry',
@@ -137,7 +137,7 @@ describe('a followed entry', () => {
   });
 
   it('shows each Paxos ballot with its proposer and acceptors', () => {
-    const story: EntryStory = {
+    const story: EntryLifecycle = {
       ...{ ...ENTRY, term: 103 },
       moments: [
         { ...moment('n3', 'created', 1_000, 2), ballot: 103 },
@@ -163,7 +163,7 @@ describe('a followed entry', () => {
   });
 
   it('can be stepped through in both directions, and stays followed', async () => {
-    const following = useFollowingStore();
+    const following = useFollowedItemStore();
     const cursor = useCursorStore();
     await following.follow({ kind: 'entry', index: 7, term: 2 });
     const seen: number[] = [];
@@ -177,7 +177,7 @@ describe('a followed entry', () => {
   });
 
   it('moves to the adjacent step when the cursor is between two steps', async () => {
-    const following = useFollowingStore();
+    const following = useFollowedItemStore();
     await following.follow({ kind: 'entry', index: 7, term: 2 });
     useCursorStore().seek(2_500);
     following.step('previous');
@@ -188,17 +188,17 @@ describe('a followed entry', () => {
   });
 
   it('reports an error if no node ever had it', async () => {
-    const following = useFollowingStore();
+    const following = useFollowedItemStore();
     await following.follow({ kind: 'entry', index: 99, term: 3 });
     expect(following.followed).toBeNull();
     expect(following.error).toBe('Entry 99 of term 3 is not in this trace.');
   });
 
   it('is no longer followed when another run opens', async () => {
-    await useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
+    await useFollowedItemStore().follow({ kind: 'entry', index: 7, term: 2 });
     await useRunStore().open(OTHER_RUN);
-    expect(useFollowingStore().target).toBeNull();
-    expect(useFollowingStore().followed).toBeNull();
+    expect(useFollowedItemStore().target).toBeNull();
+    expect(useFollowedItemStore().followed).toBeNull();
   });
 
   it('is shown for a live run even if the query is slow', async () => {
@@ -206,7 +206,7 @@ describe('a followed entry', () => {
     await settle();
     const answers: ((story: typeof ENTRY) => void)[] = [];
     lab.onQuery('entryStory', () => new Promise((answer) => answers.push(answer)));
-    const following = useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
+    const following = useFollowedItemStore().follow({ kind: 'entry', index: 7, term: 2 });
     lab.push(snapshotAt(9e9));
     await settle();
     answers[0]?.(ENTRY);
@@ -215,24 +215,24 @@ describe('a followed entry', () => {
   });
 
   it('is refreshed while its run is live', async () => {
-    await useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
+    await useFollowedItemStore().follow({ kind: 'entry', index: 7, term: 2 });
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
     lab.onQuery('entryStory', () => ({ ...ENTRY, missing: [] }));
     lab.push(snapshotAt(9e9));
     await settle();
-    expect(useFollowingStore().followed?.missing).toEqual([]);
+    expect(useFollowedItemStore().followed?.missing).toEqual([]);
     lab.onQuery('entryStory', () => {
       throw new Error('The reader has ended.');
     });
     lab.push(snapshotAt(11e9));
     await settle();
-    expect(useFollowingStore().followed?.title).toBe('Entry 7 of term 2');
+    expect(useFollowedItemStore().followed?.title).toBe('Entry 7 of term 2');
   });
 });
 
 describe('causes and effects', () => {
   it('are pinned and unpinned with the same command', async () => {
-    const following = useFollowingStore();
+    const following = useFollowedItemStore();
     expect(command('follow.pin').state).toBe('select a message, an event or an operation first.');
     useSelectionStore().select('message', SENT.id);
     expect(command('follow.pin').state).toBe(true);
@@ -250,7 +250,7 @@ describe('causes and effects', () => {
   });
 
   it('can be navigated from the selection, going to the delivery of a message rather than its arrival', async () => {
-    const following = useFollowingStore();
+    const following = useFollowedItemStore();
     useSelectionStore().select('message', SENT.id);
     await following.walk('effect');
     expect(useSelectionStore().item).toEqual({ kind: 'event', id: DELIVER.id });
@@ -263,9 +263,9 @@ describe('causes and effects', () => {
   it('report when there is no further cause or effect', async () => {
     lab.onQuery('chain', () => ({ causes: [FIRED], effects: [], messages: [] }));
     useSelectionStore().select('event', FIRED.id);
-    await useFollowingStore().walk('cause');
+    await useFollowedItemStore().walk('cause');
     expect(useAnnouncer().text).toBe('No cause was recorded.');
-    await useFollowingStore().walk('effect');
+    await useFollowedItemStore().walk('effect');
     expect(useAnnouncer().text).toBe('No effect was recorded.');
   });
 });

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { useExchangeStore } from '../../../src-renderer/features/exchange/exchange-store.ts';
+import { useImportExportStore } from '../../../src-renderer/features/exchange/exchange-store.ts';
 import { openWindow, RUN } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 
@@ -10,7 +10,7 @@ const run = (protocol: string) => ({ runId: RUN, title: 'A run', protocol });
 
 describe('exporting a run', () => {
   it('offers the formats that support its protocol', () => {
-    const exchange = useExchangeStore();
+    const exchange = useImportExportStore();
     const offered = (): string[] => exchange.formats.map(({ format }) => format);
     exchange.open(run('raft'));
     expect(offered()).toContain('etcd-ndjson');
@@ -26,7 +26,7 @@ describe('exporting a run', () => {
     lab.on('showExport', () => {
       throw new Error('The file is not there any more.');
     });
-    const exchange = useExchangeStore();
+    const exchange = useImportExportStore();
     exchange.open(run('raft'));
     await exchange.start();
     expect(lab.calls).toContainEqual({

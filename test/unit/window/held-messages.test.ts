@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageDetail } from '../../../src-main/api/index.ts';
 import {
-  PLACEHOLDER_MS,
+  PLACEHOLDER_ROW_DURATION_MS,
   groupHeldByLink,
   mergeRowsInPlace,
-  type HeldLink,
+  type LinkWithHeldMessages,
   type AddressedHeldMessage,
 } from '../../../src-renderer/features/faults/held-rows.ts';
 import { predictDeliveryEffect, type ReceiverState } from '../../../src-renderer/wording/held-message.ts';
-import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import { listMessageFields, explainMessage } from '../../../src-renderer/wording/messages.ts';
 
 function message(type: string, body: object, given: Partial<MessageDetail> = {}): MessageDetail {
   return {
@@ -91,7 +91,7 @@ describe('the predicted effect of a held message', () => {
     expect(said('Prepare', { from: 1 }, 201)).toBe('n2 rejects it: it has promised ballot 3.n2');
     expect(said('Accept', carrying(7, 7, 401), 401)).toBe('n2 accepts slot 7 in ballot 4.n1');
     // The inspector's other texts use the protocol's vocabulary too.
-    expect(messageBodyFacts(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
+    expect(listMessageFields(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
       { name: 'slots from', value: '1' },
     ]);
     const given = message('Prepare', { from: 1 }, { term: 401, fate: 'delivered' });
@@ -128,12 +128,12 @@ describe('held messages', () => {
   });
 
   it('keep their position when other messages are delivered or arrive', () => {
-    const told = (links: readonly HeldLink[]): string[] =>
+    const told = (links: readonly LinkWithHeldMessages[]): string[] =>
       links.map(
         ({ link, rows }) =>
           `${link}: ${rows.map(({ messages: [first], goneMs }) => `${first?.id}${goneMs === undefined ? '' : ' gone'}`).join(', ')}`,
       );
-    const listed = (ids: string): HeldLink[] =>
+    const listed = (ids: string): LinkWithHeldMessages[] =>
       groupHeldByLink(
         [...messages, waiting('f', 'n2', 'n1', 6)].filter(({ id }) => ids.includes(id)),
         new Map(),
@@ -146,13 +146,17 @@ describe('held messages', () => {
       'n1>n3: b gone',
       'n2>n1: f gone',
     ]);
-    expect(told(mergeRowsInPlace(delivered, [], 100 + PLACEHOLDER_MS, true))).toEqual(
+    expect(told(mergeRowsInPlace(delivered, [], 100 + PLACEHOLDER_ROW_DURATION_MS, true))).toEqual(
       told(mergeRowsInPlace(delivered, [], 200)),
     );
     // Each placeholder expires on its own schedule, even if the list keeps changing.
     expect(
       told(
-        mergeRowsInPlace(mergeRowsInPlace(delivered, listed('df'), 200), listed('df'), 100 + PLACEHOLDER_MS),
+        mergeRowsInPlace(
+          mergeRowsInPlace(delivered, listed('df'), 200),
+          listed('df'),
+          100 + PLACEHOLDER_ROW_DURATION_MS,
+        ),
       ),
     ).toEqual(['n1>n2: c gone, d', 'n2>n1: f']);
   });

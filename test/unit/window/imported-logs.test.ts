@@ -1,11 +1,11 @@
 /** Tests how the window treats a run imported from the logs of real servers. */
 import { beforeEach, expect, it } from 'vitest';
-import { forkCommands } from '../../../src-renderer/features/fork/fork-commands.ts';
+import { createForkCommands } from '../../../src-renderer/features/fork/fork-commands.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useTimelineStore } from '../../../src-renderer/stores/timeline.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, RUN, summary } from './fake-lab.ts';
-import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
+import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 beforeEach(async () => {
   openWindow().lab.setRuns(summary());
@@ -18,7 +18,7 @@ function beMadeOfLogs(): void {
     run.info = {
       ...run.info,
       options: { imported: { format: 'server-logs' } },
-      coverage: formatCoverage('server-logs', true),
+      coverage: getImportFormatCoverage('server-logs', true),
     };
 }
 
@@ -33,7 +33,7 @@ it('shows wall-clock time, as the logs do, until the user selects another ruler 
 
 it('cannot be forked, and says why', () => {
   useViewStore().show('timeline');
-  const [fork] = forkCommands();
+  const [fork] = createForkCommands();
   expect(fork?.when?.()).toBe(true);
   beMadeOfLogs();
   expect(fork?.when?.()).toMatch(/^an imported run cannot be forked/);

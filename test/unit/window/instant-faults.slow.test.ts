@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { MeasureCollector } from '../../../src-main/experiments/measures/measures.ts';
-import { randomStream } from '../../../src-main/node/random.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
-import { eventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
+import { formatEventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -34,7 +34,7 @@ const FAULTS = [
  * a commit.
  */
 function scenarioText(seed: number): string {
-  const random = randomStream(seed);
+  const random = createSeededRandom(seed);
   const pick = <T>(choices: readonly T[]): T => choices[Math.floor(random() * choices.length)]!;
   const steps = [0, 1, 2].flatMap((round) => {
     const fault = pick(FAULTS);
@@ -82,7 +82,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     const traceFile = path.join(folder, 'run.qlab');
 
     // Compute the leaderless time as `quorum-lab run` does.
-    const result = await runSimulated({ scenario, header, options, folder, traceFile });
+    const result = await runSimulatedScenario({ scenario, header, options, folder, traceFile });
     expect(result).toMatchObject({ failure: null, findings: [] });
     const periods = expectSqlToAgree(traceFile);
     const lengthsMs = periods.map(({ from_ns, to_ns }) => (to_ns === null ? null : (to_ns - from_ns) / 1e6));
@@ -97,7 +97,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     for (const event of happened) if (readings.kinds.has(event.kind)) readings.feed(event);
     const database = openDatabase(traceFile, { readonly: true });
     const measured = readings.read(database)['leaderless'];
-    expect([...readAllEvents(database)].map(eventId)).toEqual(happened.map(eventId));
+    expect([...readAllEvents(database)].map(formatEventId)).toEqual(happened.map(formatEventId));
     database.close();
 
     // Compute it as the window does.

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MeasureCollector } from '../../../src-main/experiments/measures/measures.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
-import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
+import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { formatMilliseconds } from '../../../src-main/trace/model/time-format.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
@@ -19,7 +19,10 @@ import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { summarizeElections } from '../../../src-renderer/components/charts/statistics.ts';
 import { buildMetricsTable } from '../../../src-renderer/features/compare/metrics-table.ts';
 import { describeElection, describeLeaderlessPeriod } from '../../../src-renderer/stores/elections.ts';
-import { formatElectionBreakdown, formatInterruption } from '../../../src-renderer/wording/election-times.ts';
+import {
+  formatElectionBreakdown,
+  formatQuorumLossDuration,
+} from '../../../src-renderer/wording/election-times.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'leaderless-everywhere-'))));
@@ -67,7 +70,7 @@ async function run(name: string, text: string) {
   const header = createRunHeader({ title: scenario.title, profile, options, nodes, seed: 3, scenario: text });
   const own = path.join(folder, name);
   const traceFile = path.join(own, 'run.qlab');
-  const result = await runSimulated({ scenario, header, options, folder: own, traceFile });
+  const result = await runSimulatedScenario({ scenario, header, options, folder: own, traceFile });
   expect(result).toMatchObject({ failure: null, findings: [] });
 
   const database = openDatabase(traceFile, { readonly: true });
@@ -104,7 +107,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   const election = elections.find(({ number }) => number === period.election);
   const badge = election ? describeElection(election) : describeLeaderlessPeriod(period, info.durationNs);
   expect(badge).toContain(formatMilliseconds(ms));
-  const timeline = election ? formatElectionBreakdown(election) : formatInterruption(period);
+  const timeline = election ? formatElectionBreakdown(election) : formatQuorumLossDuration(period);
   expect(timeline.split(/ =|, /)[0]).toBe(formatMilliseconds(ms));
   if (election) {
     const told = result.elections.find(({ term }) => term === election.term);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
-import type { LogWindow } from '../../../src-main/api/index.ts';
-import { findAdjacentCell, buildMatrixRows } from '../../../src-renderer/features/timeline/matrix-rows.ts';
-import type { MatrixCell } from '../../../src-renderer/features/timeline/matrix-rows.ts';
-import { chosenValue, describeSlots } from '../../../src-renderer/features/timeline/describe-slots.ts';
+import type { NodeLogsSlice } from '../../../src-main/api/index.ts';
+import { findAdjacentCell, buildLogMatrixRows } from '../../../src-renderer/features/timeline/matrix-rows.ts';
+import type { LogMatrixCell } from '../../../src-renderer/features/timeline/matrix-rows.ts';
+import { getChosenValue, describeSlots } from '../../../src-renderer/features/timeline/describe-slots.ts';
 
-const WINDOW: LogWindow = {
+const WINDOW: NodeLogsSlice = {
   firstIndex: 4,
   lastIndex: 7,
   nodes: [
@@ -26,14 +26,14 @@ const INDEXES = [4, 5, 6, 7];
 
 describe('the log matrix', () => {
   it('marks the entries that each node knows to be committed, and its last applied entry', () => {
-    const [first] = buildMatrixRows(WINDOW, INDEXES);
+    const [first] = buildLogMatrixRows(WINDOW, INDEXES);
     expect(first?.cells.map(({ committed }) => committed)).toEqual([true, true, true, false]);
     expect(first?.cells.find(({ commitMark }) => commitMark)?.index).toBe(6);
     expect(first?.cells.find(({ appliedMark }) => appliedMark)?.index).toBe(5);
   });
 
   it('shows the term, command and state of each entry', () => {
-    const [first, second] = buildMatrixRows(WINDOW, INDEXES);
+    const [first, second] = buildLogMatrixRows(WINDOW, INDEXES);
     expect(first?.cells.map(({ title }) => title)).toEqual([
       'n1, entry 4 of term 1 (committed, applied)',
       'n1, entry 5 of term 1: put lamp on (committed, applied)',
@@ -48,20 +48,20 @@ describe('the log matrix', () => {
   });
 
   it('can be navigated with the arrow keys, skipping empty cells', () => {
-    const logs = buildMatrixRows(WINDOW, INDEXES);
+    const logs = buildLogMatrixRows(WINDOW, INDEXES);
     expect(findAdjacentCell('ArrowRight', logs, 'n1', 5)).toEqual({ node: 'n1', index: 6 });
     expect(findAdjacentCell('ArrowDown', logs, 'n1', 6)).toEqual({ node: 'n2', index: 6 });
     expect(findAdjacentCell('ArrowDown', logs, 'n1', 7)).toBeNull();
     expect(findAdjacentCell('ArrowUp', logs, 'n1', 5)).toBeNull();
     expect(findAdjacentCell('Enter', logs, 'n1', 5)).toBeUndefined();
-    const slots = buildMatrixRows(SLOTS, [1, 2, 3, 4], getVocabulary('paxos'));
+    const slots = buildLogMatrixRows(SLOTS, [1, 2, 3, 4], getVocabulary('paxos'));
     expect(findAdjacentCell('ArrowRight', slots, 'n2', 1)).toEqual({ node: 'n2', index: 3 });
     expect(findAdjacentCell('ArrowRight', slots, 'n2', 3)).toBeNull();
   });
 });
 
 /** Slots 1 to 4. n1 is the leader in ballot 2.n1, which n3 has not seen. */
-const SLOTS: LogWindow = {
+const SLOTS: NodeLogsSlice = {
   firstIndex: 1,
   lastIndex: 4,
   nodes: [
@@ -87,12 +87,12 @@ const SLOTS: LogWindow = {
 
 describe('Paxos slots', () => {
   const words = getVocabulary('paxos');
-  const rows = buildMatrixRows(
+  const rows = buildLogMatrixRows(
     SLOTS,
     INDEXES.map((index) => index - 3),
     words,
   );
-  const marked = (of: (cell: MatrixCell) => boolean): number[][] =>
+  const marked = (of: (cell: LogMatrixCell) => boolean): number[][] =>
     rows.map(({ cells }) => cells.filter(of).map(({ index }) => index));
 
   it('are solid if the node knows that they are chosen, even after a hole', () => {
@@ -104,7 +104,7 @@ describe('Paxos slots', () => {
     expect(marked(({ unknownHere }) => unknownHere)).toEqual([[3], [2], [1, 2, 3]]);
     expect(marked(({ outbid }) => outbid)).toEqual([[], [], []]);
     const older = SLOTS.nodes.map((node) => ({ ...node, promise: 302 }));
-    const outbid = buildMatrixRows({ ...SLOTS, nodes: older }, [1, 2, 3, 4], words);
+    const outbid = buildLogMatrixRows({ ...SLOTS, nodes: older }, [1, 2, 3, 4], words);
     expect(outbid.map(({ cells }) => cells.filter((cell) => cell.outbid).length)).toEqual([2, 0, 1]);
     expect(outbid[0]?.cells[3]?.title).toBe(
       'n1, slot 4 of ballot 2.n1: put door shut (accepted, not known to be chosen, has since promised 3.n2)',
@@ -135,14 +135,14 @@ describe('Paxos slots', () => {
   });
 
   it('show the chosen value in the footer, shortened to fit the column', () => {
-    expect([0, 1, 2, 3].map((at) => chosenValue(SLOTS, at)?.short)).toEqual([
+    expect([0, 1, 2, 3].map((at) => getChosenValue(SLOTS, at)?.short)).toEqual([
       'on',
       'delete',
       'no-op',
       undefined,
     ]);
     const filled = { ...SLOTS, commands: ['put k1 c1/34.......................…'] };
-    expect(chosenValue(filled, 0)?.short).toBe('c1/34');
+    expect(getChosenValue(filled, 0)?.short).toBe('c1/34');
   });
 
   it('are described in text, newest first', () => {

@@ -7,21 +7,34 @@ import { renderToString } from 'vue/server-renderer';
 import type { Configuration, ActiveConfiguration, MessageDetail } from '../../../src-main/api/index.ts';
 import { isQuorum } from '../../../src-main/api/index.ts';
 import { parseCall } from '../../../src-main/api/schemas.ts';
-import { commandState, defineCommands, runCommand } from '../../../src-renderer/commands/registry.ts';
+import {
+  getCommandAvailability,
+  defineCommands,
+  runCommand,
+} from '../../../src-renderer/commands/registry.ts';
 import RoleGlyph from '../../../src-renderer/components/RoleGlyph.vue';
-import { clusterCommands } from '../../../src-renderer/features/cluster/cluster-commands.ts';
+import { createClusterCommands } from '../../../src-renderer/features/cluster/cluster-commands.ts';
 import { parseConsoleLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import { useConsoleStore } from '../../../src-renderer/features/cluster/console-store.ts';
 import NodeBox from '../../../src-renderer/features/cluster/NodeBox.vue';
-import { flightLabel, isElectionMessage } from '../../../src-renderer/features/cluster/topology/flights.ts';
+import {
+  formatMessageLabel,
+  isElectionMessage,
+} from '../../../src-renderer/features/cluster/topology/flights.ts';
 import FollowerTable from '../../../src-renderer/features/inspector/FollowerTable.vue';
 import MemberList from '../../../src-renderer/features/inspector/MemberList.vue';
-import { snapshotBlock } from '../../../src-renderer/features/timeline/log-window.ts';
+import { getSnapshotBlock } from '../../../src-renderer/features/timeline/log-window.ts';
 import { getMessageStyle } from '../../../src-renderer/features/timeline/picture/arrows.ts';
-import { findMarkAt, placeMarks } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
+import {
+  findMarkerAtPosition,
+  layoutLaneMarkers,
+} from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
-import { getLaneShape, segmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';
-import { tooltipText } from '../../../src-renderer/features/timeline/tooltip.ts';
+import {
+  getLaneSegmentStyle,
+  formatSegmentLabel,
+} from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { buildTooltipText } from '../../../src-renderer/features/timeline/tooltip.ts';
 import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -29,11 +42,11 @@ import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
 import {
   getClusterConfiguration,
   describeConfigurationOrigin,
-  membershipLabel,
+  getMembershipLabel,
 } from '../../../src-renderer/wording/membership.ts';
-import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
-import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
-import { nodeDetail } from '../../../src-renderer/wording/nodes.ts';
+import { listMessageFields, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import { listNodeDetails } from '../../../src-renderer/wording/node-facts.ts';
+import { getNodeDetailLine } from '../../../src-renderer/wording/nodes.ts';
 import { formatFaultTargets } from '../../../src-renderer/wording/targets.ts';
 import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
@@ -99,9 +112,9 @@ describe('the cluster configuration', () => {
 
   it('adds a label to each node whose membership is not clear from its role', () => {
     const joint = inForce(JOINT);
-    const words = ['n1', 'n2', 'n4', 'n5', 'n6'].map((id) => membershipLabel(node(id), joint));
+    const words = ['n1', 'n2', 'n4', 'n5', 'n6'].map((id) => getMembershipLabel(node(id), joint));
     expect(words).toEqual(['leaving', null, 'joining', null, 'not a member']);
-    expect(membershipLabel(node('n6', { lastIndex: 3 }), joint)).toBe('left');
+    expect(getMembershipLabel(node('n6', { lastIndex: 3 }), joint)).toBe('left');
   });
 
   it('requires majorities of both the old and the new voters while joint', () => {
@@ -151,13 +164,13 @@ describe('a node', () => {
     expect(await box({ role: 'leader', lastIndex: 10, transfer })).toContain('transfer to n2');
     const incoming = { from: 'n2', index: 9, bytes: 64, total: 100 };
     expect(await box({ role: 'learner', incoming })).toContain('snapshot 64%');
-    expect(nodeDetail(node('n5', { role: 'learner', leader: 'n2' }), 0, 0)).toBe('follows n2');
-    expect(nodeDetail(node('n5', { role: 'pre-candidate', votes: ['n5'] }), 0, 0)).toBe('1 pre-vote');
+    expect(getNodeDetailLine(node('n5', { role: 'learner', leader: 'n2' }), 0, 0)).toBe('follows n2');
+    expect(getNodeDetailLine(node('n5', { role: 'pre-candidate', votes: ['n5'] }), 0, 0)).toBe('1 pre-vote');
   });
 
   it('shows the ends of both logs if it denied a vote', () => {
     const refusedLogs = { candidate: { index: 11, term: 3 }, voter: { index: 9, term: 6 } };
-    const facts = new Map(nodeFacts(node('n2', { error: 'any text', refusedLogs }), 0, false));
+    const facts = new Map(listNodeDetails(node('n2', { error: 'any text', refusedLogs }), 0, false));
     expect(facts.get('denied a vote')).toBe(
       "the candidate's log ended at entry 11 (term 3), but this node's ended at entry 9 (term 6)",
     );
@@ -165,7 +178,7 @@ describe('a node', () => {
 
   it('shows its log, snapshot and lease in the inspector', () => {
     const facts = new Map(
-      nodeFacts(
+      listNodeDetails(
         node('n1', {
           role: 'leader',
           lastIndex: 1_366,
@@ -203,8 +216,11 @@ describe('a node', () => {
 describe('the timeline', () => {
   it('draws a pre-candidate differently from a candidate', () => {
     const asks = segment({ role: 'pre-candidate', term: 4 });
-    expect([getLaneShape(asks), segmentLabel(asks)]).toEqual(['pre-candidate', 'pre-candidate · term 4']);
-    expect(segmentLabel(segment({ role: 'learner', term: 4 }))).toBe('learner · term 4');
+    expect([getLaneSegmentStyle(asks), formatSegmentLabel(asks)]).toEqual([
+      'pre-candidate',
+      'pre-candidate · term 4',
+    ]);
+    expect(formatSegmentLabel(segment({ role: 'learner', term: 4 }))).toBe('learner · term 4');
   });
 
   it('marks membership changes on the node’s lane, and counts those that overlap', () => {
@@ -215,12 +231,12 @@ describe('the timeline', () => {
       laneMark({ node: 'n2', atNs: 2e9 }),
       laneMark({ node: 'n7', atNs: 5e8 }),
     ];
-    const placed = placeMarks(marks, layout, createTimeAxis(view, layout.plotPx));
+    const placed = layoutLaneMarkers(marks, layout, createTimeAxis(view, layout.plotPx));
     expect(placed.map(({ x }) => x)).toEqual([500]);
-    const hit = findMarkAt(placed, 503, layout.lanes[1]?.stripPx ?? 0);
+    const hit = findMarkerAtPosition(placed, 503, layout.lanes[1]?.stripPx ?? 0);
     expect(hit).toBe(placed[0]);
     if (!hit) throw new Error('nothing was hit');
-    expect(tooltipText({ kind: 'mark', placed: hit }, [])).toEqual({
+    expect(buildTooltipText({ kind: 'mark', placed: hit }, [])).toEqual({
       title: 'n2: configuration adopted',
       lines: [
         'at 0.500 s',
@@ -228,18 +244,18 @@ describe('the timeline', () => {
         'and 2 more: zoom in to see them',
       ],
     });
-    expect(findMarkAt(placed, 520, layout.lanes[1]?.stripPx ?? 0)).toBeUndefined();
+    expect(findMarkerAtPosition(placed, 520, layout.lanes[1]?.stripPx ?? 0)).toBeUndefined();
   });
 
   it('shows compacted entries as one block in the log matrix', () => {
     const indexes = [836, 837, 838, 839, 840, 841, 842];
     const row = { node: 'n4', compacted: 841, snapshot: 860 };
-    expect(snapshotBlock(row, indexes)).toEqual({
+    expect(getSnapshotBlock(row, indexes)).toEqual({
       columns: 6,
       text: '1–841 in a snapshot',
       title: 'n4: entries 1 to 841 were compacted into its snapshot at entry 860',
     });
-    expect(snapshotBlock({ ...row, compacted: 0, snapshot: null }, indexes)).toBeUndefined();
+    expect(getSnapshotBlock({ ...row, compacted: 0, snapshot: null }, indexes)).toBeUndefined();
   });
 });
 
@@ -261,7 +277,8 @@ describe('messages beyond Figure 2 of the Raft paper', () => {
   });
 
   it('are labelled by their meaning while in flight', () => {
-    const label = (type: string, granted: boolean | null): string => flightLabel(message({ type, granted }));
+    const label = (type: string, granted: boolean | null): string =>
+      formatMessageLabel(message({ type, granted }));
     expect(label('PreVoteReply', true)).toBe('pre-vote');
     expect(label('PreVoteReply', false)).toBe('no pre-vote');
     expect(label('InstallSnapshotReply', null)).toBe('chunk');
@@ -280,7 +297,7 @@ describe('messages beyond Figure 2 of the Raft paper', () => {
       total: 400_000,
       round: 7,
     });
-    expect(messageBodyFacts(chunk)).toEqual([
+    expect(listMessageFields(chunk)).toEqual([
       { name: 'snapshot at', value: '840 @ term 4' },
       { name: 'bytes', value: '262,144 – 362,144 of 400,000' },
       { name: 'members', value: 'n1 n2' },
@@ -296,7 +313,7 @@ describe('messages beyond Figure 2 of the Raft paper', () => {
     );
     expect(refused).toMatchObject({ title: 'Why it was rejected', dissertation: ['6.4'] });
     expect(
-      messageBodyFacts(detail('RequestVote', { lastLogIndex: 9, lastLogTerm: 2, transfer: true })),
+      listMessageFields(detail('RequestVote', { lastLogIndex: 9, lastLogTerm: 2, transfer: true })),
     ).toContainEqual({ name: 'transfer', value: 'the leader asked for this election' });
   });
 });
@@ -324,7 +341,7 @@ describe('commands', () => {
     );
     await settle();
     lab.on('execute', () => ({ text: 'done' }));
-    disposers.push(defineCommands(clusterCommands()));
+    disposers.push(defineCommands(createClusterCommands()));
   }
 
   it('transfer leadership to a voter, and explain why other nodes are not eligible', async () => {
@@ -335,10 +352,12 @@ describe('commands', () => {
     await settle();
     expect(sent()).toMatchObject({ command: { kind: 'transfer', node: 'n2' } });
     selection.select('node', 'n3');
-    expect(commandState('cluster.transfer')).toBe('n3 is not a voter.');
-    expect(commandState('cluster.campaign')).toBe('n3 is not a voter, so it cannot start an election.');
+    expect(getCommandAvailability('cluster.transfer')).toBe('n3 is not a voter.');
+    expect(getCommandAvailability('cluster.campaign')).toBe(
+      'n3 is not a voter, so it cannot start an election.',
+    );
     selection.select('node', 'n1');
-    expect(commandState('cluster.transfer')).toBe('n1 is already the leader.');
+    expect(getCommandAvailability('cluster.transfer')).toBe('n1 is already the leader.');
   });
 
   it('take a snapshot only if the node has applied entries since its last one', async () => {
@@ -349,7 +368,7 @@ describe('commands', () => {
     await settle();
     expect(sent()).toMatchObject({ command: { kind: 'snapshot', node: 'n1' } });
     selection.select('node', 'n2');
-    expect(commandState('cluster.snapshot')).toBe(
+    expect(getCommandAvailability('cluster.snapshot')).toBe(
       'n2 has not applied anything since its snapshot at entry 9.',
     );
   });

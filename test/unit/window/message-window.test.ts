@@ -5,7 +5,7 @@ import { useMessagesInFlight } from '../../../src-renderer/features/cluster/mess
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, RUN, settle, summary } from './fake-lab.ts';
-import type { FakeLab, Frames } from './fake-lab.ts';
+import type { FakeLab, FakeFrames } from './fake-lab.ts';
 
 const MS = 1e6;
 
@@ -28,7 +28,7 @@ function vote(number: number, sentNs: number): MessageRow {
 }
 
 let lab: FakeLab;
-let frames: Frames;
+let frames: FakeFrames;
 beforeEach(async () => {
   ({ lab, frames } = openWindow());
   lab.setRuns(summary());

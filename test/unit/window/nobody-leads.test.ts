@@ -1,8 +1,12 @@
 /** Tests how the window describes a run of basic Paxos, which has no leader. */
 import { expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
-import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
-import { nodeDetail, nodeAriaLabel, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
+import { listNodeDetails } from '../../../src-renderer/wording/node-facts.ts';
+import {
+  getNodeDetailLine,
+  getNodeAriaLabel,
+  describeNodeStatus,
+} from '../../../src-renderer/wording/nodes.ts';
 import { node } from './fake-lab.ts';
 
 const WORDS = getVocabulary('basic-paxos');
@@ -18,10 +22,10 @@ const ownBallot = {
 const proposer = node('n2', { role: 'proposer', term: 501, votedFor: 'n1', ownBallot });
 
 it('describes a node by its own ballot, and does not mention a leader', () => {
-  expect(nodeDetail(proposer, 0, 0, WORDS)).toBe('preempted by 5.n1');
+  expect(getNodeDetailLine(proposer, 0, 0, WORDS)).toBe('preempted by 5.n1');
   expect(describeNodeStatus(proposer, 2e9, WORDS)).toMatch(/^proposer for /);
-  expect(nodeAriaLabel(proposer, 0, 0, null, WORDS)).toBe('n2, proposer, preempted by 5.n1');
-  const facts = new Map(nodeFacts(proposer, 0, false, WORDS));
+  expect(getNodeAriaLabel(proposer, 0, 0, null, WORDS)).toBe('n2, proposer, preempted by 5.n1');
+  const facts = new Map(listNodeDetails(proposer, 0, false, WORDS));
   expect(facts.get('own ballot')).toBe('4.n2 for slot 7, preempted by 5.n1');
   expect([...facts.keys()]).not.toContain('leader');
 });
@@ -30,8 +34,8 @@ it('mentions neither ballot 0 nor a leader before the first ballot', () => {
   const { ownBallot: _, ...idle } = node('n3', { role: 'proposer', term: 0, votedFor: null });
   const said = [
     describeNodeStatus(idle, 0, WORDS),
-    nodeAriaLabel(idle, 0, 0, null, WORDS),
-    ...nodeFacts(idle, 0, false, WORDS).flat(),
+    getNodeAriaLabel(idle, 0, 0, null, WORDS),
+    ...listNodeDetails(idle, 0, false, WORDS).flat(),
     WORDS.named(0),
   ].join('; ');
   expect(said).not.toMatch(/ballot 0|leader/);

@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { whyUnsupported, getVocabulary } from '../../../src-main/api/index.ts';
+import { getUnsupportedCommandReason, getVocabulary } from '../../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail, NodeState, TraceEvent } from '../../../src-main/api/index.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
-import { nextBallot, proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
+import { getNextBallot, getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
 import { describeEvent } from '../../../src-main/trace/model/describe.ts';
-import { termToCell } from '../../../src-main/trace/model/protocol-vocabulary.ts';
+import { toTermTableCell } from '../../../src-main/trace/model/protocol-vocabulary.ts';
 import { parseEntryTarget } from '../../../src-renderer/features/following/follow-target.ts';
-import { segmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';
-import { electionTitle } from '../../../src-renderer/drawing/spans.ts';
-import { useControlStore } from '../../../src-renderer/stores/control.ts';
-import { completionsAt, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
+import { formatSegmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { formatElectionTitle } from '../../../src-renderer/drawing/spans.ts';
+import { useClusterControlStore } from '../../../src-renderer/stores/control.ts';
+import { getFilterCompletions, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
-import { eventFacts, technicalEventFacts } from '../../../src-renderer/wording/events.ts';
-import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
-import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
-import { nodeDetail, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
+import { listEventFields, listTechnicalEventFields } from '../../../src-renderer/wording/events.ts';
+import { listMessageFields, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import { listNodeDetails } from '../../../src-renderer/wording/node-facts.ts';
+import { getNodeDetailLine, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node, openWindow, RUN, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 
@@ -27,14 +27,14 @@ function event(payload: object): TraceEvent {
 
 describe('a ballot', () => {
   it('is written as its round and proposer', () => {
-    const ballot = nextBallot(407, 'n2');
-    expect(PAXOS.number(ballot)).toBe(`5.${proposerOf(ballot)}`);
+    const ballot = getNextBallot(407, 'n2');
+    expect(PAXOS.number(ballot)).toBe(`5.${getBallotProposer(ballot)}`);
     expect(PAXOS.number(ballot)).toBe('5.n2');
     expect(getVocabulary('raft').number(502)).toBe('502');
   });
 
   it('is written the same way in table cells, where a Raft term stays a number', () => {
-    expect([termToCell(PAXOS, 502), termToCell(getVocabulary('raft'), 502)]).toEqual(['5.n2', 502]);
+    expect([toTermTableCell(PAXOS, 502), toTermTableCell(getVocabulary('raft'), 502)]).toEqual(['5.n2', 502]);
   });
 
   it('has the colour of its proposer in every round', () => {
@@ -66,19 +66,19 @@ describe('a slot to follow', () => {
 
 describe('the filter line for a Paxos run', () => {
   it('offers ballots instead of terms, and only Paxos messages', () => {
-    expect(completionsAt('', 0, KNOWN).map(({ text }) => text)).toEqual([
+    expect(getFilterCompletions('', 0, KNOWN).map(({ text }) => text)).toEqual([
       'node:',
       'type:',
       'ballot:',
       'fate:',
     ]);
-    const types = completionsAt('type:pr', 7, KNOWN).map(({ text }) => text);
+    const types = getFilterCompletions('type:pr', 7, KNOWN).map(({ text }) => text);
     expect(types).toContain('type:Prepare');
     expect(types).not.toContain('type:PreVote');
   });
 
   it('accepts both the Paxos name and the trace name of an event kind', () => {
-    expect(completionsAt('type:prom', 9, KNOWN).map(({ text }) => text)).toEqual([
+    expect(getFilterCompletions('type:prom', 9, KNOWN).map(({ text }) => text)).toEqual([
       'type:Promise',
       'type:promised',
     ]);
@@ -117,20 +117,22 @@ describe('an event of a Paxos run', () => {
     const snapshot = { index: 4, term: 101, hash: 7 };
     const configuration = { voters: ['n1', 'n2'], outgoing: [], learners: [], learnersNext: [] };
     const start = event({ kind: 'node-started', ...started, snapshot, configuration });
-    const facts = eventFacts(start, PAXOS);
+    const facts = listEventFields(start, PAXOS);
     expect(facts).toContainEqual({ name: 'promised to', value: 'n2' });
     expect(facts).toContainEqual({ name: 'last slot', value: '9' });
-    expect(technicalEventFacts(start, PAXOS)).toContainEqual({
+    expect(listTechnicalEventFields(start, PAXOS)).toContainEqual({
       name: 'snapshot',
       value: 'slot 4, ballot 1.n1, hash 7',
     });
     expect(facts).toContainEqual({ name: 'configuration', value: 'n1 n2' });
     const role = event({ kind: 'role', from: 'follower', to: 'candidate', term: 202, reason: '' });
-    expect(eventFacts(role, PAXOS)).toContainEqual({ name: 'to', value: 'preparing' });
+    expect(listEventFields(role, PAXOS)).toContainEqual({ name: 'to', value: 'preparing' });
   });
 
   it('lists its ballots in its details', () => {
-    expect(eventFacts(event({ kind: 'accept', first: 4, last: 4, term: 201, ballot: 303 }), PAXOS)).toEqual([
+    expect(
+      listEventFields(event({ kind: 'accept', first: 4, last: 4, term: 201, ballot: 303 }), PAXOS),
+    ).toEqual([
       { name: 'first', value: '4' },
       { name: 'last', value: '4' },
       { name: 'first proposed in', value: '2.n1' },
@@ -149,8 +151,8 @@ describe('a Paxos node', () => {
 
   it('prepares ballots and counts promises', () => {
     expect(describeNodeStatus(preparing, 1e9, PAXOS)).toBe('preparing ballot 5.n2 for 1,000 ms');
-    expect(nodeDetail(preparing, 0, 0, PAXOS)).toBe('2 promises');
-    const facts = new Map(nodeFacts(preparing, 0, false, PAXOS));
+    expect(getNodeDetailLine(preparing, 0, 0, PAXOS)).toBe('2 promises');
+    const facts = new Map(listNodeDetails(preparing, 0, false, PAXOS));
     expect(facts.get('promised to')).toBe('n2 in ballot 5.n2');
     expect(facts.get('promises so far')).toBe('n2, n3');
     expect([...facts.keys()].join()).not.toMatch(/vote|commit|term/);
@@ -165,11 +167,11 @@ describe('a Paxos node', () => {
       role: 'candidate',
       term: 502,
     } as const;
-    expect(segmentLabel(lane, PAXOS)).toBe('preparing · ballot 5.n2');
-    expect(segmentLabel({ ...lane, role: 'follower' }, PAXOS)).toBe('ballot 5.n2');
-    expect(electionTitle({ leader: 'n2', term: 502 } as Parameters<typeof electionTitle>[0], PAXOS)).toBe(
-      'election → n2, ballot 5.n2',
-    );
+    expect(formatSegmentLabel(lane, PAXOS)).toBe('preparing · ballot 5.n2');
+    expect(formatSegmentLabel({ ...lane, role: 'follower' }, PAXOS)).toBe('ballot 5.n2');
+    expect(
+      formatElectionTitle({ leader: 'n2', term: 502 } as Parameters<typeof formatElectionTitle>[0], PAXOS),
+    ).toBe('election → n2, ballot 5.n2');
   });
 });
 
@@ -196,7 +198,7 @@ describe('a Paxos message', () => {
   };
 
   it('lists the slots that it reports, and cites the paper', () => {
-    expect(messageBodyFacts(promise, 'paxos')).toContainEqual({
+    expect(listMessageFields(promise, 'paxos')).toContainEqual({
       name: 'had accepted',
       value: 'slots 4 to 5',
     });
@@ -240,13 +242,16 @@ describe('the window with a Paxos run open', () => {
   });
 
   it('explains that Paxos has no leadership transfer, and disables every command that the protocol rejects', () => {
-    expect(useControlStore().lacks('transfer')).toMatch(/Paxos has no leadership transfer/);
-    expect(useControlStore().lacks('campaign')).toBeNull();
+    expect(useClusterControlStore().lacks('transfer')).toMatch(/Paxos has no leadership transfer/);
+    expect(useClusterControlStore().lacks('campaign')).toBeNull();
     const refused = Object.keys(PROTOCOLS.paxos.refuses ?? {});
     expect(refused).toContain('change-membership');
     for (const kind of refused)
       expect(
-        whyUnsupported('paxos', kind === 'transfer-leadership' ? 'transfer' : (kind as 'leave-joint')),
+        getUnsupportedCommandReason(
+          'paxos',
+          kind === 'transfer-leadership' ? 'transfer' : (kind as 'leave-joint'),
+        ),
       ).toBeDefined();
   });
 });

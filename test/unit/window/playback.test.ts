@@ -5,7 +5,7 @@ import { replayElection, replayRange } from '../../../src-renderer/stores/replay
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { election } from './timeline-rows.ts';
 import { openWindow, RUN, settle, snapshotAt, summary } from './fake-lab.ts';
-import type { FakeLab, Frames } from './fake-lab.ts';
+import type { FakeLab, FakeFrames } from './fake-lab.ts';
 
 describe('playback arithmetic', () => {
   it('advances by the elapsed time multiplied by the speed', () => {
@@ -48,7 +48,7 @@ describe('playback arithmetic', () => {
 
 describe('the cursor', () => {
   let lab: FakeLab;
-  let frames: Frames;
+  let frames: FakeFrames;
   beforeEach(() => {
     ({ lab, frames } = openWindow());
   });

@@ -6,7 +6,7 @@ import { html } from '../../../src-renderer/features/report/markup.ts';
 import { escapeMarkup } from '../../../src-renderer/wording/escape-markup.ts';
 import { gatherReportData, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
 import type {
-  RunQueryFunction,
+  QueryRunTrace,
   ReportCheckResult,
   ReportSection,
 } from '../../../src-renderer/features/report/report-data.ts';
@@ -14,7 +14,7 @@ import { renderReportPage } from '../../../src-renderer/features/report/report-p
 import { rule, staleRead, traceCheck } from './a-check.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
-import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
+import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 const HOSTILE = `</title><script>alert(1)</script><img src=x onerror="alert(2)">'"&\u202egnp`;
 const TOKENS: DesignTokens = {
@@ -40,7 +40,7 @@ const figures: RunMetrics = {
   ],
 };
 
-function trace(changes: Partial<Record<QueryName, unknown>> = {}): RunQueryFunction {
+function trace(changes: Partial<Record<QueryName, unknown>> = {}): QueryRunTrace {
   const answers: Partial<Record<QueryName, unknown>> = {
     info: {
       runId: RUN,
@@ -109,7 +109,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): RunQueryFunct
     },
     ...changes,
   };
-  return ((query: QueryName) => Promise.resolve(answers[query])) as RunQueryFunction;
+  return ((query: QueryName) => Promise.resolve(answers[query])) as QueryRunTrace;
 }
 
 async function page(
@@ -133,7 +133,7 @@ async function page(
 
 describe('the report page', () => {
   it('shows values that server logs do not record as unknown or as bounds, and lists the crashes', async () => {
-    const info = { ...(await trace()('info', {})), coverage: formatCoverage('server-logs', true) };
+    const info = { ...(await trace()('info', {})), coverage: getImportFormatCoverage('server-logs', true) };
     const election = {
       ...{
         number: 1,

@@ -7,7 +7,7 @@ import type { RerunPlan } from '../../../src-main/api/index.ts';
 import { useRerunStore } from '../../../src-renderer/features/runs/rerun-store.ts';
 import { useNoticesStore } from '../../../src-renderer/features/runs/notices-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
-import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
+import { useComparisonRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary, type FakeLab } from './fake-lab.ts';
@@ -62,7 +62,7 @@ describe('running a run again', () => {
     await runAgain();
     await secondEnds();
     expect(useViewStore().name).toBe('compare');
-    expect([useRunStore().runId, useOtherRunStore().runId]).toEqual([RUN, OTHER_RUN]);
+    expect([useRunStore().runId, useComparisonRunStore().runId]).toEqual([RUN, OTHER_RUN]);
   });
 
   it('only offers the comparison if the user has moved to another view', async () => {

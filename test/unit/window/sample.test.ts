@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { useLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
+import { useRunLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
 import { useSampleStore } from '../../../src-renderer/features/runs/sample-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -58,7 +58,7 @@ it('stays on the current view and shows the error if the sample cannot be opened
     throw new Error('The sample is missing.');
   });
   await useSampleStore().open();
-  expect(useLibraryStore().error).toEqual({ task: 'sample', text: 'The sample is missing.' });
+  expect(useRunLibraryStore().error).toEqual({ task: 'sample', text: 'The sample is missing.' });
   expect(useViewStore().name).toBe('home');
   expect(useSampleStore().caption).toBeNull();
 });

@@ -3,7 +3,7 @@ import { ref } from 'vue';
 import { defineCommands } from '../../../src-renderer/commands/registry.ts';
 import { useHelpStore } from '../../../src-renderer/features/help/help-store.ts';
 import { splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
-import { usePaletteItems } from '../../../src-renderer/features/search/palette-items.ts';
+import { useCommandPaletteItems } from '../../../src-renderer/features/search/palette-items.ts';
 import { useRunsStore } from '../../../src-renderer/stores/runs.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, settle, summary, type FakeLab } from './fake-lab.ts';
@@ -85,7 +85,7 @@ describe('the command palette', () => {
     ] as never;
     await useHelpStore().prepare();
     const typed = ref('cut');
-    const found = usePaletteItems(() => typed.value);
+    const found = useCommandPaletteItems(() => typed.value);
     expect(found.value.map(({ kind, notNow }) => [kind, notNow])).toEqual([
       ['View', undefined],
       ['Run', undefined],

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
 import {
   computePartitionRegions,
-  convexHull,
+  computeConvexHull,
 } from '../../../src-renderer/features/cluster/topology/draw-partition.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import {
-  partitionFromPreset,
-  partitionFromGroups,
+  createPartitionFromPreset,
+  createPartitionFromGroups,
 } from '../../../src-renderer/features/faults/partitions.ts';
 import {
   findLeadersWithoutQuorum,
@@ -38,11 +38,11 @@ function fault(type: string, targets: string[], parameters: object = {}): Active
 
 describe('a leader', () => {
   it.each([
-    ['alone', partitionFromPreset('isolate-leader', FIVE, 'n1').links, true],
-    ['whose outgoing links are blocked', partitionFromPreset('one-way', FIVE, 'n1').links, true],
+    ['alone', createPartitionFromPreset('isolate-leader', FIVE, 'n1').links, true],
+    ['whose outgoing links are blocked', createPartitionFromPreset('one-way', FIVE, 'n1').links, true],
     [
       'in the minority',
-      partitionFromGroups(
+      createPartitionFromGroups(
         [
           ['n1', 'n2'],
           ['n3', 'n4', 'n5'],
@@ -53,7 +53,7 @@ describe('a leader', () => {
     ],
     [
       'in the majority',
-      partitionFromGroups(
+      createPartitionFromGroups(
         [
           ['n1', 'n2', 'n3'],
           ['n4', 'n5'],
@@ -62,7 +62,7 @@ describe('a leader', () => {
       ).links,
       false,
     ],
-    ['that is the bridge', partitionFromPreset('bridge', FIVE, 'n1').links, false],
+    ['that is the bridge', createPartitionFromPreset('bridge', FIVE, 'n1').links, false],
   ])('%s: detects whether it has lost its quorum', (_, links, expected) => {
     expect(isCutOff([fault('partition', [...links])])).toBe(expected);
   });
@@ -135,7 +135,7 @@ describe('the background region of a side', () => {
       [4, 4],
       [0, 4],
     ].map(([x = 0, y = 0]) => ({ x, y }));
-    const hull = convexHull([...square, { x: 2, y: 2 }, { x: 2, y: 0 }]);
+    const hull = computeConvexHull([...square, { x: 2, y: 2 }, { x: 2, y: 0 }]);
     expect(hull).toHaveLength(4);
     expect(hull).toEqual(expect.arrayContaining(square));
   });

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SocketBridge } from '../../../src-renderer/bridge/socket.ts';
-import type { Socket } from '../../../src-renderer/bridge/socket.ts';
+import type { WebSocketLike } from '../../../src-renderer/bridge/socket.ts';
 import { RUN, snapshotAt } from './fake-lab.ts';
 
-class TestSocket implements Socket {
+class TestSocket implements WebSocketLike {
   readonly sent: Record<string, unknown>[] = [];
   onopen: (() => void) | null = null;
   onclose: (() => void) | null = null;

@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { parseCall } from '../../../src-main/api/schemas.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
-import { useLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
+import { useRunLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
-import { useControlStore } from '../../../src-renderer/stores/control.ts';
+import { useClusterControlStore } from '../../../src-renderer/stores/control.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { announceElections } from '../../../src-renderer/stores/elections.ts';
 import { useRunHistoryStore } from '../../../src-renderer/stores/history.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
 import {
-  defaultSettings,
-  readSettings,
+  createDefaultSettings,
+  parseSettings,
   useSettingsStore,
-  writeSettings,
+  serializeSettings,
 } from '../../../src-renderer/stores/settings.ts';
 import { useTimelineFilterStore } from '../../../src-renderer/stores/timeline-filter.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
@@ -161,8 +161,8 @@ describe('control of the cluster', () => {
   it('is available at the live position', async () => {
     await openLive();
     lab.on('execute', () => ({ text: 'n1 was killed.' }));
-    expect(useControlStore().ready).toBe(true);
-    await useControlStore().execute({ kind: 'kill', node: 'n1' });
+    expect(useClusterControlStore().ready).toBe(true);
+    await useClusterControlStore().execute({ kind: 'kill', node: 'n1' });
     expect(useAnnouncer().text).toBe('n1 was killed.');
     expect(lab.calls.at(-1)?.params).toEqual({ runId: RUN, command: { kind: 'kill', node: 'n1' } });
   });
@@ -170,15 +170,17 @@ describe('control of the cluster', () => {
   it('is disabled while viewing the past, with the reason and how to return', async () => {
     await openLive();
     useCursorStore().seek(0.5e9);
-    expect(useControlStore().ready).toBe('you are viewing 1,500 ms ago. Press End to follow live.');
-    await expect(useControlStore().execute({ kind: 'heal' })).rejects.toThrow('viewing 1,500 ms ago');
+    expect(useClusterControlStore().ready).toBe('you are viewing 1,500 ms ago. Press End to follow live.');
+    await expect(useClusterControlStore().execute({ kind: 'heal' })).rejects.toThrow('viewing 1,500 ms ago');
   });
 
   it('is disabled for saved traces and while the lab is unreachable', async () => {
     await openSaved();
-    expect(useControlStore().ready).toBe('this is a saved trace, so its cluster is no longer running.');
+    expect(useClusterControlStore().ready).toBe(
+      'this is a saved trace, so its cluster is no longer running.',
+    );
     lab.lose();
-    expect(useControlStore().ready).toBe('the connection to the lab is lost.');
+    expect(useClusterControlStore().ready).toBe('the connection to the lab is lost.');
   });
 
   it('keeps the lab’s error message', async () => {
@@ -186,8 +188,8 @@ describe('control of the cluster', () => {
     lab.on('execute', () => {
       throw new Error('n1 is not running.');
     });
-    await expect(useControlStore().execute({ kind: 'pause', node: 'n1' })).rejects.toThrow();
-    expect(useControlStore().error).toBe('n1 is not running.');
+    await expect(useClusterControlStore().execute({ kind: 'pause', node: 'n1' })).rejects.toThrow();
+    expect(useClusterControlStore().error).toBe('n1 is not running.');
   });
 });
 
@@ -270,7 +272,7 @@ describe('the library of runs', () => {
   it('shows the cluster of a run that it started', async () => {
     lab.setRuns(summary({ status: 'live' }));
     lab.on('startRun', () => ({ runId: RUN }));
-    await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
+    await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
     expect(useRunStore().runId).toBe(RUN);
     expect(useViewStore().name).toBe('cluster');
   });
@@ -280,13 +282,15 @@ describe('the library of runs', () => {
       useViewStore().show('help');
       return { runId: RUN };
     });
-    await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
+    await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
     expect(useRunStore().runId).toBe(RUN);
     expect(useViewStore().name).toBe('help');
   });
 
   it('loads the settings that a window at another URL saved, and saves changes', async () => {
-    lab.on('settings', () => ({ text: writeSettings({ ...defaultSettings(), density: 'projector' }) }));
+    lab.on('settings', () => ({
+      text: serializeSettings({ ...createDefaultSettings(), density: 'projector' }),
+    }));
     const kept: string[] = [];
     lab.on('keepSettings', ({ text }: { text: string }) => {
       kept.push(text);
@@ -298,14 +302,14 @@ describe('the library of runs', () => {
     expect(settings.density).toBe('projector');
     settings.sizes['logs'] = 12;
     await settle();
-    expect(readSettings(kept.at(-1) ?? '')).toMatchObject({ density: 'projector', sizes: { logs: 12 } });
+    expect(parseSettings(kept.at(-1) ?? '')).toMatchObject({ density: 'projector', sizes: { logs: 12 } });
   });
 
   it('applies the trace size limit from the settings to new runs', async () => {
     lab.on('startRun', () => ({ runId: RUN }));
-    await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
+    await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
     useSettingsStore().traceGbMax = 5;
-    await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
+    await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
     const [free, limited] = lab.calls.filter(({ method }) => method === 'startRun');
     expect(free?.params).toEqual({ nodes: 5, profile: 'workshop' });
     expect(limited?.params).toEqual({ nodes: 5, profile: 'workshop', traceBytesMax: 5e9 });
@@ -316,23 +320,23 @@ describe('the library of runs', () => {
     lab.on('startRun', () => {
       throw new Error('Port 20001 is taken.');
     });
-    await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
-    expect(useLibraryStore().error).toEqual({ task: 'start', text: 'Port 20001 is taken.' });
+    await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
+    expect(useRunLibraryStore().error).toEqual({ task: 'start', text: 'Port 20001 is taken.' });
     expect(useViewStore().name).toBe('home');
-    expect(useLibraryStore().busy).toBeNull();
+    expect(useRunLibraryStore().busy).toBeNull();
   });
 
   it('does not open a trace that the lab rejected', async () => {
     lab.setRuns(summary({ status: 'refused', error: 'No trace.' }));
     useRunStore();
-    await useLibraryStore().open(RUN);
+    await useRunLibraryStore().open(RUN);
     expect(useRunStore().runId).toBeNull();
   });
 
   it('closes a run that it deletes', async () => {
     await openSaved();
     lab.on('deleteRun', () => ({}));
-    await useLibraryStore().remove(RUN);
+    await useRunLibraryStore().remove(RUN);
     expect(useRunStore().runId).toBeNull();
   });
 });

@@ -4,7 +4,7 @@ import type { MessageRow } from '../../../src-main/api/index.ts';
 import {
   createCausalAxis,
   computeLogicalClocks,
-  causalStepTicks,
+  computeCausalAxisTicks,
 } from '../../../src-renderer/features/timeline/picture/causal.ts';
 import { message, segment } from './timeline-rows.ts';
 
@@ -123,7 +123,7 @@ describe('the causal order', () => {
         deliveredNs: 300 + at * 400,
       }),
     );
-    const ticks = causalStepTicks(clocksOf(chain), WINDOW, WIDTH, 4_000);
+    const ticks = computeCausalAxisTicks(clocksOf(chain), WINDOW, WIDTH, 4_000);
     expect(ticks.map(({ label }) => label)).toContain('0');
     expect(ticks.some(({ label }) => /^−\d+$/.test(label))).toBe(true);
     for (let n = 1; n < ticks.length; n++)

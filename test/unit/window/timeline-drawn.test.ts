@@ -5,24 +5,27 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { FaultRow, LaneSegment, LeaderlessRow, MessageRow } from '../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
-import { makePalette } from '../../../src-renderer/drawing/palette.ts';
+import { createPalette } from '../../../src-renderer/drawing/palette.ts';
 import type { ColourName } from '../../../src-renderer/drawing/tokens.ts';
 import { layOutMessageArrows } from '../../../src-renderer/features/timeline/picture/arrows.ts';
 import {
   drawElections,
-  drawInterruptions,
+  drawQuorumLossPeriods,
 } from '../../../src-renderer/features/timeline/picture/draw-elections.ts';
 import { drawLaneBars, drawLaneLabels } from '../../../src-renderer/features/timeline/picture/draw-lanes.ts';
 import { drawArrows } from '../../../src-renderer/features/timeline/picture/draw-messages.ts';
 import { drawCursor } from '../../../src-renderer/features/timeline/picture/draw-overlay.ts';
 import { drawRuler } from '../../../src-renderer/features/timeline/picture/draw-ruler.ts';
-import { drawFaultShade, drawFaults } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
-import type { PlacedLabel } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
-import { drawLogStrips } from '../../../src-renderer/features/timeline/picture/draw-strips.ts';
+import { drawFaultShading, drawFaults } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
+import type { PositionedLabel } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
+import { drawLogActivity } from '../../../src-renderer/features/timeline/picture/draw-strips.ts';
 import { hitTest } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
-import { SPAN_BAR_PX, layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
-import type { TimelinePicture } from '../../../src-renderer/features/timeline/picture/paint.ts';
-import { laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
+import {
+  SPAN_BAR_HEIGHT_PX,
+  layoutTimeline,
+} from '../../../src-renderer/features/timeline/picture/layout.ts';
+import type { TimelineDrawing } from '../../../src-renderer/features/timeline/picture/paint.ts';
+import { layoutLaneSegments } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { createPlotGestures } from '../../../src-renderer/features/timeline/pointer-actions.ts';
 import type { TimelineScope } from '../../../src-renderer/features/timeline/scope.ts';
 import { colour } from './plain-colours.ts';
@@ -30,7 +33,7 @@ import { recordedCanvas } from './recorded-canvas.ts';
 import type { DrawnCall } from './recorded-canvas.ts';
 import { election, fault, message, segment } from './timeline-rows.ts';
 
-const palette = makePalette({ colour, term: () => '#305070', curve: () => '#305070', rem: 16 });
+const palette = createPalette({ colour, term: () => '#305070', curve: () => '#305070', rem: 16 });
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2', 'n3'], faultRows: 1 });
 /** One pixel is one millisecond. */
 const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
@@ -41,7 +44,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 function drawnLane(given: Partial<LaneSegment>): DrawnCall[] {
   const { context, drawn } = recordedCanvas();
-  const rects = laneRects([segment({ fromNs: 2e8, toNs: 6e8, ...given })], layout, axis, 1e9);
+  const rects = layoutLaneSegments([segment({ fromNs: 2e8, toNs: 6e8, ...given })], layout, axis, 1e9);
   drawLaneBars(context, rects, palette);
   drawLaneLabels(context, rects, palette);
   return drawn;
@@ -114,7 +117,7 @@ describe('the strip under a lane', () => {
       appended: new Map([['n2', [{ fromNs: 0.8e8, toNs: 2.5e8 }]]]),
       committed: new Map([['n2', [{ fromNs: 1e8, toNs: 3e8 }]]]),
     };
-    drawLogStrips(context, logs, layout, axis, palette);
+    drawLogActivity(context, logs, layout, axis, palette);
     const drawnIn = (row: number, isMeant: (alpha: number) => boolean): number[] =>
       Array.from({ length: layout.plotPx }, (_, x) => x).filter((x) =>
         isMeant(pixels?.data[4 * (row * pixels.width + x) + 3] ?? 0),
@@ -137,14 +140,17 @@ describe('a fault', () => {
     const { context, drawn } = recordedCanvas();
     drawFaults(context, [{ item: cut, row: 0 }], layout, axis, palette);
     const [band] = drawn.filter(({ call }) => call === 'fillRect');
-    expect(band).toMatchObject({ fillStyle: colour.fault, args: [200, layout.faultsPx, 500, SPAN_BAR_PX] });
+    expect(band).toMatchObject({
+      fillStyle: colour.fault,
+      args: [200, layout.faultsPx, 500, SPAN_BAR_HEIGHT_PX],
+    });
     expect(band?.globalAlpha).toBeLessThan(0.5);
     expect(String(drawn.find(({ call }) => call === 'fillText')?.args[0])).toMatch(/n1/);
   });
 
   it('tints only the lane of its node', () => {
     const { context, drawn } = recordedCanvas();
-    expect(drawFaultShade(context, [cut], layout, axis, 1e9, palette)).toBe(1);
+    expect(drawFaultShading(context, [cut], layout, axis, 1e9, palette)).toBe(1);
     expect(drawn.find(({ call }) => call === 'fillRect')).toMatchObject({
       fillStyle: colour.fault,
       args: [200, lane.topPx + 1, 500, lane.pitchPx - 2],
@@ -161,13 +167,13 @@ describe('a label above the lanes', () => {
     };
     const step = fault({ id: 'f7', type: 'clock-step', fromNs: 5e8, toNs: 5e8 });
     const data = { elections: [vote], interruptions: [period] };
-    const names: PlacedLabel[] = [];
+    const names: PositionedLabel[] = [];
     const { context } = recordedCanvas();
     drawElections(context, data, layout, axis, palette, names);
-    drawInterruptions(context, data, layout, axis, palette, names);
+    drawQuorumLossPeriods(context, data, layout, axis, palette, names);
     drawFaults(context, [{ item: step, row: 0 }], layout, axis, palette, names);
 
-    const picture = { layout, axis, faults: [], data: null, names } as unknown as TimelinePicture;
+    const picture = { layout, axis, faults: [], data: null, names } as unknown as TimelineDrawing;
     const seek = vi.fn();
     const select = vi.fn();
     const clear = vi.fn();

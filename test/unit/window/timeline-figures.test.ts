@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { addBomIfNeeded, formatCsvRow } from '../../../src-main/api/index.ts';
 import type { LeaderlessRow } from '../../../src-main/api/index.ts';
 import {
-  isIsolatedPoint,
+  isIsolatedDataPoint,
   buildOperationSeries,
 } from '../../../src-renderer/components/charts/operation-series.ts';
 import {
-  decadeRange,
+  computePowerOfTenRange,
   summarizeElections,
   median,
 } from '../../../src-renderer/components/charts/statistics.ts';
@@ -73,7 +73,7 @@ describe('operations over time', () => {
   it('draw an isolated bucket as a dot, in the report too', () => {
     const sparse = buckets([1, 1, 1, 0, 0, 0, 0, 0, 1]);
     const { p50 } = buildOperationSeries(sparse, 410e6);
-    expect(p50.map((_, at) => isIsolatedPoint(p50, at))).toEqual([false, false, false, false, true]);
+    expect(p50.map((_, at) => isIsolatedDataPoint(p50, at))).toEqual([false, false, false, false, true]);
     const chart = renderLatencyChart({ buckets: sparse, elections: [], faults: [], endNs: 410e6 });
     expect(chart?.text.match(/<circle/g)).toHaveLength(2);
   });
@@ -84,9 +84,9 @@ describe('operations over time', () => {
   });
 
   it('use a logarithmic axis of whole decades', () => {
-    expect(decadeRange([1.5, null, 14])).toEqual({ min: 1, max: 100 });
-    expect(decadeRange([3, 4])).toEqual({ min: 1, max: 10 });
-    expect(decadeRange([null])).toEqual({ min: 0.1, max: 100 });
+    expect(computePowerOfTenRange([1.5, null, 14])).toEqual({ min: 1, max: 100 });
+    expect(computePowerOfTenRange([3, 4])).toEqual({ min: 1, max: 10 });
+    expect(computePowerOfTenRange([null])).toEqual({ min: 0.1, max: 100 });
   });
 });
 

@@ -3,7 +3,7 @@ import type { LinkTrafficCounts } from '../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { buildMessageHeatMap } from '../../../src-renderer/features/timeline/picture/message-heat-map.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
-import { laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { layoutLaneSegments } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { segment } from './timeline-rows.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4'];
@@ -57,7 +57,12 @@ describe('lanes of a long run', () => {
         term: at,
       }),
     );
-    const rects = laneRects(many, layout, createTimeAxis({ fromNs: 0, toNs: 1e6 }, layout.plotPx), 1e6);
+    const rects = layoutLaneSegments(
+      many,
+      layout,
+      createTimeAxis({ fromNs: 0, toNs: 1e6 }, layout.plotPx),
+      1e6,
+    );
     expect(rects.length).toBeLessThanOrEqual(layout.plotPx + 1);
     expect(rects.filter(({ form }) => form === 'leader').length).toBeGreaterThanOrEqual(190);
   });

@@ -1,26 +1,29 @@
-import { NO_BALLOTS } from '../../../src-renderer/features/timeline/picture/ballots.ts';
+import { EMPTY_BALLOT_LAYOUT } from '../../../src-renderer/features/timeline/picture/ballots.ts';
 import { describe, expect, it } from 'vitest';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
-import { stackSpans } from '../../../src-renderer/drawing/spans.ts';
+import { assignSpansToRows } from '../../../src-renderer/drawing/spans.ts';
 import {
-  firstIndexAtTail,
-  firstIndexAfterPaging,
+  getPageStartForLogTail,
+  getPageStartAfterPaging,
 } from '../../../src-renderer/features/timeline/log-window.ts';
 import {
-  findArrowAt,
+  findArrowAtPosition,
   layOutMessageArrows,
   getMessageStyle,
 } from '../../../src-renderer/features/timeline/picture/arrows.ts';
 import { findDowntimePeriods } from '../../../src-renderer/features/timeline/picture/clients.ts';
 import { hitTest } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
-import type { HitTestScene } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
-import { placeMarks } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
+import type { HitTestInput } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
+import { layoutLaneMarkers } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
-import { buildLogActivity, stripRects } from '../../../src-renderer/features/timeline/picture/log-strip.ts';
 import {
-  getLaneShape,
-  segmentLabel,
-  laneRects,
+  buildLogActivity,
+  toPixelRanges,
+} from '../../../src-renderer/features/timeline/picture/log-strip.ts';
+import {
+  getLaneSegmentStyle,
+  formatSegmentLabel,
+  layoutLaneSegments,
 } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { formatElectionBreakdown, roundPreservingSum } from '../../../src-renderer/wording/election-times.ts';
 import { buckets, election, fault, laneMark, message, segment } from './timeline-rows.ts';
@@ -53,20 +56,20 @@ describe('the layout', () => {
 
 describe('lanes', () => {
   it('show role and status by their shape', () => {
-    expect(getLaneShape(segment({ role: 'leader' }))).toBe('leader');
-    expect(getLaneShape(segment({ role: 'leader', status: 'paused' }))).toBe('paused');
-    expect(getLaneShape(segment({ role: 'leader', status: 'killed' }))).toBe('dead');
-    expect(getLaneShape(segment({ status: 'starting' }))).toBe('absent');
+    expect(getLaneSegmentStyle(segment({ role: 'leader' }))).toBe('leader');
+    expect(getLaneSegmentStyle(segment({ role: 'leader', status: 'paused' }))).toBe('paused');
+    expect(getLaneSegmentStyle(segment({ role: 'leader', status: 'killed' }))).toBe('dead');
+    expect(getLaneSegmentStyle(segment({ status: 'starting' }))).toBe('absent');
   });
 
   it('are labelled with the term and any unusual role or status', () => {
-    expect(segmentLabel(segment({ term: 4 }))).toBe('term 4');
-    expect(segmentLabel(segment({ term: 4, role: 'candidate' }))).toBe('candidate · term 4');
-    expect(segmentLabel(segment({ status: 'killed' }))).toBe('killed');
+    expect(formatSegmentLabel(segment({ term: 4 }))).toBe('term 4');
+    expect(formatSegmentLabel(segment({ term: 4, role: 'candidate' }))).toBe('candidate · term 4');
+    expect(formatSegmentLabel(segment({ status: 'killed' }))).toBe('killed');
   });
 
   it('are clipped to the view, and a leader is twice as high as a follower', () => {
-    const rects = laneRects(
+    const rects = layoutLaneSegments(
       [
         segment({ fromNs: -5e8, toNs: 5e8, role: 'leader' }),
         segment({ node: 'n2', fromNs: 5e8, toNs: null }),
@@ -85,7 +88,9 @@ describe('lanes', () => {
   });
 
   it('stay visible when they last less than a pixel', () => {
-    expect(laneRects([segment({ fromNs: 5e8, toNs: 5e8 + 10 })], layout, axis, 1e9)[0]?.width).toBe(1);
+    expect(layoutLaneSegments([segment({ fromNs: 5e8, toNs: 5e8 + 10 })], layout, axis, 1e9)[0]?.width).toBe(
+      1,
+    );
   });
 });
 
@@ -130,19 +135,19 @@ describe('messages', () => {
       axis,
     );
     const y = ((arrows[0]?.y1 ?? 0) + (arrows[0]?.y2 ?? 0)) / 2;
-    expect(findArrowAt(arrows, 102, y)?.row.id).toBe('near');
-    expect(findArrowAt(arrows, 60, y)).toBeUndefined();
+    expect(findArrowAtPosition(arrows, 102, y)?.row.id).toBe('near');
+    expect(findArrowAtPosition(arrows, 60, y)).toBeUndefined();
   });
 });
 
 describe('hit testing', () => {
-  const scene: HitTestScene = {
+  const scene: HitTestInput = {
     layout,
     axis,
     arrows: layOutMessageArrows([message({ sentNs: 1e8, deliveredNs: 1e8 })], layout, axis),
-    marks: placeMarks([laneMark({ node: 'n4', atNs: 25e7 })], layout, axis),
+    marks: layoutLaneMarkers([laneMark({ node: 'n4', atNs: 25e7 })], layout, axis),
     faults: [{ item: fault({ fromNs: 5e8 }), row: 0 }],
-    ballots: NO_BALLOTS,
+    ballots: EMPTY_BALLOT_LAYOUT,
     data: {
       segments: [segment({ node: 'n4', fromNs: 0, toNs: 5e8, term: 7 })],
       elections: [election({ startedNs: 2e8, electedNs: 3e8, firstCommitNs: 4e8 })],
@@ -224,7 +229,7 @@ describe('spans', () => {
       [9, 12],
       [10, 11],
     ] as const;
-    const rows = stackSpans(
+    const rows = assignSpansToRows(
       spans,
       ([from]) => from,
       ([, to]) => to,
@@ -267,7 +272,7 @@ describe('the strip of a log', () => {
       { fromNs: 400, toNs: 500 },
     ]);
     expect(
-      stripRects(committed.get('n1') ?? [], 'n1', createTimeAxis({ fromNs: 200, toNs: 450 }, 250)),
+      toPixelRanges(committed.get('n1') ?? [], 'n1', createTimeAxis({ fromNs: 200, toNs: 450 }, 250)),
     ).toEqual([
       { x: 0, width: 100 },
       { x: 200, width: 50 },
@@ -277,17 +282,17 @@ describe('the strip of a log', () => {
 
 describe('the visible range of the logs', () => {
   it('shows the tail with space after it, and stays in place while a few entries are appended', () => {
-    expect(firstIndexAtTail(3, 20)).toBe(1);
-    const first = firstIndexAtTail(1_353, 20);
+    expect(getPageStartForLogTail(3, 20)).toBe(1);
+    const first = getPageStartForLogTail(1_353, 20);
     expect(1_353).toBeLessThan(first + 20);
     expect(1_353 - first).toBeGreaterThan(8);
-    const steps = new Set(Array.from({ length: 5 }, (_, more) => firstIndexAtTail(1_353 + more, 20)));
+    const steps = new Set(Array.from({ length: 5 }, (_, more) => getPageStartForLogTail(1_353 + more, 20)));
     expect(steps.size).toBeLessThanOrEqual(2);
   });
 
   it('pages within the bounds of the log', () => {
-    expect(firstIndexAfterPaging(100, 20, -1, 500)).toBe(82);
-    expect(firstIndexAfterPaging(5, 20, -1, 500)).toBe(1);
-    expect(firstIndexAfterPaging(495, 20, 1, 500)).toBe(500);
+    expect(getPageStartAfterPaging(100, 20, -1, 500)).toBe(82);
+    expect(getPageStartAfterPaging(5, 20, -1, 500)).toBe(1);
+    expect(getPageStartAfterPaging(495, 20, 1, 500)).toBe(500);
   });
 });

@@ -2,7 +2,7 @@
 import type {
   ElectionRow,
   FaultRow,
-  LaneMark,
+  TimelineMarker,
   LaneSegment,
   MessageRow,
   OperationBucket,
@@ -31,7 +31,7 @@ export function segment(given: Partial<LaneSegment>): LaneSegment {
   return { node: 'n1', fromNs: 0, toNs: null, status: 'running', role: 'follower', term: 1, ...given };
 }
 
-export function laneMark(given: Partial<LaneMark>): LaneMark {
+export function laneMark(given: Partial<TimelineMarker>): TimelineMarker {
   return {
     node: 'n1',
     kind: 'configuration-adopted',

@@ -7,33 +7,33 @@ import {
   createWallClockScale,
   formatTimeAtZoom,
 } from '../../../src-renderer/drawing/ruler.ts';
-import { chooseTicks, alignBuckets } from '../../../src-renderer/drawing/ticks.ts';
+import { chooseTicks, computeAlignedTimeBuckets } from '../../../src-renderer/drawing/ticks.ts';
 import {
-  SPAN_NS_MIN,
+  MIN_VIEWPORT_DURATION_NS,
   clampViewport,
   viewportContains,
-  fitRun,
+  fitViewportToRun,
   scrollToLive,
-  frameRange,
+  fitViewportToTimeRange,
   scrollWithCursor,
-  keepInView,
-  panBy,
-  viewportSpan,
+  scrollTimeIntoView,
+  panViewport,
+  getViewportDurationNs,
   timeToX,
   xToTime,
-  zoomAt,
+  zoomViewport,
 } from '../../../src-renderer/drawing/viewport.ts';
 import {
-  findBestCached,
-  columnDurationFor,
-  matchesView,
+  findBestCachedRange,
+  getBucketDurationNs,
+  isLoadedAtCurrentZoom,
   needsReload,
-  rangeToLoad,
+  getTimeRangeToLoad,
 } from '../../../src-renderer/features/timeline/picture/loaded-ranges.ts';
 import type { LoadedRange } from '../../../src-renderer/features/timeline/picture/loaded-ranges.ts';
 import { createViewportController } from '../../../src-renderer/stores/viewport-controller.ts';
 import type { ViewportController } from '../../../src-renderer/stores/viewport-controller.ts';
-import { formatCursor } from '../../../src-renderer/wording/time.ts';
+import { formatCursorTime } from '../../../src-renderer/wording/time.ts';
 
 const SECOND = 1e9;
 const RUN = 8 * SECOND;
@@ -46,33 +46,33 @@ describe('the viewport', () => {
   });
 
   it('keeps the time under the pointer in place while zooming', () => {
-    let view = fitRun(RUN);
+    let view = fitViewportToRun(RUN);
     const at = 2.4775 * SECOND;
     const x = timeToX(view, 900, at);
     for (let step = 0; step < 12; step++) {
-      view = zoomAt(view, at, 0.6, RUN);
+      view = zoomViewport(view, at, 0.6, RUN);
       expect(timeToX(view, 900, at)).toBeCloseTo(x, 3);
     }
   });
 
   it('zooms between the whole run and one microsecond', () => {
-    let view = fitRun(RUN);
-    for (let step = 0; step < 100; step++) view = zoomAt(view, 3 * SECOND, 0.5, RUN);
-    expect(viewportSpan(view)).toBeCloseTo(SPAN_NS_MIN, 3);
-    for (let step = 0; step < 100; step++) view = zoomAt(view, 3 * SECOND, 2, RUN);
-    expect(view).toEqual(fitRun(RUN));
+    let view = fitViewportToRun(RUN);
+    for (let step = 0; step < 100; step++) view = zoomViewport(view, 3 * SECOND, 0.5, RUN);
+    expect(getViewportDurationNs(view)).toBeCloseTo(MIN_VIEWPORT_DURATION_NS, 3);
+    for (let step = 0; step < 100; step++) view = zoomViewport(view, 3 * SECOND, 2, RUN);
+    expect(view).toEqual(fitViewportToRun(RUN));
   });
 
   it('does not pan out of the recording', () => {
     const view = { fromNs: SECOND, toNs: 2 * SECOND };
-    expect(panBy(view, -5 * SECOND, RUN)).toEqual({ fromNs: 0, toNs: SECOND });
-    const late = panBy(view, 100 * SECOND, RUN);
-    expect(viewportSpan(late)).toBe(SECOND);
+    expect(panViewport(view, -5 * SECOND, RUN)).toEqual({ fromNs: 0, toNs: SECOND });
+    const late = panViewport(view, 100 * SECOND, RUN);
+    expect(getViewportDurationNs(late)).toBe(SECOND);
     expect(late.fromNs).toBeLessThan(RUN);
   });
 
   it('frames a time range with a margin on both sides', () => {
-    expect(frameRange(2 * SECOND, 3 * SECOND, 0.5, RUN)).toEqual({
+    expect(fitViewportToTimeRange(2 * SECOND, 3 * SECOND, 0.5, RUN)).toEqual({
       fromNs: 1.5 * SECOND,
       toNs: 3.5 * SECOND,
     });
@@ -80,8 +80,8 @@ describe('the viewport', () => {
 
   it('stays in place while the cursor is inside, and jumps ahead when the cursor leaves', () => {
     const view = { fromNs: 0, toNs: SECOND };
-    expect(keepInView(view, 0.5 * SECOND, true, RUN)).toBe(view);
-    const moved = keepInView(view, 0.97 * SECOND, true, RUN);
+    expect(scrollTimeIntoView(view, 0.5 * SECOND, true, RUN)).toBe(view);
+    const moved = scrollTimeIntoView(view, 0.97 * SECOND, true, RUN);
     expect(moved.fromNs).toBeGreaterThan(0.5 * SECOND);
     expect(timeToX(moved, 300, 0.97 * SECOND)).toBeCloseTo(99, 0);
   });
@@ -102,13 +102,13 @@ describe('the viewport', () => {
 
   it('ends just after the live position when following live', () => {
     const view = scrollToLive({ fromNs: 0, toNs: 2 * SECOND }, 30 * SECOND);
-    expect(viewportSpan(view)).toBeCloseTo(2 * SECOND, 0);
+    expect(getViewportDurationNs(view)).toBeCloseTo(2 * SECOND, 0);
     expect(view.toNs).toBeGreaterThan(30 * SECOND);
     expect(view.toNs).toBeLessThan(30.1 * SECOND);
   });
 
   it('has a positive width for an empty run', () => {
-    expect(viewportSpan(clampViewport(fitRun(0), 0))).toBeGreaterThan(0);
+    expect(getViewportDurationNs(clampViewport(fitViewportToRun(0), 0))).toBeGreaterThan(0);
   });
 });
 
@@ -150,13 +150,13 @@ describe('the initial view of a run', () => {
 
   it('shows the whole run if it ended before the Timeline was shown', async () => {
     const { view, follow } = await ended(() => undefined);
-    expect(view.value).toEqual(fitRun(20 * SECOND));
+    expect(view.value).toEqual(fitViewportToRun(20 * SECOND));
     expect(follow.value).toBe('none');
   });
 
   it('keeps a zoom level that the user set in the meantime, and contains the cursor', async () => {
     const { view } = await ended(({ look }) => look({ fromNs: 0.1 * SECOND, toNs: 0.2 * SECOND }));
-    expect(viewportSpan(view.value)).toBeCloseTo(0.1 * SECOND, -3);
+    expect(getViewportDurationNs(view.value)).toBeCloseTo(0.1 * SECOND, -3);
     expect(view.value.toNs).toBeGreaterThan(20 * SECOND);
   });
 });
@@ -167,11 +167,11 @@ describe('the view when the Timeline is shown again', () => {
     const cursor = reactive({ atNs: 0, atEdge: false, playing: false, toEdge: () => undefined });
     const viewpoint = effectScope().run(() => createViewportController(run, cursor));
     viewpoint?.appear();
-    expect(viewpoint && viewportSpan(viewpoint.view.value)).toBeLessThan(20 * SECOND);
+    expect(viewpoint && getViewportDurationNs(viewpoint.view.value)).toBeLessThan(20 * SECOND);
     run.runId = 'b';
     viewpoint?.fit();
     viewpoint?.appear();
-    expect(viewpoint?.view.value).toEqual(fitRun(200 * SECOND));
+    expect(viewpoint?.view.value).toEqual(fitViewportToRun(200 * SECOND));
   });
 
   /** Follows a live run until 12 s, after which the recording advances to 35 s. */
@@ -210,7 +210,7 @@ describe('the view when the Timeline is shown again', () => {
     viewpoint.look({ fromNs: 20 * SECOND, toNs: 22 * SECOND });
     viewpoint.appear();
     expect(viewportContains(viewpoint.view.value, 5 * SECOND)).toBe(true);
-    expect(viewportSpan(viewpoint.view.value)).toBeCloseTo(2 * SECOND, 0);
+    expect(getViewportDurationNs(viewpoint.view.value)).toBeCloseTo(2 * SECOND, 0);
     viewpoint.look({ fromNs: 4.99 * SECOND, toNs: 5.99 * SECOND });
     const { value } = viewpoint.view;
     viewpoint.appear();
@@ -261,8 +261,8 @@ describe('the ruler', () => {
   });
 
   it('keeps bucket boundaries fixed while the view moves', () => {
-    const one = alignBuckets({ fromNs: 1_234_567, toNs: 91_234_567 }, 600_000);
-    const other = alignBuckets({ fromNs: 2_134_567, toNs: 92_134_567 }, 600_000);
+    const one = computeAlignedTimeBuckets({ fromNs: 1_234_567, toNs: 91_234_567 }, 600_000);
+    const other = computeAlignedTimeBuckets({ fromNs: 2_134_567, toNs: 92_134_567 }, 600_000);
     expect((one.toNs - one.fromNs) / one.buckets).toBe(1_000_000);
     expect((other.fromNs - one.fromNs) % 1_000_000).toBe(0);
     expect(one.fromNs).toBeLessThanOrEqual(1_234_567);
@@ -270,7 +270,7 @@ describe('the ruler', () => {
   });
 
   it('never requests more buckets than the lab allows', () => {
-    expect(alignBuckets({ fromNs: 0, toNs: 1e13 }, 1).buckets).toBeLessThanOrEqual(2_000);
+    expect(computeAlignedTimeBuckets({ fromNs: 0, toNs: 1e13 }, 1).buckets).toBeLessThanOrEqual(2_000);
   });
 });
 
@@ -287,8 +287,8 @@ describe('time formatting', () => {
   });
 
   it('shows the cursor time with the precision of one pixel', () => {
-    expect(formatCursor(2_477_530_412, 1_000_000)).toBe('2.478 s');
-    expect(formatCursor(2_477_530_412, 10)).toBe('2.47753041 s');
+    expect(formatCursorTime(2_477_530_412, 1_000_000)).toBe('2.478 s');
+    expect(formatCursorTime(2_477_530_412, 10)).toBe('2.47753041 s');
   });
 
   it('formats durations with a unit and a suitable precision', () => {
@@ -372,21 +372,22 @@ describe('the cached range of a trace', () => {
   const PLOT = 1_000;
   const view = { fromNs: 3 * SECOND, toNs: 4 * SECOND };
   function lookAt(at: { fromNs: number; toNs: number }, edgeNs = RUN): LoadedRange {
-    const columnNs = columnDurationFor(at, PLOT);
-    const { fromNs, toNs } = rangeToLoad(at, columnNs, edgeNs);
+    const columnNs = getBucketDurationNs(at, PLOT);
+    const { fromNs, toNs } = getTimeRangeToLoad(at, columnNs, edgeNs);
     return { window: { fromNs, toNs }, columnNs, edgeNs };
   }
 
   it('is three viewports wide, in whole round columns of two to four pixels, within the recording', () => {
-    const columnNs = columnDurationFor(view, PLOT);
+    const columnNs = getBucketDurationNs(view, PLOT);
     expect(columnNs).toBe(2_000_000);
-    const { fromNs, toNs, buckets } = rangeToLoad(view, columnNs, RUN);
+    const { fromNs, toNs, buckets } = getTimeRangeToLoad(view, columnNs, RUN);
     expect([fromNs, toNs]).toEqual([2 * SECOND, 5 * SECOND]);
     expect(buckets).toBe(1_500);
-    const atEnd = rangeToLoad({ fromNs: 7.5 * SECOND, toNs: 8.2 * SECOND }, columnNs, RUN);
+    const atEnd = getTimeRangeToLoad({ fromNs: 7.5 * SECOND, toNs: 8.2 * SECOND }, columnNs, RUN);
     expect(atEnd.toNs).toBeLessThanOrEqual(RUN + columnNs);
     expect(
-      rangeToLoad(fitRun(1e14), columnDurationFor(fitRun(1e14), 1_900), 1e14).buckets,
+      getTimeRangeToLoad(fitViewportToRun(1e14), getBucketDurationNs(fitViewportToRun(1e14), 1_900), 1e14)
+        .buckets,
     ).toBeLessThanOrEqual(2_000);
   });
 
@@ -395,13 +396,17 @@ describe('the cached range of a trace', () => {
     expect(needsReload(null, view, PLOT, RUN)).toBe(true);
     expect(needsReload(loaded, view, PLOT, RUN)).toBe(false);
     const panned = { fromNs: 3.8 * SECOND, toNs: 4.8 * SECOND };
-    expect(matchesView(loaded, panned, PLOT, RUN)).toBe(true);
+    expect(isLoadedAtCurrentZoom(loaded, panned, PLOT, RUN)).toBe(true);
     expect(needsReload(loaded, panned, PLOT, RUN)).toBe(true);
-    expect(matchesView(loaded, { fromNs: 4.3 * SECOND, toNs: 5.3 * SECOND }, PLOT, RUN)).toBe(false);
+    expect(isLoadedAtCurrentZoom(loaded, { fromNs: 4.3 * SECOND, toNs: 5.3 * SECOND }, PLOT, RUN)).toBe(
+      false,
+    );
   });
 
   it('is invalid at another zoom level, or when the live position in view has advanced', () => {
-    expect(matchesView(lookAt(view), { fromNs: 3.4 * SECOND, toNs: 3.6 * SECOND }, PLOT, RUN)).toBe(false);
+    expect(isLoadedAtCurrentZoom(lookAt(view), { fromNs: 3.4 * SECOND, toNs: 3.6 * SECOND }, PLOT, RUN)).toBe(
+      false,
+    );
     const atEdge = { fromNs: 7.5 * SECOND, toNs: 8.1 * SECOND };
     expect(needsReload(lookAt(atEdge), atEdge, PLOT, RUN)).toBe(false);
     expect(needsReload(lookAt(atEdge), atEdge, PLOT, RUN + 2e8)).toBe(true);
@@ -412,9 +417,9 @@ describe('the cached range of a trace', () => {
     const close = { loaded: lookAt(view) };
     const elsewhere = { loaded: lookAt({ fromNs: 0, toNs: SECOND / 2 }) };
     const held = [elsewhere, close, wide];
-    expect(findBestCached(held, view, PLOT, RUN)).toBe(close);
-    expect(findBestCached(held, { fromNs: 0, toNs: RUN }, PLOT, RUN)).toBe(wide);
-    expect(findBestCached(held, { fromNs: 6 * SECOND, toNs: 6.5 * SECOND }, PLOT, RUN)).toBe(wide);
-    expect(findBestCached([], view, PLOT, RUN)).toBeNull();
+    expect(findBestCachedRange(held, view, PLOT, RUN)).toBe(close);
+    expect(findBestCachedRange(held, { fromNs: 0, toNs: RUN }, PLOT, RUN)).toBe(wide);
+    expect(findBestCachedRange(held, { fromNs: 6 * SECOND, toNs: 6.5 * SECOND }, PLOT, RUN)).toBe(wide);
+    expect(findBestCachedRange([], view, PLOT, RUN)).toBeNull();
   });
 });

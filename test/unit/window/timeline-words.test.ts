@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { EventDetail, MessageDetail, TraceEvent } from '../../../src-main/api/index.ts';
-import { eventFacts, getMessageIdOfEvent } from '../../../src-renderer/wording/events.ts';
+import { listEventFields, getMessageIdOfEvent } from '../../../src-renderer/wording/events.ts';
 import {
-  messageBodyFacts,
-  getCarriedEntries,
+  listMessageFields,
+  getMessageEntryRanges,
   explainMessage,
 } from '../../../src-renderer/wording/messages.ts';
 import { message } from './timeline-rows.ts';
@@ -57,8 +57,8 @@ describe('the explanation of a message', () => {
   });
 
   it('shows positions as index and term', () => {
-    expect(messageBodyFacts(requestVote())).toEqual([{ name: 'last log entry', value: '1353 @ term 3' }]);
-    expect(messageBodyFacts(requestVote({ body: { lastLogIndex: 0, lastLogTerm: 0 } }))[0]?.value).toBe(
+    expect(listMessageFields(requestVote())).toEqual([{ name: 'last log entry', value: '1353 @ term 3' }]);
+    expect(listMessageFields(requestVote({ body: { lastLogIndex: 0, lastLogTerm: 0 } }))[0]?.value).toBe(
       'empty',
     );
   });
@@ -77,15 +77,15 @@ describe('the explanation of a message', () => {
         entries: { count: 3, first: 5, last: 7, terms },
       },
     };
-    expect(getCarriedEntries(append)).toEqual(terms);
+    expect(getMessageEntryRanges(append)).toEqual(terms);
     expect(explainMessage(append, []).text).toContain('entries 5 to 7');
-    expect(getCarriedEntries(requestVote())).toEqual([]);
+    expect(getMessageEntryRanges(requestVote())).toEqual([]);
   });
 });
 
 describe('the details of an event', () => {
   it('name its fields, with their units', () => {
-    const facts = eventFacts({
+    const facts = listEventFields({
       ...head,
       kind: 'persist-completed',
       ids: [4],

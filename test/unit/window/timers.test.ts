@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import {
-  changedTimers,
+  getChangedTimerOptions,
   readTimerValues,
   validateTimers,
 } from '../../../src-renderer/features/timers/timers.ts';
@@ -8,8 +8,8 @@ import {
 const etcd = readTimerValues({ electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 100 });
 
 it('sends timer options only if one was changed', () => {
-  expect(changedTimers(etcd, { ...etcd })).toEqual({});
-  expect(changedTimers(etcd, { ...etcd, heartbeat: 50 })).toEqual({
+  expect(getChangedTimerOptions(etcd, { ...etcd })).toEqual({});
+  expect(getChangedTimerOptions(etcd, { ...etcd, heartbeat: 50 })).toEqual({
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 50 },
   });
 });

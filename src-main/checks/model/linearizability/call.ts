@@ -11,7 +11,7 @@ export interface ClientCall {
   /** Undefined if the call did not return, or returned with an unknown outcome. */
   readonly returned: EventRef | undefined;
   /**
-   * The call's position in the order in which the state machine applied it (see `PlacedOperation`), or
+   * The call's position in the order in which the state machine applied it (see `OperationInApplyOrder`), or
    * undefined if that was not recorded.
    */
   readonly at: number | undefined;
@@ -55,7 +55,7 @@ export function createPendingCall(invoke: EventOf<'invoke'>): ClientCall {
 }
 
 /** Returns the key's value after the operation, or undefined if that depends on the previous value. */
-export function valueAfter({ call, value, result }: Operation): Value | undefined {
+export function getValueAfterOperation({ call, value, result }: Operation): Value | undefined {
   switch (call) {
     case 'read':
       return result;
@@ -69,7 +69,7 @@ export function valueAfter({ call, value, result }: Operation): Value | undefine
 }
 
 /** Returns the value that the operation wrote or may have written, or undefined if it wrote nothing. */
-export function valueWrittenBy({ call, value, result }: Operation): Value | undefined {
+export function getWrittenValue({ call, value, result }: Operation): Value | undefined {
   return call === 'write' || call === 'delete' || (call === 'cas' && result !== false)
     ? (value ?? null)
     : undefined;

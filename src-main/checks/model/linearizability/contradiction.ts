@@ -6,7 +6,7 @@
  * results may depend on. If the whole history were linearizable, such a set would be too.
  */
 import type { SubsetModel, Model } from './model.ts';
-import { historyAsOf, type Operation } from './operation.ts';
+import { truncateHistoryAt, type Operation } from './operation.ts';
 import { findLinearization, STEPS_PER_BUDGET_CHECK, type SearchResult } from './search.ts';
 
 /**
@@ -76,7 +76,7 @@ export function findMinimalContradiction(
  * still in flight become pending.
  */
 function historyUntil(failing: Operation, operations: readonly Operation[], model: Model): Operation[] {
-  return historyAsOf(operations, failing.completed ?? Infinity).filter(
+  return truncateHistoryAt(operations, failing.completed ?? Infinity).filter(
     (operation) => operation.completed !== null || !model.reads(operation),
   );
 }

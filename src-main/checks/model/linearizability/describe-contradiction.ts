@@ -25,7 +25,7 @@ const STEPS_SHOWN_MAX = 6;
 const LISTED_MAX = 40;
 
 /** Lists the contradicting operations, one per line. */
-export function listContradiction({ few, others, object, moment }: Contradiction): string {
+export function listContradictingOperations({ few, others, object, moment }: Contradiction): string {
   const heading =
     few.length === 1
       ? `No sequential order of the operations on ${object} explains the result of this one`

@@ -7,10 +7,14 @@ import { findLastValidOrder } from './last-order.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import type { SearchResult } from './search.ts';
-import { readsSingleWrite, listContradiction, describeContradiction } from './describe-contradiction.ts';
+import {
+  readsSingleWrite,
+  listContradictingOperations,
+  describeContradiction,
+} from './describe-contradiction.ts';
 import { formatOperation } from './value-text.ts';
 
-export interface Explanation {
+export interface ViolationExplanation {
   readonly key: string | null;
   /**
    * The smallest non-linearizable set of operations found, in invocation order. Removing any one of them, or
@@ -58,7 +62,7 @@ export function explainViolation(
   found: SearchResult,
   key: string | undefined,
   moment: (at: number) => string = String,
-): Explanation {
+): ViolationExplanation {
   const few = findMinimalContradiction(model, operations, found);
   const last = findLastValidOrder(model, few);
   const origin = findWriter(model, operations, last.failing);
@@ -84,7 +88,7 @@ export function explainViolation(
     possible: (last.found ?? []).map((state) => model.describe(state)),
     origin: origin === undefined ? null : explained(origin),
     story,
-    text: [listContradiction(words), ...story].join('\n'),
+    text: [listContradictingOperations(words), ...story].join('\n'),
   };
 }
 

@@ -6,7 +6,7 @@ const MARK_SEEDS = [0x2545f491, 0x6c8e9cf5, 0xbe5466cf, 0x4cf5ad43] as const;
  * An incrementally updated 128-bit Zobrist hash of a set of small integers. The order of updates does not
  * affect it.
  */
-export class Fingerprint {
+export class ZobristSetHash {
   #a = 0;
   #b = 0;
   #c = 0;

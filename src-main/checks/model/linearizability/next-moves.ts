@@ -6,10 +6,10 @@ import type { RemainingOperations } from './remaining-operations.ts';
  * A step of the linearization search: the index of the operation to place next, or its bitwise complement to
  * treat it as a write that was overwritten unobserved.
  */
-export type Move = number;
+export type SearchMove = number;
 
-export interface Moves {
-  readonly moves: readonly Move[];
+export interface CandidateMoves {
+  readonly moves: readonly SearchMove[];
   /**
    * The position of the last invocation among the writes that may have gone unobserved, or 0 if there are
    * none.
@@ -18,9 +18,9 @@ export interface Moves {
 }
 
 /**
- * Generates the candidate next moves in a linearization of a single-value object. See {@link ValueSearch}.
+ * Generates the candidate next moves in a linearization of a single-value object. See {@link SingleValueLinearizationSearch}.
  */
-export class NextMoves {
+export class SearchMoveGenerator {
   readonly #values: EncodedValues;
   readonly #remaining: RemainingOperations;
   /**
@@ -52,19 +52,19 @@ export class NextMoves {
    * @param deadline The position of the first remaining return. Operations invoked later must come later.
    * @param freeUntil Unconditional writes invoked before this position may have taken effect unobserved.
    */
-  from(value: number, deadline: number, freeUntil: number): Moves {
+  from(value: number, deadline: number, freeUntil: number): CandidateMoves {
     const { calledAt, returnedAt } = this.#remaining;
     const { finds, leaves } = this.#values;
     this.#queryStamp++;
     const { kinds, mustLeave, lastFree } = this.#survey(value, deadline, freeUntil);
     const blocked = this.#remaining.operationAt(deadline);
     const target = finds[blocked] ?? -1;
-    const moves: Move[] = [];
+    const moves: SearchMove[] = [];
     /**
      * Operations that never returned can also be used later, so try them last unless they unblock the next
      * return.
      */
-    const spare: Move[] = [];
+    const spare: SearchMove[] = [];
     for (const kind of kinds) {
       const operation = this.#first[kind] ?? 0;
       if (operation === blocked || (finds[operation] !== -1 && finds[operation] !== value)) continue;

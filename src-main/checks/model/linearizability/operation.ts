@@ -55,7 +55,7 @@ export interface Operation {
 }
 
 /** Returns the history as of the given time. Operations still in flight at that time become pending. */
-export function historyAsOf(operations: readonly Operation[], until: number): Operation[] {
+export function truncateHistoryAt(operations: readonly Operation[], until: number): Operation[] {
   return operations
     .filter(({ invoked }) => invoked <= until)
     .map((operation) =>

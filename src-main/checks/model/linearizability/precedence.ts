@@ -3,7 +3,7 @@
  * linearization or proves that none exists. This is Elle's approach (Kingsbury and Alvaro 2020), with
  * real-time order.
  */
-import { historyAsOf, type Operation } from './operation.ts';
+import { truncateHistoryAt, type Operation } from './operation.ts';
 import type { SearchResult } from './search-result.ts';
 
 /** A vertex of the precedence graph: an operation, or an auxiliary vertex that only connects others. */
@@ -105,7 +105,7 @@ export function orderByPrecedence(
   let to = returns.length - 1;
   while (from < to) {
     const middle = (from + to) >>> 1;
-    const known = historyAsOf(operations, returns[middle] ?? 0);
+    const known = truncateHistoryAt(operations, returns[middle] ?? 0);
     if (precedenceOf(known).order(known).isWhole) from = middle + 1;
     else to = middle;
   }

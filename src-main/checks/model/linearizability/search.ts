@@ -6,8 +6,8 @@ import { EncodedValues } from './encoded-values.ts';
 import type { ValueTransition, Model } from './model.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';
-import { StateSearch } from './state-search.ts';
-import { ValueSearch } from './value-search.ts';
+import { GeneralLinearizationSearch } from './state-search.ts';
+import { SingleValueLinearizationSearch } from './value-search.ts';
 
 export type { SearchBudget, SearchResult, SearchVerdict } from './search-result.ts';
 export { STEPS_PER_BUDGET_CHECK } from './search-result.ts';
@@ -42,12 +42,12 @@ function searchSorted<State>(
     return searchWithRestarts(new EncodedValues(model.initial as Value, exchanges), operations, budget);
   const seen = model.seenBy?.(operations);
   return seen === undefined
-    ? new StateSearch(model, operations, budget).run()
-    : new StateSearch(seen, operations, budget).run();
+    ? new GeneralLinearizationSearch(model, operations, budget).run()
+    : new GeneralLinearizationSearch(seen, operations, budget).run();
 }
 
 /**
- * Runs {@link ValueSearch} with restarts, because one bad early choice can make the search take very long
+ * Runs {@link SingleValueLinearizationSearch} with restarts, because one bad early choice can make the search take very long
  * while another choice finishes at once.
  */
 function searchWithRestarts(
@@ -57,7 +57,7 @@ function searchWithRestarts(
 ): SearchResult {
   let steps = 0;
   for (let attempt = 0; ; attempt++) {
-    const result = new ValueSearch(values, operations, budget, attempt).run();
+    const result = new SingleValueLinearizationSearch(values, operations, budget, attempt).run();
     steps += result.steps;
     if (result.verdict !== 'unknown' || result.reason !== undefined) return { ...result, steps };
   }

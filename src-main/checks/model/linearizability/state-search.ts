@@ -4,14 +4,14 @@
  */
 import { OperationLists } from './operation-lists.ts';
 import { VisitedConfigurations } from './visited-configurations.ts';
-import { Fingerprint } from './fingerprint.ts';
+import { ZobristSetHash } from './fingerprint.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import { RemainingOperations } from './remaining-operations.ts';
 import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
 import { TransitionCache } from './transition-cache.ts';
 
-export class StateSearch<State> {
+export class GeneralLinearizationSearch<State> {
   readonly #budget: SearchBudget;
   readonly #transitions: TransitionCache<State>;
   readonly #remaining: RemainingOperations;
@@ -27,7 +27,7 @@ export class StateSearch<State> {
    */
   readonly #readers: OperationLists;
   readonly #replacers: OperationLists;
-  readonly #taken = new Fingerprint();
+  readonly #taken = new ZobristSetHash();
   readonly #tried: VisitedConfigurations;
   /** The operations linearized so far, each with the state before it. */
   readonly #order: { readonly operation: number; readonly state: number }[] = [];

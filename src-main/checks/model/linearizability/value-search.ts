@@ -14,13 +14,13 @@
  */
 import { VisitedConfigurations } from './visited-configurations.ts';
 import { findFirstImpossibleReturn } from './impossible-return.ts';
-import { Fingerprint } from './fingerprint.ts';
+import { ZobristSetHash } from './fingerprint.ts';
 import type { EncodedValues } from './encoded-values.ts';
-import { NextMoves, type Move } from './next-moves.ts';
+import { SearchMoveGenerator, type SearchMove } from './next-moves.ts';
 import type { Operation } from './operation.ts';
 import { RemainingOperations } from './remaining-operations.ts';
 import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
-import { ValueSupply } from './value-supply.ts';
+import { ValueAvailabilityTracker } from './value-supply.ts';
 
 /**
  * The step budget per operation for the first attempt. It doubles with each attempt. Most histories need a
@@ -41,26 +41,26 @@ interface ChoicePoint {
   readonly freeUntil: number;
   /** The position of the first remaining return. */
   readonly deadline: number;
-  readonly moves: readonly Move[];
+  readonly moves: readonly SearchMove[];
   tried: number;
   /** The number of moves made before this choice point. */
   readonly made: number;
 }
 
 interface AppliedMove {
-  readonly move: Move;
+  readonly move: SearchMove;
   /** The position of the first remaining return when the move was made, or 0 for a read-only operation. */
   readonly deadline: number;
 }
 
-export class ValueSearch {
+export class SingleValueLinearizationSearch {
   readonly #budget: SearchBudget;
   readonly #values: EncodedValues;
   readonly #remaining: RemainingOperations;
-  readonly #supply: ValueSupply;
-  readonly #next: NextMoves;
+  readonly #supply: ValueAvailabilityTracker;
+  readonly #next: SearchMoveGenerator;
   #tried: VisitedConfigurations;
-  readonly #done = new Fingerprint();
+  readonly #done = new ZobristSetHash();
   readonly #made: AppliedMove[] = [];
   #steps = 0;
   #looksAt = STEPS_PER_BUDGET_CHECK;
@@ -100,8 +100,8 @@ export class ValueSearch {
     this.#isHeuristic = attempt % 2 === 0;
     this.#values = values;
     this.#remaining = new RemainingOperations(operations);
-    this.#supply = new ValueSupply(values, this.#remaining);
-    this.#next = new NextMoves(values, this.#remaining);
+    this.#supply = new ValueAvailabilityTracker(values, this.#remaining);
+    this.#next = new SearchMoveGenerator(values, this.#remaining);
   }
 
   /** Runs the search. An unknown verdict without a reason means that another attempt may succeed. */
@@ -141,7 +141,7 @@ export class ValueSearch {
   }
 
   /** Applies a move. Returns undefined if it leads to a dead end. */
-  #follow(turn: ChoicePoint, move: Move): ChoicePoint | 'done' | undefined {
+  #follow(turn: ChoicePoint, move: SearchMove): ChoicePoint | 'done' | undefined {
     const leaves = this.#values.leaves[move < 0 ? ~move : move] ?? -1;
     const isUnseen = move < 0;
     const value = isUnseen ? turn.value : leaves;
@@ -204,7 +204,7 @@ export class ValueSearch {
     }
   }
 
-  #replacesAny(move: Move): boolean {
+  #replacesAny(move: SearchMove): boolean {
     return move >= 0 && this.#values.leaves[move] !== -1 && this.#values.finds[move] === -1;
   }
 

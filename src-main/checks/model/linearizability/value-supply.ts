@@ -10,7 +10,7 @@ const FINDERS_MAX = 16;
  * For each value, tracks the remaining operations that need it and those that can still write it. Both lists
  * are in time order and support constant-time removal and restoration.
  */
-export class ValueSupply {
+export class ValueAvailabilityTracker {
   readonly #remaining: RemainingOperations;
   readonly #values: EncodedValues;
   readonly #lasting: ValueLifetimes;

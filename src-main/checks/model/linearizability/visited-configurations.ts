@@ -1,4 +1,4 @@
-import type { Fingerprint } from './fingerprint.ts';
+import type { ZobristSetHash } from './fingerprint.ts';
 
 const SLOTS_MIN = 1_024;
 const LOAD_FACTOR_MAX = 0.7;
@@ -40,7 +40,7 @@ export class VisitedConfigurations {
    *
    * @param mark An extra number that distinguishes otherwise equal configurations.
    */
-  add(taken: Fingerprint, state: number, mark = 0): boolean {
+  add(taken: ZobristSetHash, state: number, mark = 0): boolean {
     const [a, b, c, d] = taken.with(state, mark);
     const at = slotOf(this.#entries, a, b, c, d);
     if (!isFree(this.#entries, at)) return false;

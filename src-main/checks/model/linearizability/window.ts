@@ -2,16 +2,16 @@
  * Checks one segment of a key's history: the operations between two points at which the key's value is
  * certain.
  */
-import { valueWrittenBy, type ClientCall } from './call.ts';
+import { getWrittenValue, type ClientCall } from './call.ts';
 import { explainViolation } from './explain.ts';
 import { summarizeViolation } from './summarize-violation.ts';
 import { keyValueModel } from './models/register.ts';
 import type { Operation, Value } from './operation.ts';
 import { findLinearization, type SearchBudget, type SearchVerdict } from './search.ts';
 import { formatOperation } from './value-text.ts';
-import { replayWitness, type PlacedOperation } from './witness.ts';
+import { verifyWitnessOrder, type OperationInApplyOrder } from './witness.ts';
 
-export interface HistoryWindow {
+export interface HistorySegment {
   readonly key: string;
   /**
    * The write that produced the segment's initial value, treated as having returned before all other calls.
@@ -25,7 +25,7 @@ export interface HistoryWindow {
   readonly open: readonly ClientCall[];
 }
 
-export interface WindowSearchResult {
+export interface SegmentSearchResult {
   readonly verdict: SearchVerdict;
   /** Set if the segment is not linearizable: a description, and the contradicting operations. */
   readonly flaw?: { readonly text: string; readonly calls: readonly ClientCall[] };
@@ -38,14 +38,14 @@ export interface WindowSearchResult {
  * @returns The writes with an unknown outcome whose effect was observed. Undefined if that order does not
  *   explain the results, although another order still might.
  */
-export function verifyAppliedOrder(window: HistoryWindow): readonly ClientCall[] | undefined {
+export function verifyAppliedOrder(window: HistorySegment): readonly ClientCall[] | undefined {
   const placed = placeAll(window);
   if (placed === undefined) return undefined;
-  return replayWitness(keyValueModel, placed.order).verdict === 'linearizable' ? placed.seen : undefined;
+  return verifyWitnessOrder(keyValueModel, placed.order).verdict === 'linearizable' ? placed.seen : undefined;
 }
 
 /** Searches for any linearization of the segment. */
-export function searchWindow(window: HistoryWindow, budget: SearchBudget): WindowSearchResult {
+export function searchHistorySegment(window: HistorySegment, budget: SearchBudget): SegmentSearchResult {
   const { key, before, former, calls, open } = window;
   const all = [...(before === undefined ? [] : [before]), ...open, ...calls];
   const operations = all.map(({ operation }) => operation);
@@ -57,7 +57,7 @@ export function searchWindow(window: HistoryWindow, budget: SearchBudget): Windo
   const found = new Set(some.map(({ operation }) => foundBy(operation)));
   // Include the earlier writes, because the contradiction depends on the values that they left.
   const few = [
-    ...former.filter(({ operation }) => found.has(valueWrittenBy(operation))),
+    ...former.filter(({ operation }) => found.has(getWrittenValue(operation))),
     ...all.filter((call) => call === before || some.includes(call)),
   ];
   const described = few.map(({ operation }) => ({
@@ -75,20 +75,21 @@ function placeAll({
   before,
   calls,
   open,
-}: HistoryWindow): { order: PlacedOperation[]; seen: ClientCall[] } | undefined {
-  const order: PlacedOperation[] = before === undefined ? [] : [{ operation: before.operation, at: -1 }];
+}: HistorySegment): { order: OperationInApplyOrder[]; seen: ClientCall[] } | undefined {
+  const order: OperationInApplyOrder[] =
+    before === undefined ? [] : [{ operation: before.operation, at: -1 }];
   for (const { operation, at } of calls) {
     if (at === undefined) return undefined;
     order.push({ operation, at });
   }
   if (open.length === 0) return { order, seen: [] };
   const seen: ClientCall[] = [];
-  const known = new Set([null, ...order.map(({ operation }) => valueWrittenBy(operation))]);
+  const known = new Set([null, ...order.map(({ operation }) => getWrittenValue(operation))]);
   for (const { operation, at } of order.toSorted((a, b) => a.at - b.at)) {
     const found = foundBy(operation);
     if (found === undefined || known.has(found)) continue;
     known.add(found);
-    const writer = open.find((one) => valueWrittenBy(one.operation) === found);
+    const writer = open.find((one) => getWrittenValue(one.operation) === found);
     if (writer === undefined) continue;
     seen.push(writer);
     order.push({ operation: writer.operation, at: at - 0.25 });

@@ -10,15 +10,15 @@ import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventRef } from '../finding.ts';
 import type { EventOf } from '../rule.ts';
 import {
-  valueAfter,
+  getValueAfterOperation,
   createPendingCall,
   createCompletedCall,
-  valueWrittenBy,
+  getWrittenValue,
   type ClientCall,
 } from './call.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget } from './search.ts';
-import { verifyAppliedOrder, searchWindow, type HistoryWindow } from './window.ts';
+import { verifyAppliedOrder, searchHistorySegment, type HistorySegment } from './window.ts';
 
 export interface HistoryFinding {
   readonly text: string;
@@ -54,7 +54,7 @@ interface KeyState {
   isLost: boolean;
 }
 
-export interface HistoryLimits {
+export interface HistoryCheckLimits {
   /**
    * After this many consecutive overlapping operations on a key, the segment is ended early, using the order
    * in which they were applied.
@@ -72,20 +72,20 @@ export interface HistoryLimits {
 const FORMER_MAX = 4;
 const UNEXPLAINED = 'the applied order does not explain the results, but another order might';
 
-export class WindowedHistory {
+export class IncrementalHistoryChecker {
   /** The number of operations checked. */
   checked = 0;
   violations = 0;
   /** The reason why some operations could not be checked. Only the first reason is kept. */
   doubt: string | undefined;
-  readonly #limits: HistoryLimits;
+  readonly #limits: HistoryCheckLimits;
   readonly #found: (finding: HistoryFinding) => void;
   readonly #keys = new Map<string, KeyState>();
   readonly #inFlight = new Map<OperationId, InFlightCall>();
   #incarnation = 0;
   #isBlind = false;
 
-  constructor(limits: HistoryLimits, found: (finding: HistoryFinding) => void) {
+  constructor(limits: HistoryCheckLimits, found: (finding: HistoryFinding) => void) {
     this.#limits = limits;
     this.#found = found;
   }
@@ -134,7 +134,7 @@ export class WindowedHistory {
     if (event.outcome === 'fail' && (event.index === undefined || inFlight.event.call !== 'cas')) return;
     const call = createCompletedCall(inFlight.event, event);
     key.calls.push(call);
-    if (alone && valueAfter(call.operation) !== undefined) this.#close(key, call);
+    if (alone && getValueAfterOperation(call.operation) !== undefined) this.#close(key, call);
     else if (key.calls.length >= key.cutAt) this.#cut(key);
   }
 
@@ -223,7 +223,7 @@ export class WindowedHistory {
     const { name, before, former, open } = key;
     if (key.isLost || calls.length === 0) return 'unclear';
     this.checked += calls.length;
-    const window: HistoryWindow = { key: name, before, former, calls, open };
+    const window: HistorySegment = { key: name, before, former, calls, open };
     const seen = verifyAppliedOrder(window);
     if (seen !== undefined) {
       if (seen.length > 0) key.open = open.filter((call) => !seen.includes(call));
@@ -233,7 +233,7 @@ export class WindowedHistory {
       this.#lose(key, UNEXPLAINED);
       return 'unclear';
     }
-    const { verdict, flaw } = searchWindow(window, this.#limits.budget());
+    const { verdict, flaw } = searchHistorySegment(window, this.#limits.budget());
     if (verdict === 'unknown')
       this.#lose(key, `the search for an order of ${calls.length} operations exceeded its limits`);
     if (flaw === undefined) return 'unclear';
@@ -280,9 +280,9 @@ function firstFreePlace({ calls, inFlight }: KeyState): number {
 
 /** Returns the write that produced the value that the segment's last operation read or wrote. */
 function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCall | undefined {
-  const left = valueAfter(last.operation);
+  const left = getValueAfterOperation(last.operation);
   const wrote = [last, ...calls, ...open, ...(before === undefined ? [] : [before])].find(
-    ({ operation }) => valueWrittenBy(operation) === left,
+    ({ operation }) => getWrittenValue(operation) === left,
   );
   if (wrote === undefined) return undefined;
   // The write had taken effect by the time the last operation returned.
@@ -296,10 +296,10 @@ function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCa
  */
 function lastWriterOf(calls: readonly ClientCall[], before: ClientCall | undefined): ClientCall | undefined {
   const order = calls.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  const last = order.findLast(({ operation }) => valueWrittenBy(operation) !== undefined) ?? before;
+  const last = order.findLast(({ operation }) => getWrittenValue(operation) !== undefined) ?? before;
   if (last === undefined) return undefined;
   const invoked = Math.max(...calls.map(({ operation }) => operation.invoked));
-  const operation = asWrite(last.operation, valueWrittenBy(last.operation) ?? null);
+  const operation = asWrite(last.operation, getWrittenValue(last.operation) ?? null);
   return { ...last, at: -1, operation: { ...operation, invoked, completed: invoked } };
 }
 

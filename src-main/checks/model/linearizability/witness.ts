@@ -6,7 +6,7 @@
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 
-export interface PlacedOperation {
+export interface OperationInApplyOrder {
   readonly operation: Operation;
   /**
    * The position in the applied order: the index of the operation's entry. A read without an entry gets the
@@ -24,7 +24,7 @@ export interface WitnessReport {
 }
 
 /** Verifies the applied order. Takes O(n log n) time for n operations on any number of keys. */
-export function replayWitness(model: Model, placed: readonly PlacedOperation[]): WitnessReport {
+export function verifyWitnessOrder(model: Model, placed: readonly OperationInApplyOrder[]): WitnessReport {
   const order = placed.toSorted((a, b) => a.at - b.at);
   const flaw = findRealTimeViolation(order) ?? findModelViolation(model, order);
   return { verdict: flaw === undefined ? 'linearizable' : 'not-shown', operations: placed.length, flaw };
@@ -34,7 +34,7 @@ export function replayWitness(model: Model, placed: readonly PlacedOperation[]):
  * Finds an operation that returned before an earlier-ordered operation was invoked. Operations at the same
  * position may be in any order.
  */
-function findRealTimeViolation(order: readonly PlacedOperation[]): WitnessReport['flaw'] {
+function findRealTimeViolation(order: readonly OperationInApplyOrder[]): WitnessReport['flaw'] {
   let latest: Operation | undefined;
   for (let from = 0; from < order.length;) {
     const at = order[from]?.at;
@@ -59,7 +59,7 @@ function findRealTimeViolation(order: readonly PlacedOperation[]): WitnessReport
 
 function findModelViolation<State>(
   model: Model<State>,
-  order: readonly PlacedOperation[],
+  order: readonly OperationInApplyOrder[],
 ): WitnessReport['flaw'] {
   const states = new Map<string | undefined, { state: State; by: string | undefined }>();
   for (const { operation, at } of order) {

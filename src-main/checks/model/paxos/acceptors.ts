@@ -3,9 +3,9 @@
  * trusting their own reports. An acceptance counts once its write completes, and a promise once the proposer
  * receives it.
  */
-import { resolveQuorumSizes, type Quorums } from '../../../consensus/paxos/options.ts';
+import { resolveQuorumSizes, type QuorumSizes } from '../../../consensus/paxos/options.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { EventHead, MessageId } from '../../../trace/model/events.ts';
+import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
@@ -49,7 +49,7 @@ interface SlotVotes {
 
 const NONE: readonly DurableAcceptance[] = [];
 
-export class Acceptors {
+export class AcceptorTracker {
   /**
    * The acceptances that the current event made durable. `choices` lists the values that became chosen,
    * including repeats.
@@ -110,7 +110,7 @@ export class Acceptors {
   };
 
   /** The quorum sizes of the two phases, or undefined until the membership is known. */
-  get needed(): Quorums | undefined {
+  get needed(): QuorumSizes | undefined {
     for (const { configuration } of this.#watch.cluster.nodes) {
       const voters = configuration?.voters.length ?? 0;
       if (voters > 0)
@@ -132,7 +132,7 @@ export class Acceptors {
    * Records values that were chosen in the run that this one was forked from. They cannot always be derived
    * from the disks, because a later ballot may have overwritten some of the acceptances.
    */
-  #inherit({ first, last, term, hash }: PayloadOf<'inherited'>, head: EventHead): void {
+  #inherit({ first, last, term, hash }: PayloadOf<'inherited'>, head: EventHeader): void {
     if (hash === undefined) return;
     const at = toEventRef(head);
     for (let slot = first; slot <= last; slot++)
@@ -143,7 +143,7 @@ export class Acceptors {
    * Counts the values on disk as accepted. The previous incarnation may have crashed before it recorded the
    * write.
    */
-  #start({ log }: PayloadOf<'node-started'>, at: EventHead): void {
+  #start({ log }: PayloadOf<'node-started'>, at: EventHeader): void {
     this.#acceptors.set(at.source, { incarnation: at.incarnation, asked: [], writing: [] });
     for (const { first, last, term, ballot } of log)
       if (ballot !== undefined) this.#count([{ first, last, term, ballot }], at);
@@ -152,7 +152,7 @@ export class Acceptors {
     this.fresh = NONE;
   }
 
-  #acceptor({ source, incarnation }: EventHead): Acceptor {
+  #acceptor({ source, incarnation }: EventHeader): Acceptor {
     let acceptor = this.#acceptors.get(source);
     if (acceptor?.incarnation !== incarnation) {
       acceptor = { incarnation, asked: [], writing: [] };
@@ -178,7 +178,7 @@ export class Acceptors {
     return promised;
   }
 
-  #count(runs: readonly Run[], head: EventHead): void {
+  #count(runs: readonly Run[], head: EventHeader): void {
     const at = toEventRef(head);
     const fresh: DurableAcceptance[] = [];
     for (const { first, last, term, ballot } of runs) {

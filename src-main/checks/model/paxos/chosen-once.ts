@@ -1,18 +1,18 @@
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
-import type { Acceptors, ChosenValue } from './acceptors.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
+import type { AcceptorTracker, ChosenValue } from './acceptors.ts';
 
 /**
  * Checks that at most one value per slot is ever accepted by a quorum in one ballot, and that it came from a
  * client or from a leader filling a gap (tlaplus/Examples, `Voting.tla`, VotesSafeImpliesConsistency; Paxos
  * Made Simple §2.1).
  */
-export class ChosenOnce implements Rule {
+export class ChosenOnceRule implements InvariantRule {
   readonly id = 'chosen-once';
-  readonly follows: readonly [Acceptors];
+  readonly follows: readonly [AcceptorTracker];
   checked = 0;
   readonly #watch: RuleContext;
 
-  constructor(watch: RuleContext, acceptors: Acceptors) {
+  constructor(watch: RuleContext, acceptors: AcceptorTracker) {
     this.#watch = watch;
     this.follows = [acceptors];
   }

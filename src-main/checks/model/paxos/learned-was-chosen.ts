@@ -1,9 +1,9 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { NO_ENTRY } from '../log-runs.ts';
-import { requireKnownNode, type RuleHandlers, type Rule, type RuleContext } from '../rule.ts';
-import type { Acceptors } from './acceptors.ts';
+import { requireKnownNode, type RuleHandlers, type InvariantRule, type RuleContext } from '../rule.ts';
+import type { AcceptorTracker } from './acceptors.ts';
 
 interface Learned {
   readonly slot: LogIndex;
@@ -15,14 +15,14 @@ interface Learned {
  * Checks that every value that a node learns was durably accepted by a quorum in one ballot (Paxos Made
  * Simple §2.1).
  */
-export class LearnedWasChosen implements Rule {
+export class LearnedValueWasChosenRule implements InvariantRule {
   readonly id = 'learned-was-chosen';
-  readonly follows: readonly [Acceptors];
+  readonly follows: readonly [AcceptorTracker];
   checked = 0;
   readonly #watch: RuleContext;
   #learned: Learned[] = [];
 
-  constructor(watch: RuleContext, acceptors: Acceptors) {
+  constructor(watch: RuleContext, acceptors: AcceptorTracker) {
     this.#watch = watch;
     this.follows = [acceptors];
   }
@@ -38,7 +38,7 @@ export class LearnedWasChosen implements Rule {
     for (const each of learned) this.#judge(each);
   }
 
-  #learn(first: LogIndex, last: LogIndex, at: EventHead): void {
+  #learn(first: LogIndex, last: LogIndex, at: EventHeader): void {
     const node = this.#watch.cluster.node(at.source);
     if (!requireKnownNode(this.#watch, this.id, node)) return;
     const by = toEventRef(at);

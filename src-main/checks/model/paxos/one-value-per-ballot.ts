@@ -1,10 +1,10 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../../trace/model/protocol-vocabulary.ts';
 import type { CreatedEntry } from '../created-entries.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { RuleHandlers, PayloadOf, Rule, RuleContext } from '../rule.ts';
+import type { RuleHandlers, PayloadOf, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Proposed {
   readonly ballot: Term;
@@ -18,7 +18,7 @@ interface Proposed {
  * Checks that at most one value is proposed for a slot in each ballot, even if the proposer restarts
  * (tlaplus/Examples, `Voting.tla`, OneValuePerBallot).
  */
-export class OneValuePerBallot implements Rule {
+export class OneValuePerBallotRule implements InvariantRule {
   readonly id = 'one-value-a-ballot';
   checked = 0;
   readonly #watch: RuleContext;
@@ -30,7 +30,7 @@ export class OneValuePerBallot implements Rule {
 
   readonly on: RuleHandlers = { accept: (event, at) => this.#accept(event, at) };
 
-  #accept({ first, last, term, ballot, entries }: PayloadOf<'accept'>, at: EventHead): void {
+  #accept({ first, last, term, ballot, entries }: PayloadOf<'accept'>, at: EventHeader): void {
     const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
       const proposed = { ballot, term, content: entries?.[slot - first], by };

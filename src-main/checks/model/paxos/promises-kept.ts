@@ -1,8 +1,8 @@
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
-import type { Acceptors } from './acceptors.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
+import type { AcceptorTracker } from './acceptors.ts';
 
 /** The message types whose sender has promised to reject lower ballots. */
 const BINDING: ReadonlySet<string> = new Set(['Prepare', 'Promise', 'Accepted', 'HeartbeatReply']);
@@ -19,7 +19,7 @@ type SlotOf = (body: object) => LogIndex;
 const ALL_SLOTS: SlotOf = () => 0;
 
 /** Returns the slot of a promise in basic Paxos, where each slot has its own promises. */
-export const slotOfPromise: SlotOf = (body) => {
+export const getPromiseSlot: SlotOf = (body) => {
   const { from, slots } = body as { readonly from?: LogIndex; readonly slots?: readonly [[LogIndex]] };
   return from ?? slots?.[0][0] ?? 0;
 };
@@ -29,15 +29,15 @@ export const slotOfPromise: SlotOf = (body) => {
  * heartbeat reply. This applies across restarts and disk replacements, because other nodes rely on those
  * messages (tlaplus/Examples, `Voting.tla`, VoteFor; `Paxos.tla`, Phase2b).
  */
-export class PromisesKept implements Rule {
+export class PromisesKeptRule implements InvariantRule {
   readonly id = 'promises-kept';
-  readonly follows: readonly [Acceptors];
+  readonly follows: readonly [AcceptorTracker];
   checked = 0;
   readonly #watch: RuleContext;
   readonly #slotOf: SlotOf;
   readonly #promised = new Map<NodeId, RecentMap<LogIndex, Promised>>();
 
-  constructor(watch: RuleContext, acceptors: Acceptors, slotOf = ALL_SLOTS) {
+  constructor(watch: RuleContext, acceptors: AcceptorTracker, slotOf = ALL_SLOTS) {
     this.#watch = watch;
     this.#slotOf = slotOf;
     this.follows = [acceptors];

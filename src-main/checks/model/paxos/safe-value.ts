@@ -1,8 +1,8 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
-import { proposerOf } from '../../../consensus/paxos/ballots.ts';
+import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
-import type { Acceptors, DurableAcceptance } from './acceptors.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
+import type { AcceptorTracker, DurableAcceptance } from './acceptors.ts';
 
 interface Proposal {
   readonly first: LogIndex;
@@ -17,21 +17,21 @@ interface Proposal {
  * accepted for the slot. It may choose freely only if there is no such value. The rule uses what the
  * acceptors did, not what they reported (tlaplus/Examples, `Voting.tla`, ShowsSafeAt).
  */
-export class SafeValue implements Rule {
+export class SafeValueRule implements InvariantRule {
   readonly id = 'safe-value';
-  readonly follows: readonly [Acceptors];
+  readonly follows: readonly [AcceptorTracker];
   checked = 0;
   readonly #watch: RuleContext;
   #proposals: Proposal[] = [];
 
-  constructor(watch: RuleContext, acceptors: Acceptors) {
+  constructor(watch: RuleContext, acceptors: AcceptorTracker) {
     this.#watch = watch;
     this.follows = [acceptors];
   }
 
   readonly on: RuleHandlers = {
     accept: ({ first, last, term, ballot }, at) => {
-      if (proposerOf(ballot) !== at.source) return;
+      if (getBallotProposer(ballot) !== at.source) return;
       this.#proposals.push({ first, last, term, ballot, at: toEventRef(at) });
       this.#watch.settleLater(this);
     },

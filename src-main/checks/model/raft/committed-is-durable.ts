@@ -1,12 +1,12 @@
 import { majoritySize } from '../../../consensus/members.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { NodeFacts } from '../known-nodes.ts';
+import type { TrackedNodeState } from '../known-nodes.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
 import { requireKnownNode } from '../rule.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /** A commit by a leader at the current timestamp. */
 interface Commit {
@@ -26,7 +26,7 @@ type Half = 'outgoing' | 'voters';
  * `etcdraft.tla`, CommittedIsDurableInv). A disk counts even if its node is down, and a wiped disk counts
  * with its contents before the wipe.
  */
-export class CommittedIsDurable implements Rule {
+export class CommittedIsDurableRule implements InvariantRule {
   readonly id = 'committed-is-durable';
   checked = 0;
   readonly #watch: RuleContext;
@@ -48,7 +48,7 @@ export class CommittedIsDurable implements Rule {
     this.#commits.length = 0;
   }
 
-  #commit(event: PayloadOf<'commit'>, at: EventHead): void {
+  #commit(event: PayloadOf<'commit'>, at: EventHeader): void {
     const node = this.#watch.cluster.node(at.source);
     if (node.role !== 'leader' || !requireKnownNode(this.#watch, this.id, node)) return;
     const { id: leader, term: leaderTerm, configuration } = node;
@@ -94,6 +94,6 @@ export class CommittedIsDurable implements Rule {
   }
 }
 
-function hasSynced({ disk, formerDisk }: NodeFacts, { index, term }: Commit): boolean {
+function hasSynced({ disk, formerDisk }: TrackedNodeState, { index, term }: Commit): boolean {
   return disk.holds(index, term) || formerDisk?.holds(index, term) === true;
 }

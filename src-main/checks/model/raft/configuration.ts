@@ -1,9 +1,9 @@
 import type { Configuration, LogIndex, NodeId } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
-import type { NodeFacts } from '../known-nodes.ts';
-import { isConfiguration } from '../created-entries.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
+import type { TrackedNodeState } from '../known-nodes.ts';
+import { isConfigurationEntry } from '../created-entries.ts';
 import { requireKnownNode } from '../rule.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /**
  * Checks the membership changes that a leader makes in its term. At most one change may be pending
@@ -11,7 +11,7 @@ import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
  * 2015-07-10). Consecutive configurations must have overlapping quorums: they differ by one server, or one is
  * joint and shares a half with the other (§4.1, §4.3).
  */
-export class ConfigurationRule implements Rule {
+export class ConfigurationRule implements InvariantRule {
   readonly id = 'configuration';
   checked = 0;
   readonly #watch: RuleContext;
@@ -24,7 +24,7 @@ export class ConfigurationRule implements Rule {
     append: ({ entries, first }, at) => {
       if (entries === undefined) return;
       for (let next = 0; next < entries.length; next++) {
-        if (isConfiguration(entries[next])) this.#proposed(at, first + next);
+        if (isConfigurationEntry(entries[next])) this.#proposed(at, first + next);
       }
     },
     configuration: (event, at) => {
@@ -32,7 +32,7 @@ export class ConfigurationRule implements Rule {
     },
   };
 
-  #proposed(at: EventHead, index: LogIndex): void {
+  #proposed(at: EventHeader, index: LogIndex): void {
     const leader = this.#watch.cluster.node(at.source);
     if (leader.role !== 'leader' || !requireKnownNode(this.#watch, this.id, leader)) return;
     this.checked++;
@@ -40,7 +40,7 @@ export class ConfigurationRule implements Rule {
     this.#requireNothingPending(at, leader, index);
   }
 
-  #requireOwnCommit(at: EventHead, leader: NodeFacts, index: LogIndex): void {
+  #requireOwnCommit(at: EventHeader, leader: TrackedNodeState, index: LogIndex): void {
     const { id, term, commit, roleSince } = leader;
     const committed = leader.log.termAt(commit);
     if (committed === term) return;
@@ -63,7 +63,7 @@ export class ConfigurationRule implements Rule {
    * Checks that no earlier configuration entry is uncommitted. Entries count from their creation, whether or
    * not the leader has adopted them.
    */
-  #requireNothingPending(at: EventHead, leader: NodeFacts, index: LogIndex): void {
+  #requireNothingPending(at: EventHeader, leader: TrackedNodeState, index: LogIndex): void {
     const { configurations } = this.#watch.created;
     for (let last = configurations.length - 1; last >= 0; last--) {
       const other = configurations[last];
@@ -75,7 +75,7 @@ export class ConfigurationRule implements Rule {
     }
   }
 
-  #adopted(event: PayloadOf<'configuration'>, at: EventHead): void {
+  #adopted(event: PayloadOf<'configuration'>, at: EventHeader): void {
     const leader = this.#watch.cluster.node(at.source);
     const before = leader.formerConfiguration;
     if (leader.role !== 'leader' || !leader.known || before === undefined || before.voters.length === 0)

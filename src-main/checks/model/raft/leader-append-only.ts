@@ -1,9 +1,9 @@
-import type { EventHead } from '../../../trace/model/events.ts';
-import type { NodeFacts } from '../known-nodes.ts';
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
+import type { TrackedNodeState } from '../known-nodes.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /** Checks that a leader only appends to its log and never truncates or overwrites it (Raft §5.3). */
-export class LeaderAppendOnly implements Rule {
+export class LeaderAppendOnlyRule implements InvariantRule {
   readonly id = 'leader-append-only';
   checked = 0;
   readonly #watch: RuleContext;
@@ -38,12 +38,12 @@ export class LeaderAppendOnly implements Rule {
     },
   };
 
-  #leader({ source }: EventHead): NodeFacts | undefined {
+  #leader({ source }: EventHeader): TrackedNodeState | undefined {
     const node = this.#watch.cluster.node(source);
     return node.role === 'leader' && node.known ? node : undefined;
   }
 
-  #report(leader: NodeFacts, at: EventHead, did: string): void {
+  #report(leader: TrackedNodeState, at: EventHeader, did: string): void {
     const sentence = `${leader.id}, the leader of term ${leader.term}, ${did}`;
     this.#watch.findings.report(this.id, sentence, at, [leader.roleSince]);
   }

@@ -1,16 +1,16 @@
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventRef } from '../finding.ts';
 import { toEventRef } from '../finding.ts';
-import { LogRuns } from '../log-runs.ts';
+import { LogTermRanges } from '../log-runs.ts';
 import { requireKnownNode } from '../rule.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /** A leader's log at the time of its election. */
 interface Election {
   readonly term: Term;
   readonly leader: NodeId;
-  readonly log: LogRuns;
+  readonly log: LogTermRanges;
   readonly at: EventRef;
 }
 
@@ -36,7 +36,7 @@ const ELECTIONS_MAX = 64;
  * after the election. Only lower terms count, because a candidate may legitimately win a term after a higher
  * term has committed (Raft §5.4). Compacted entries count as present.
  */
-export class LeaderCompleteness implements Rule {
+export class LeaderCompletenessRule implements InvariantRule {
   readonly id = 'leader-completeness';
   checked = 0;
   readonly #watch: RuleContext;
@@ -55,12 +55,12 @@ export class LeaderCompleteness implements Rule {
     commit: (event, at) => this.#commit(event, at),
   };
 
-  #elected(event: PayloadOf<'role'>, at: EventHead): void {
+  #elected(event: PayloadOf<'role'>, at: EventHeader): void {
     const { term } = event;
     const leader = at.source;
     const node = this.#watch.cluster.node(leader);
     if (!requireKnownNode(this.#watch, this.id, node)) return;
-    const log = new LogRuns();
+    const log = new LogTermRanges();
     log.copy(node.log);
     const election = { term, leader, log, at: toEventRef(at) };
     for (const committed of this.#committed) {
@@ -71,7 +71,7 @@ export class LeaderCompleteness implements Rule {
     this.#highestTerm = Math.max(this.#highestTerm, term);
   }
 
-  #commit(event: PayloadOf<'commit'>, at: EventHead): void {
+  #commit(event: PayloadOf<'commit'>, at: EventHeader): void {
     const node = this.#watch.cluster.node(at.source);
     if (node.role !== 'leader' || !requireKnownNode(this.#watch, this.id, node)) return;
     const committed = this.#note(node.id, node.term, event.to, node.log.termAt(event.to), toEventRef(at));

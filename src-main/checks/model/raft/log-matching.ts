@@ -1,10 +1,10 @@
 import type { ChainHash, LogIndex, Term } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH, UNKNOWN_TERM, findFirstTermMismatch } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /** The log prefix that ends at an entry, as first reported by any node. */
 interface Prefix {
@@ -19,7 +19,7 @@ interface Prefix {
  * Checks that two logs with an entry of the same index and term are identical up to that entry, by comparing
  * chain hashes (Raft §5.3). If the trace has no hashes, it compares the terms in the current logs.
  */
-export class LogMatching implements Rule {
+export class LogMatchingRule implements InvariantRule {
   readonly id = 'log-matching';
   checked = 0;
   readonly #watch: RuleContext;
@@ -47,13 +47,13 @@ export class LogMatching implements Rule {
   };
 
   /** Checks a log hash from an event that has no term, looking the term up in the node's log. */
-  #ofOwnLog(at: EventHead, index: LogIndex, hash: ChainHash): void {
+  #ofOwnLog(at: EventHeader, index: LogIndex, hash: ChainHash): void {
     const node = this.#watch.cluster.node(at.source);
     const term = node.known ? node.log.termAt(index) : 0;
     if (term > 0) this.#compare(at, index, term, hash);
   }
 
-  #compareTerms(at: EventHead, index: LogIndex, term: Term): void {
+  #compareTerms(at: EventHeader, index: LogIndex, term: Term): void {
     if (term === UNKNOWN_TERM) return;
     const { cluster, findings } = this.#watch;
     const { log } = cluster.node(at.source);
@@ -68,7 +68,7 @@ export class LogMatching implements Rule {
     }
   }
 
-  #compare(at: EventHead, index: LogIndex, term: Term, hash: ChainHash): void {
+  #compare(at: EventHeader, index: LogIndex, term: Term, hash: ChainHash): void {
     if (hash === UNKNOWN_HASH) return;
     this.checked++;
     const first = this.#prefixes.get(index);
@@ -80,7 +80,7 @@ export class LogMatching implements Rule {
     this.#prefixes.set(index, { term, hash, by: toEventRef(at), next: first });
   }
 
-  #report(at: EventHead, index: LogIndex, term: Term, { by }: Prefix): void {
+  #report(at: EventHeader, index: LogIndex, term: Term, { by }: Prefix): void {
     const sentence =
       at.source === by.source
         ? `${at.source} had two different logs up to entry ${index} of term ${term}`

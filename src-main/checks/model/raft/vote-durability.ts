@@ -1,8 +1,8 @@
 import type { NodeId, StorageId, Term } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Vote {
   readonly candidate: NodeId;
@@ -23,7 +23,7 @@ interface Voter {
  * Checks that a node votes for at most one candidate per term on a given disk, even across restarts (Raft
  * §5.2). Only persisted and sent votes count, because an in-memory change may never reach the disk.
  */
-export class VoteDurability implements Rule {
+export class VoteDurabilityRule implements InvariantRule {
   readonly id = 'vote-durability';
   checked = 0;
   readonly #watch: RuleContext;
@@ -48,7 +48,7 @@ export class VoteDurability implements Rule {
     },
   };
 
-  #start(event: PayloadOf<'node-started'>, at: EventHead): void {
+  #start(event: PayloadOf<'node-started'>, at: EventHeader): void {
     const { storageId, term, votedFor } = event;
     const { source, incarnation } = at;
     let voter = this.#voters.get(source);
@@ -63,7 +63,7 @@ export class VoteDurability implements Rule {
     if (votedFor !== null) this.#vote(voter, at, term, votedFor, 'started with a stored vote for');
   }
 
-  #voter({ source, incarnation }: EventHead): Voter {
+  #voter({ source, incarnation }: EventHeader): Voter {
     let voter = this.#voters.get(source);
     if (voter?.incarnation === incarnation) return voter;
     // The node's start is missing from the trace, so its disk is unknown.
@@ -72,7 +72,7 @@ export class VoteDurability implements Rule {
     return voter;
   }
 
-  #vote(voter: Voter, at: EventHead, term: Term, candidate: NodeId, did: string): void {
+  #vote(voter: Voter, at: EventHeader, term: Term, candidate: NodeId, did: string): void {
     this.checked++;
     const known = voter.votes.get(term);
     if (known === undefined) voter.votes.set(term, { candidate, by: toEventRef(at) });

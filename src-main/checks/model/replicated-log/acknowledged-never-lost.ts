@@ -1,10 +1,10 @@
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { NO_ENTRY, UNKNOWN_TERM } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Acknowledgement {
   readonly operation: OperationId;
@@ -20,7 +20,7 @@ interface Acknowledgement {
  * Checks that every acknowledged write is in the committed sequence at the acknowledged index, compacted or
  * not, and that nothing else was ever committed there. Evaluated at the end of the run.
  */
-export class AcknowledgedNeverLost implements Rule {
+export class NoLostWritesRule implements InvariantRule {
   readonly id = 'acknowledged-never-lost';
   readonly usesClientEvents = true;
   checked = 0;
@@ -69,7 +69,7 @@ export class AcknowledgedNeverLost implements Rule {
     for (const acknowledged of this.#acknowledged.values()) this.#judge(acknowledged);
   }
 
-  #note({ operation, index, read }: PayloadOf<'answer' | 'complete'>, at: EventHead): void {
+  #note({ operation, index, read }: PayloadOf<'answer' | 'complete'>, at: EventHeader): void {
     // An answer with a `read` mode was served without a log entry.
     if (index === undefined || read !== undefined) return;
     const known = this.#acknowledged.get(index);

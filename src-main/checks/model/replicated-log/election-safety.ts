@@ -1,8 +1,8 @@
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
 import { toEventRef } from '../finding.ts';
-import type { RuleHandlers, PayloadOf, Rule, RuleContext } from '../rule.ts';
+import type { RuleHandlers, PayloadOf, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Leadership {
   readonly leader: NodeId;
@@ -15,7 +15,7 @@ interface Leadership {
  * Checks that each term has at most one leader. A node counts as leader if it says so or if another node
  * recognises it as leader (Raft §5.2).
  */
-export class ElectionSafety implements Rule {
+export class ElectionSafetyRule implements InvariantRule {
   readonly id = 'election-safety';
   checked = 0;
   readonly #watch: RuleContext;
@@ -56,7 +56,7 @@ export class ElectionSafety implements Rule {
     return termAssumed !== true && term !== 0;
   }
 
-  #leads(leader: NodeId, term: Term, at: EventHead, how: string): void {
+  #leads(leader: NodeId, term: Term, at: EventHeader, how: string): void {
     this.checked++;
     const known = this.#terms.get(term);
     if (known === undefined) {

@@ -3,7 +3,7 @@ import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface AppliedRange {
   readonly from: LogIndex;
@@ -23,7 +23,7 @@ const NONE: readonly LogIndex[] = [];
  * Checks that at most one committed entry of each operation is applied and the others are skipped as
  * duplicates. It also checks that all nodes skip the same entries (dissertation §6.3).
  */
-export class ExactlyOnce implements Rule {
+export class ExactlyOnceRule implements InvariantRule {
   readonly id = 'exactly-once';
   checked = 0;
   readonly #watch: RuleContext;

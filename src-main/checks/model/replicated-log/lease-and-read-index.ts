@@ -1,10 +1,10 @@
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { quoteValue } from '../replayed-values.ts';
-import type { ReplayedValues } from '../replayed-values.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { KeyValueReplayer } from '../replayed-values.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface InFlightRead {
   readonly key: string;
@@ -30,20 +30,20 @@ interface Served {
 /**
  * Checks that a read through the log, by ReadIndex or under a lease is not stale. It must be served at an
  * index no lower than any acknowledged before its invocation, and must return the key's committed value at
- * that index (dissertation §6.4). {@link StaleReads} checks reads that allow stale results.
+ * that index (dissertation §6.4). {@link StaleReadsRule} checks reads that allow stale results.
  */
-export class LeaseAndReadIndex implements Rule {
+export class LeaseAndReadIndexRule implements InvariantRule {
   readonly id = 'lease-and-read-index';
   readonly usesClientEvents = true;
   checked = 0;
   readonly #watch: RuleContext;
-  readonly #values: ReplayedValues;
+  readonly #values: KeyValueReplayer;
   readonly #reads = new Map<OperationId, InFlightRead>();
   #served: Served[] = [];
   #floor: LogIndex = 0;
   #floorAt: EventRef | undefined;
 
-  constructor(watch: RuleContext, values: ReplayedValues) {
+  constructor(watch: RuleContext, values: KeyValueReplayer) {
     this.#watch = watch;
     this.#values = values;
   }
@@ -64,7 +64,7 @@ export class LeaseAndReadIndex implements Rule {
     for (const read of served) this.#compareValue(read);
   }
 
-  #complete(event: PayloadOf<'complete'>, at: EventHead): void {
+  #complete(event: PayloadOf<'complete'>, at: EventHeader): void {
     const { operation, index } = event;
     const read = this.#reads.get(operation);
     this.#reads.delete(operation);
@@ -75,7 +75,7 @@ export class LeaseAndReadIndex implements Rule {
     this.#floorAt = toEventRef(at);
   }
 
-  #compareIndex(event: PayloadOf<'complete'>, at: EventHead, index: LogIndex, read: InFlightRead): void {
+  #compareIndex(event: PayloadOf<'complete'>, at: EventHeader, index: LogIndex, read: InFlightRead): void {
     this.checked++;
     const { operation, value } = event;
     const { floor, floorAt, invoked, key } = read;

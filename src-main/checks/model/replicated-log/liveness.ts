@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../../../trace/model/events.ts';
 import { parseRecordedCommand, type ParsedCommand } from '../../../trace/model/parse-recorded-command.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /**
  * A period in which a connected majority stays healthy and clients keep writing. The other nodes may be
@@ -30,7 +30,7 @@ type RecordedStablePhase = Extract<ParsedCommand, { readonly kind: 'stable-phase
  * the time limit, and no healthy node may become leader after that limit. A commit counts only if it exceeds
  * every commit index from before the phase, because catching up is not progress.
  */
-export class Liveness implements Rule {
+export class LivenessRule implements InvariantRule {
   readonly id = 'liveness';
   checked = 0;
   readonly #watch: RuleContext;

@@ -1,8 +1,8 @@
 import type { LogIndex, NodeId, StorageId, Term } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Reached {
   incarnation: number;
@@ -20,7 +20,7 @@ interface Reached {
  * checks that the commit and applied indexes never decrease within an incarnation (Raft Figure 2; logcabin,
  * `RaftConsensusInvariants.cc`).
  */
-export class Monotonic implements Rule {
+export class MonotonicityRule implements InvariantRule {
   readonly id = 'monotonic';
   checked = 0;
   readonly on: RuleHandlers;
@@ -53,7 +53,7 @@ export class Monotonic implements Rule {
     },
   };
 
-  #start(event: PayloadOf<'node-started'>, at: EventHead): void {
+  #start(event: PayloadOf<'node-started'>, at: EventHeader): void {
     const { storageId, applied, term } = event;
     const { source, incarnation } = at;
     const before = this.#nodes.get(source);
@@ -72,13 +72,13 @@ export class Monotonic implements Rule {
   }
 
   /** A node persists its vote before it grants it (Raft Figure 2), so the reply is evidence of a sync that the trace does not record. */
-  #sent({ type, term, body }: PayloadOf<'send'>, at: EventHead): void {
+  #sent({ type, term, body }: PayloadOf<'send'>, at: EventHeader): void {
     if (type !== 'RequestVoteReply' || (body as { readonly granted?: unknown }).granted !== true) return;
     const node = this.#node(at);
     if (term > node.term) this.#persisted(at, node, term);
   }
 
-  #persisted(at: EventHead, node: Reached, term: Term): void {
+  #persisted(at: EventHeader, node: Reached, term: Term): void {
     this.checked++;
     if (term === node.term) return;
     if (term < node.term) {
@@ -90,7 +90,7 @@ export class Monotonic implements Rule {
   }
 
   /** Checks that applying continues from the previous applied index. */
-  #apply(at: EventHead, from: LogIndex, to: LogIndex): void {
+  #apply(at: EventHeader, from: LogIndex, to: LogIndex): void {
     const node = this.#node(at);
     this.checked++;
     if (from < node.applied)
@@ -99,7 +99,7 @@ export class Monotonic implements Rule {
     node.appliedAt = toEventRef(at);
   }
 
-  #install(event: PayloadOf<'snapshot'>, at: EventHead): void {
+  #install(event: PayloadOf<'snapshot'>, at: EventHeader): void {
     const node = this.#node(at);
     this.checked++;
     if (event.index < node.commit)
@@ -108,7 +108,7 @@ export class Monotonic implements Rule {
     node.commitAt = toEventRef(at);
   }
 
-  #node({ source, incarnation }: EventHead): Reached {
+  #node({ source, incarnation }: EventHeader): Reached {
     let node = this.#nodes.get(source);
     if (node?.incarnation === incarnation) return node;
     // The node's start is missing from the trace, so its initial state is unknown.
@@ -120,7 +120,7 @@ export class Monotonic implements Rule {
   }
 
   #report(
-    at: EventHead,
+    at: EventHeader,
     before: EventRef | undefined,
     what: string,
     from: number | string,

@@ -1,11 +1,11 @@
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { quoteValue } from '../replayed-values.ts';
-import type { ReplayedValues } from '../replayed-values.ts';
-import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
-import { StalenessLog } from '../staleness.ts';
+import type { KeyValueReplayer } from '../replayed-values.ts';
+import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
+import { StalenessSampler } from '../staleness.ts';
 
 interface Served {
   readonly operation: OperationId;
@@ -21,18 +21,18 @@ interface Served {
  * committed value at the index where it was served, because every state results from the same entries in the
  * same order (Raft §5.4.3). Also measures how stale the reads were.
  */
-export class StaleReads implements Rule {
+export class StaleReadsRule implements InvariantRule {
   readonly id = 'stale-reads';
   readonly usesClientEvents = true;
   checked = 0;
-  readonly log = new StalenessLog();
+  readonly log = new StalenessSampler();
   readonly #watch: RuleContext;
-  readonly #values: ReplayedValues;
+  readonly #values: KeyValueReplayer;
   /** The key of each stale read in flight. */
   readonly #keys = new Map<OperationId, string>();
   #served: Served[] = [];
 
-  constructor(watch: RuleContext, values: ReplayedValues) {
+  constructor(watch: RuleContext, values: KeyValueReplayer) {
     this.#watch = watch;
     this.#values = values;
   }
@@ -65,7 +65,7 @@ export class StaleReads implements Rule {
     }
   }
 
-  #complete(event: PayloadOf<'complete'>, at: EventHead): void {
+  #complete(event: PayloadOf<'complete'>, at: EventHeader): void {
     const { operation, outcome, index, value, node } = event;
     const key = this.#keys.get(operation);
     if (key === undefined) return;

@@ -1,10 +1,10 @@
 import type { ChainHash, LogIndex } from '../../../consensus/replica.ts';
-import type { EventHead } from '../../../trace/model/events.ts';
+import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Applied {
   readonly hash: ChainHash;
@@ -16,7 +16,7 @@ interface Applied {
  * compares chain hashes where two nodes report one for the same index, and the terms of committed entries
  * elsewhere.
  */
-export class StateMachineSafety implements Rule {
+export class StateMachineSafetyRule implements InvariantRule {
   readonly id = 'state-machine-safety';
   checked = 0;
   readonly #watch: RuleContext;
@@ -45,7 +45,7 @@ export class StateMachineSafety implements Rule {
   };
 
   /** Returns false if the hash differs from the one first reported for this index. */
-  #compare(at: EventHead, index: LogIndex, hash: ChainHash): boolean {
+  #compare(at: EventHeader, index: LogIndex, hash: ChainHash): boolean {
     if (hash === UNKNOWN_HASH) return true;
     this.checked++;
     const known = this.#applied.get(index);
@@ -69,7 +69,7 @@ export class StateMachineSafety implements Rule {
    *
    * @param same False if a violation was already reported for this event.
    */
-  #compareTerms(at: EventHead, same: boolean): void {
+  #compareTerms(at: EventHeader, same: boolean): void {
     const { conflicts } = this.#watch.sequence;
     if (conflicts.length === this.#conflictsSeen) return;
     this.#conflictsSeen = conflicts.length;

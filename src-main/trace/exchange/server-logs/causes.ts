@@ -7,7 +7,7 @@ import type { ClockConstraint } from './clock-bounds.ts';
 import type { LogFact } from './facts.ts';
 import { inferTermFromNextElection, type ServerFacts } from './leaderships.ts';
 import type { MemberRegistry } from './member-registry.ts';
-import { deriveTermConstraints } from './term-constraints.ts';
+import { deriveClockConstraintsFromTerms } from './term-constraints.ts';
 
 /** Identifies an action of one server whose effect appears in another server's log. */
 export type CauseKey = string;
@@ -20,7 +20,7 @@ function voteRequestKey(candidate: NodeId, voter: NodeId, term: Term, isPre: boo
 }
 
 /** Returns the key of a vote reply. */
-export function voteReplyKey(voter: NodeId, candidate: NodeId, term: Term, isPre: boolean): CauseKey {
+export function createVoteReplyKey(voter: NodeId, candidate: NodeId, term: Term, isPre: boolean): CauseKey {
   return `${isPre ? term + 1 : term} ${voter} ${isPre ? 'promises' : 'answers'} ${candidate}`;
 }
 
@@ -37,7 +37,7 @@ function isVague({ pre, granted }: Extract<LogFact, { kind: 'cast' }>): boolean 
  *
  * @param candidateTerm The term to use if a leader's line does not give one.
  */
-export function producedCause(
+export function getProducedCauseKey(
   fact: LogFact,
   self: NodeId,
   members: MemberRegistry,
@@ -49,7 +49,7 @@ export function producedCause(
     case 'cast':
       return fact.term === undefined || isVague(fact)
         ? undefined
-        : voteReplyKey(self, members.nodeOf(fact.candidate), fact.term, fact.pre);
+        : createVoteReplyKey(self, members.nodeOf(fact.candidate), fact.term, fact.pre);
     case 'role': {
       const term = fact.term ?? candidateTerm;
       return fact.to === 'leader' && term !== undefined ? `${term} ${self} leads` : undefined;
@@ -60,7 +60,11 @@ export function producedCause(
 }
 
 /** Returns the key of the cause that another server must have logged before this fact. */
-export function requiredCause(fact: LogFact, self: NodeId, members: MemberRegistry): CauseKey | undefined {
+export function getRequiredCauseKey(
+  fact: LogFact,
+  self: NodeId,
+  members: MemberRegistry,
+): CauseKey | undefined {
   switch (fact.kind) {
     case 'cast':
       return fact.term === undefined || isVague(fact)
@@ -68,7 +72,7 @@ export function requiredCause(fact: LogFact, self: NodeId, members: MemberRegist
         : voteRequestKey(members.nodeOf(fact.candidate), self, fact.term, fact.pre);
     case 'answer': {
       const voter = members.nodeOf(fact.voter);
-      return voter === self ? undefined : voteReplyKey(voter, self, fact.term, fact.pre);
+      return voter === self ? undefined : createVoteReplyKey(voter, self, fact.term, fact.pre);
     }
     case 'leader': {
       if (fact.leader === undefined || fact.term === undefined) return undefined;
@@ -81,7 +85,7 @@ export function requiredCause(fact: LogFact, self: NodeId, members: MemberRegist
 }
 
 /** Returns the vote replies that candidates received, whether or not the voters logged them. */
-export function collectCountedReplies(
+export function collectReceivedVoteReplies(
   serverFacts: readonly ServerFacts[],
   members: MemberRegistry,
 ): Set<CauseKey> {
@@ -89,7 +93,7 @@ export function collectCountedReplies(
   for (const { node, timedFacts } of serverFacts)
     for (const { fact } of timedFacts) {
       if (fact.kind !== 'answer') continue;
-      counted.add(voteReplyKey(members.nodeOf(fact.voter), node, fact.term, fact.pre));
+      counted.add(createVoteReplyKey(members.nodeOf(fact.voter), node, fact.term, fact.pre));
     }
   return counted;
 }
@@ -114,7 +118,7 @@ export function collectCauses(
     let candidateTerm: Term | undefined;
     for (const { fact, atUs } of timedFacts) {
       if (fact.kind === 'role' && fact.to === 'candidate') candidateTerm = fact.term;
-      const cause = producedCause(fact, node, members, candidateTerm);
+      const cause = getProducedCauseKey(fact, node, members, candidateTerm);
       if (cause === undefined) continue;
       const known = causes.get(cause);
       if (known === undefined) causes.set(cause, { server, atUs, times: 1 });
@@ -143,11 +147,11 @@ export function deriveClockConstraints(
         : loggedFact;
       // The terms of PreVotes are not logged precisely enough to align clocks.
       if ('pre' in fact && fact.pre) return [];
-      const effect = requiredCause(fact, node, members);
+      const effect = getRequiredCauseKey(fact, node, members);
       const cause = effect === undefined ? undefined : causes.get(effect);
       if (cause === undefined) return [];
       return [{ from: cause.server, to, causeUs: cause.atUs, effectUs: atUs + withinUs }];
     }),
   );
-  return isWhole ? [...orders, ...deriveTermConstraints(serverFacts, members)] : orders;
+  return isWhole ? [...orders, ...deriveClockConstraintsFromTerms(serverFacts, members)] : orders;
 }

@@ -7,32 +7,32 @@ import { compareNodeIds } from '../../model/reducer.ts';
 import { ExchangeError } from '../output-file.ts';
 import {
   collectCauses,
-  collectCountedReplies,
+  collectReceivedVoteReplies,
   deriveClockConstraints,
   type CauseKey,
   type CauseOccurrence,
 } from './causes.ts';
 import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
 import { findLogGaps, type LogGap } from './log-gaps.ts';
-import { findLeaderships, type Leadership, type ServerFacts } from './leaderships.ts';
-import type { FilesProgress, LogFile } from './log-files.ts';
-import { MixedServerLogError, surveyLog, type SurveyedLog } from './log-survey.ts';
+import { findLeadershipPeriods, type LeadershipPeriod, type ServerFacts } from './leaderships.ts';
+import type { MultiFileProgress, LogFile } from './log-files.ts';
+import { MixedServerLogError, scanServerLog, type ServerLogSummary } from './log-survey.ts';
 import { MemberRegistry } from './member-registry.ts';
 import { resolvePreVotes } from './pre-votes.ts';
-import { groupLogsByServer, collectSharedFacts, type LoggingServer } from './servers.ts';
+import { groupLogsByServer, collectCrossServerFacts, type ServerWithLogs } from './servers.ts';
 
-export interface SurveyedCluster {
+export interface ClusterLogSummary {
   readonly members: MemberRegistry;
   /** All members, including those without a log. */
   readonly nodes: readonly NodeId[];
-  readonly servers: readonly LoggingServer[];
+  readonly servers: readonly ServerWithLogs[];
   /** One clock per server. */
   readonly clocks: readonly ServerClock[];
   /** The actions of each server that are visible in other logs. */
   readonly causes: ReadonlyMap<CauseKey, CauseOccurrence>;
   /** The vote replies that candidates received. */
   readonly counted: ReadonlySet<CauseKey>;
-  readonly leaderships: readonly Leadership[];
+  readonly leaderships: readonly LeadershipPeriod[];
   readonly holes: readonly LogGap[];
   readonly lines: number;
   /** The systems and versions that the logs report. */
@@ -44,13 +44,13 @@ export interface SurveyedCluster {
  *
  * @throws ExchangeError with the file at fault and a suggested fix.
  */
-export function surveyCluster(files: readonly LogFile[], progress: FilesProgress): SurveyedCluster {
+export function scanClusterLogs(files: readonly LogFile[], progress: MultiFileProgress): ClusterLogSummary {
   const members = new MemberRegistry();
   const logs = resolvePreVotes(files.map((file) => survey(file, members, progress)));
   const servers = groupLogsByServer(logs, members);
   const serverFacts = servers.map((server): ServerFacts => ({
     node: server.node,
-    timedFacts: collectSharedFacts(server),
+    timedFacts: collectCrossServerFacts(server),
   }));
   refuseRecreated(serverFacts);
   const nodes = nodesOf(logs, servers, members);
@@ -61,14 +61,14 @@ export function surveyCluster(files: readonly LogFile[], progress: FilesProgress
     orders,
   );
   const together = serverFacts.map((oneServer, at) => onCommonClock(oneServer, clocks[at]));
-  const leaderships = findLeaderships(together, members);
+  const leaderships = findLeadershipPeriods(together, members);
   return {
     members,
     nodes,
     servers,
     clocks,
     causes,
-    counted: collectCountedReplies(serverFacts, members),
+    counted: collectReceivedVoteReplies(serverFacts, members),
     leaderships,
     holes: findLogGaps({ servers, clocks, tellers: together, causes, leaderships, members }),
     lines: logs.reduce((sum, { lines }) => sum + lines, 0),
@@ -76,10 +76,10 @@ export function surveyCluster(files: readonly LogFile[], progress: FilesProgress
   };
 }
 
-function survey(log: LogFile, members: MemberRegistry, progress: FilesProgress): SurveyedLog {
-  let surveyed: SurveyedLog | undefined;
+function survey(log: LogFile, members: MemberRegistry, progress: MultiFileProgress): ServerLogSummary {
+  let surveyed: ServerLogSummary | undefined;
   try {
-    surveyed = surveyLog(log, members, (bytes) => progress.of(log.file, bytes));
+    surveyed = scanServerLog(log, members, (bytes) => progress.of(log.file, bytes));
   } catch (error) {
     if (!(error instanceof MixedServerLogError)) throw error;
     throw new ExchangeError(
@@ -131,8 +131,8 @@ function emptyRestartOf({ timedFacts }: ServerFacts): { atUs: number; isTermRepe
 
 /** Returns all members, with or without a log. */
 function nodesOf(
-  logs: readonly SurveyedLog[],
-  servers: readonly LoggingServer[],
+  logs: readonly ServerLogSummary[],
+  servers: readonly ServerWithLogs[],
   members: MemberRegistry,
 ): NodeId[] {
   const nodes = new Set(servers.map(({ node }) => node));

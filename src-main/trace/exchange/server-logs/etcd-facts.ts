@@ -4,7 +4,7 @@
  * structured fields.
  */
 import { parseEtcdServerFacts } from './etcd-server-facts.ts';
-import type { LogFact, LogEnd, MemberRef, LoggedMembers } from './facts.ts';
+import type { LogFact, LastLogPosition, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogLine } from './log-line.ts';
 import { parseCount, normalizeEtcdId } from './go-values.ts';
 
@@ -130,9 +130,9 @@ export function parseEtcdFacts(line: LogLine): readonly LogFact[] {
   return parseEtcdServerFacts(line);
 }
 
-function endOf(index: string | undefined, term: string | undefined): LogEnd | undefined {
+function endOf(index: string | undefined, term: string | undefined): LastLogPosition | undefined {
   const last = { index: parseCount(index), term: parseCount(term) };
-  return last.index === undefined || last.term === undefined ? undefined : (last as LogEnd);
+  return last.index === undefined || last.term === undefined ? undefined : (last as LastLogPosition);
 }
 
 function castOf([

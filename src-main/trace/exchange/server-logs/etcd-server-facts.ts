@@ -7,7 +7,7 @@ import {
   parseCount,
   parseGoDuration,
   normalizeEtcdId,
-  nameRef,
+  toMemberNameRef,
   toSignalName,
   getStringField,
 } from './go-values.ts';
@@ -152,8 +152,8 @@ function selfIn(fields: LogFields): LogFact[] {
 function named(name: string | undefined): LogFact[] {
   if (name === undefined || name === '') return [];
   return [
-    { kind: 'self', member: nameRef(name) },
-    { kind: 'alias', refs: [nameRef(name)], called: name },
+    { kind: 'self', member: toMemberNameRef(name) },
+    { kind: 'alias', refs: [toMemberNameRef(name)], called: name },
   ];
 }
 
@@ -163,7 +163,7 @@ function clusterIn(text: string): LogFact[] {
     const [, name, url] = /^([^=]+)=(\S+)$/.exec(member) ?? [];
     return name === undefined || url === undefined
       ? []
-      : [{ kind: 'alias', refs: [nameRef(name), url], called: name }];
+      : [{ kind: 'alias', refs: [toMemberNameRef(name), url], called: name }];
   });
 }
 

@@ -3,7 +3,7 @@
  * Members are identified as they are in the line: by id, address or name. The types are the same for all
  * supported systems.
  */
-import type { ComparedLogs } from '../../../consensus/reasons.ts';
+import type { VoteLogComparison } from '../../../consensus/reasons.ts';
 import type { LogIndex, Role, Term } from '../../../consensus/replica.ts';
 import type { ServerWarningKind } from '../../model/events.ts';
 
@@ -11,7 +11,7 @@ import type { ServerWarningKind } from '../../model/events.ts';
 export type MemberRef = string;
 
 /** The index and term of the last entry in a Raft log. */
-export interface LogEnd {
+export interface LastLogPosition {
   readonly index: LogIndex;
   readonly term: Term;
 }
@@ -41,7 +41,7 @@ export type LogFact =
       readonly kind: 'start';
       readonly term: Term | undefined;
       readonly applied: LogIndex | undefined;
-      readonly last: LogEnd | undefined;
+      readonly last: LastLogPosition | undefined;
     }
   /** The process received a signal and is shutting down gracefully. */
   | { readonly kind: 'stop'; readonly signal: string }
@@ -67,7 +67,7 @@ export type LogFact =
       readonly pre: boolean;
       readonly to: MemberRef;
       readonly term: Term;
-      readonly last: LogEnd | undefined;
+      readonly last: LastLogPosition | undefined;
     }
   /** This member replies to a candidate. `reason` is a clause that explains the vote. */
   | {
@@ -78,7 +78,7 @@ export type LogFact =
       readonly granted: boolean;
       readonly reason: string;
       /** Set if the vote was rejected because the candidate's log is behind. */
-      readonly behind?: ComparedLogs;
+      readonly behind?: VoteLogComparison;
     }
   /** This member, a candidate, received a vote reply. This includes its own vote. */
   | {

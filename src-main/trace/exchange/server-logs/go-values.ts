@@ -50,6 +50,6 @@ export function toSignalName(text: string): string {
 }
 
 /** Returns the `MemberRef` for a member's name. A prefix distinguishes it from an id. */
-export function nameRef(name: string): string {
+export function toMemberNameRef(name: string): string {
   return `name ${name}`;
 }

@@ -1,7 +1,7 @@
 /** Extracts the membership and the server's own identity from hashicorp/raft log lines. */
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogFields } from './log-line.ts';
-import { nameRef, getStringField } from './go-values.ts';
+import { toMemberNameRef, getStringField } from './go-values.ts';
 
 /** A message pattern, and a function that builds facts from the line's fields and the captured groups. */
 export type MessagePattern = readonly [
@@ -39,8 +39,8 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     (_fields, [name = '']) => {
       const called = shortName(name);
       return [
-        { kind: 'alias', refs: [nameRef(called)], called },
-        { kind: 'joined', member: nameRef(called) },
+        { kind: 'alias', refs: [toMemberNameRef(called)], called },
+        { kind: 'joined', member: toMemberNameRef(called) },
       ];
     },
   ],
@@ -51,14 +51,14 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
         /^(\S+) \(Addr: (\S+)\)/.exec(getStringField(fields, 'server')) ?? [];
       if (told === '' || at === '') return [];
       const called = shortName(told);
-      return [{ kind: 'alias', refs: [at.replace(/^tcp\//, ''), nameRef(called)], called }];
+      return [{ kind: 'alias', refs: [at.replace(/^tcp\//, ''), toMemberNameRef(called)], called }];
     },
   ],
   [
     /^new leader elected(?:: (\S+))?$/i,
     (fields, [name]) => {
       const leader = name ?? getStringField(fields, 'payload');
-      const ref = nameRef(shortName(leader));
+      const ref = toMemberNameRef(shortName(leader));
       return leader === '' ? [] : [{ kind: 'leader', leader: ref, term: undefined, isHearsay: true }];
     },
   ],

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import { formatUtcTime, toCommonClock, type ClockOffset, type ServerClock } from './clocks.ts';
 import type { LogGap } from './log-gaps.ts';
-import type { LoggingServer } from './servers.ts';
+import type { ServerWithLogs } from './servers.ts';
 
 export interface ImportNote {
   readonly text: string;
@@ -16,7 +16,7 @@ export interface ImportNote {
 
 export interface ImportNotesInput {
   readonly nodes: readonly NodeId[];
-  readonly servers: readonly LoggingServer[];
+  readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   readonly holes: readonly LogGap[];
 }
@@ -45,13 +45,13 @@ export function buildImportNotes({ nodes, servers, clocks, holes }: ImportNotesI
   ];
 }
 
-function remarkOnName({ node }: LoggingServer): ImportNote {
+function remarkOnName({ node }: ServerWithLogs): ImportNote {
   return {
     text: `The log of ${node} does not identify the member that wrote it, so the node is named after its file.`,
   };
 }
 
-function remarkOnLevel({ node }: LoggingServer): ImportNote {
+function remarkOnLevel({ node }: ServerWithLogs): ImportNote {
   return {
     text: `The log of ${node} contains no election messages. Servers log them at level INFO or a more detailed one.`,
   };
@@ -120,7 +120,7 @@ function remarkOnHole({ node, fromUs, toUs }: LogGap): ImportNote {
 
 /** Reports logs that cover much less time than the others, even if nothing proves that lines are missing. */
 function remarksOnEnds(
-  servers: readonly LoggingServer[],
+  servers: readonly ServerWithLogs[],
   clocks: readonly ServerClock[],
   holes: readonly LogGap[],
 ): ImportNote[] {

@@ -3,7 +3,7 @@
  * leadership is inferred from its followers.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { SharedFact, TimedFact } from './log-survey.ts';
+import type { CrossServerFact, TimestampedLogFact } from './log-survey.ts';
 import type { MemberRegistry } from './member-registry.ts';
 
 /**
@@ -11,10 +11,10 @@ import type { MemberRegistry } from './member-registry.ts';
  */
 export interface ServerFacts {
   readonly node: NodeId;
-  readonly timedFacts: readonly TimedFact<SharedFact>[];
+  readonly timedFacts: readonly TimestampedLogFact<CrossServerFact>[];
 }
 
-export interface Leadership {
+export interface LeadershipPeriod {
   readonly leader: NodeId;
   readonly term: Term;
   readonly fromUs: number;
@@ -37,7 +37,10 @@ interface Following {
 }
 
 /** Returns all leaderships, sorted by term. */
-export function findLeaderships(serverFacts: readonly ServerFacts[], members: MemberRegistry): Leadership[] {
+export function findLeadershipPeriods(
+  serverFacts: readonly ServerFacts[],
+  members: MemberRegistry,
+): LeadershipPeriod[] {
   const timedFacts = serverFacts.flatMap(ownLeaderships);
   const terms = new Map(timedFacts.map((leadership) => [leadership.term, leadership]));
   const followings = serverFacts.flatMap((oneServer) => followingsOf(oneServer, members));
@@ -61,10 +64,10 @@ export function findLeaderships(serverFacts: readonly ServerFacts[], members: Me
   );
 }
 
-function ownLeaderships({ node, timedFacts }: ServerFacts): Leadership[] {
-  const found: Leadership[] = [];
+function ownLeaderships({ node, timedFacts }: ServerFacts): LeadershipPeriod[] {
+  const found: LeadershipPeriod[] = [];
   let candidateTerm: Term | undefined;
-  let leads: Leadership | undefined;
+  let leads: LeadershipPeriod | undefined;
   for (const { fact, atUs } of timedFacts) {
     if (fact.kind !== 'role' && fact.kind !== 'start') continue;
     if (leads !== undefined) found.push({ ...leads, toUs: atUs });
@@ -102,13 +105,13 @@ function followingsOf({ node, timedFacts }: ServerFacts, members: MemberRegistry
  */
 const LOOKAHEAD_MAX = 200;
 
-function isEndOf(next: SharedFact): boolean {
+function isEndOf(next: CrossServerFact): boolean {
   return next.kind === 'leader' || next.kind === 'start' || (next.kind === 'role' && next.to !== 'follower');
 }
 
 /** Infers the term of a fact from the server's next candidacy, which is one term higher. */
 export function inferTermFromNextElection(
-  timedFacts: readonly TimedFact<SharedFact>[],
+  timedFacts: readonly TimestampedLogFact<CrossServerFact>[],
   at: number,
 ): Term | undefined {
   for (const { fact } of timedFacts.slice(at + 1, at + 1 + LOOKAHEAD_MAX)) {
@@ -121,10 +124,10 @@ export function inferTermFromNextElection(
 
 /** Clamps an inferred leadership so that it does not overlap the neighbouring terms. */
 function between(
-  found: Leadership,
-  before: Leadership | undefined,
-  after: Leadership | undefined,
-): Leadership {
+  found: LeadershipPeriod,
+  before: LeadershipPeriod | undefined,
+  after: LeadershipPeriod | undefined,
+): LeadershipPeriod {
   const fromUs = Math.max(found.fromUs, (before?.fromUs ?? -Infinity) + 1);
   const toUs = Math.min(found.toUs ?? Infinity, after?.fromUs ?? Infinity);
   return { ...found, fromUs, ...until(toUs === Infinity ? undefined : Math.max(toUs, fromUs)) };

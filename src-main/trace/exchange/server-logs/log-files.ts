@@ -4,13 +4,13 @@ import type { ImportJob } from '../import-job.ts';
 import { readLines } from '../lines.ts';
 import { ExchangeError } from '../output-file.ts';
 import { LINE_BYTES_MAX } from './log-survey.ts';
-import { detectLogSystem, type LogSystem } from './log-system.ts';
+import { detectLogSystem, type LogSourceSystem } from './log-system.ts';
 
 export interface LogFile {
   readonly file: string;
   /** The file name without its folder. */
   readonly name: string;
-  readonly system: LogSystem;
+  readonly system: LogSourceSystem;
 }
 
 /**
@@ -39,7 +39,7 @@ function* textsOf(file: string): Generator<string> {
 }
 
 /** Reports progress in bytes across all files, each of which is read twice. */
-export class FilesProgress {
+export class MultiFileProgress {
   readonly #report: ImportJob['progress'];
   readonly #total: number;
   readonly #read = new Map<string, number>();

@@ -3,11 +3,11 @@
  * active.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
-import { requiredCause, type CauseKey, type CauseOccurrence } from './causes.ts';
+import { getRequiredCauseKey, type CauseKey, type CauseOccurrence } from './causes.ts';
 import { toCommonClock, type ServerClock } from './clocks.ts';
-import type { Leadership, ServerFacts } from './leaderships.ts';
+import type { LeadershipPeriod, ServerFacts } from './leaderships.ts';
 import type { MemberRegistry } from './member-registry.ts';
-import type { LoggingServer } from './servers.ts';
+import type { ServerWithLogs } from './servers.ts';
 
 export interface LogGap {
   readonly node: NodeId;
@@ -25,12 +25,12 @@ interface Missing {
 }
 
 export interface GapSearchInput {
-  readonly servers: readonly LoggingServer[];
+  readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   /** The facts of each server, on the common clock. */
   readonly tellers: readonly ServerFacts[];
   readonly causes: ReadonlyMap<CauseKey, CauseOccurrence>;
-  readonly leaderships: readonly Leadership[];
+  readonly leaderships: readonly LeadershipPeriod[];
   readonly members: MemberRegistry;
 }
 
@@ -53,7 +53,7 @@ function missingVotes({ servers, tellers, causes, members }: GapSearchInput): Mi
   return tellers.flatMap(({ node, timedFacts }) =>
     timedFacts.flatMap(({ fact, atUs }): Missing[] => {
       if (fact.kind !== 'answer' || fact.pre) return [];
-      const cause = requiredCause(fact, node, members);
+      const cause = getRequiredCauseKey(fact, node, members);
       const voter = members.nodeOf(fact.voter);
       return cause === undefined || causes.has(cause) || !saying.has(voter) ? [] : [{ node: voter, atUs }];
     }),

@@ -7,9 +7,9 @@ import { statSync } from 'node:fs';
 import { readLines } from '../lines.ts';
 import type { LogFact, MemberRef } from './facts.ts';
 import { LogLineParser, type LogLine } from './log-line.ts';
-import type { LogSystem } from './log-system.ts';
+import type { LogSourceSystem } from './log-system.ts';
 import { parseLogFacts } from './log-system.ts';
-import { refKindOf, type MemberRegistry, type RefKind } from './member-registry.ts';
+import { getMemberRefKind, type MemberRegistry, type MemberRefKind } from './member-registry.ts';
 
 export const LINE_BYTES_MAX = 4 * 1024 * 1024;
 /**
@@ -32,29 +32,29 @@ const RETURNS_MAX = 10;
 export class MixedServerLogError extends Error {}
 
 /** A fact with the timestamp of its line, on its server's clock. */
-export interface TimedFact<F extends LogFact = LogFact> {
+export interface TimestampedLogFact<F extends LogFact = LogFact> {
   readonly fact: F;
   readonly atUs: number;
   readonly withinUs: number;
 }
 
 /** The facts that can be matched with another server's log, or that describe another server. */
-export type SharedFact = Extract<
+export type CrossServerFact = Extract<
   LogFact,
   { kind: 'ask' | 'cast' | 'answer' | 'leader' | 'follower' | 'role' | 'start' }
 >;
 
 /** An interval without log lines. */
-export interface Silence {
+export interface SilentInterval {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-export interface SurveyedLog {
+export interface ServerLogSummary {
   readonly file: string;
   /** The file name without its folder. */
   readonly name: string;
-  readonly system: LogSystem;
+  readonly system: LogSourceSystem;
   readonly lines: number;
   readonly firstUs: number;
   readonly lastUs: number;
@@ -65,9 +65,9 @@ export interface SurveyedLog {
   readonly others: ReadonlySet<MemberRef>;
   /** References to all members mentioned, including the server itself. */
   readonly met: ReadonlySet<MemberRef>;
-  readonly shared: readonly TimedFact<SharedFact>[];
+  readonly shared: readonly TimestampedLogFact<CrossServerFact>[];
   /** The longest intervals without lines. */
-  readonly silences: readonly Silence[];
+  readonly silences: readonly SilentInterval[];
   /** The times at which the server, as leader, found that it had no quorum. */
   readonly aloneUs: ReadonlySet<number>;
   readonly hasPreVotes: boolean;
@@ -86,7 +86,7 @@ export interface SurveyedLog {
   readonly version: string | undefined;
 }
 
-const SHARED: ReadonlySet<LogFact['kind']> = new Set<SharedFact['kind']>([
+const SHARED: ReadonlySet<LogFact['kind']> = new Set<CrossServerFact['kind']>([
   'ask',
   'cast',
   'answer',
@@ -97,13 +97,13 @@ const SHARED: ReadonlySet<LogFact['kind']> = new Set<SharedFact['kind']>([
 ]);
 
 /** Runs the first pass over a log. Returns undefined if no line has a timestamp. */
-export function surveyLog(
-  { file, name, system }: Pick<SurveyedLog, 'file' | 'name' | 'system'>,
+export function scanServerLog(
+  { file, name, system }: Pick<ServerLogSummary, 'file' | 'name' | 'system'>,
   members: MemberRegistry,
   progress: (bytesRead: number) => void,
-): SurveyedLog | undefined {
+): ServerLogSummary | undefined {
   const survey = new Survey(members);
-  const reading = new LogLineParser(fileModifiedYear(file));
+  const reading = new LogLineParser(getFileModifiedYear(file));
   for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress })) {
     const line = reading.read(text);
     if (line !== undefined) survey.take(line, parseLogFacts(system, line));
@@ -112,7 +112,7 @@ export function surveyLog(
 }
 
 /** Returns the year in which the file was last modified, for syslog lines that have no year. */
-export function fileModifiedYear(file: string): number {
+export function getFileModifiedYear(file: string): number {
   return statSync(file).mtime.getUTCFullYear();
 }
 
@@ -120,12 +120,12 @@ class Survey {
   readonly #members: MemberRegistry;
   readonly #self = new Set<MemberRef>();
   /** The server's most recent reference to itself, for each kind of reference. */
-  readonly #speaking = new Map<RefKind, MemberRef>();
+  readonly #speaking = new Map<MemberRefKind, MemberRef>();
   #returns = 0;
   readonly #others = new Set<MemberRef>();
   readonly #met = new Set<MemberRef>();
-  readonly #shared: TimedFact<SharedFact>[] = [];
-  #silences: Silence[] = [];
+  readonly #shared: TimestampedLogFact<CrossServerFact>[] = [];
+  #silences: SilentInterval[] = [];
   readonly #aloneUs = new Set<number>();
   #lines = 0;
   #firstUs: number | undefined;
@@ -163,9 +163,9 @@ class Survey {
     }
   }
 
-  found(log: Pick<SurveyedLog, 'file' | 'name' | 'system'>): SurveyedLog | undefined {
+  found(log: Pick<ServerLogSummary, 'file' | 'name' | 'system'>): ServerLogSummary | undefined {
     if (this.#firstUs === undefined) return undefined;
-    const own = [...this.#self].filter((ref) => refKindOf(ref) !== 'name');
+    const own = [...this.#self].filter((ref) => getMemberRefKind(ref) !== 'name');
     this.#members.joinOwn(own);
     // Different members may have the same name, so a name alone must not merge them.
     for (const ref of this.#self) this.#members.join([...own.slice(0, 1), ref]);
@@ -208,7 +208,7 @@ class Survey {
    * earlier one, so such a return means that the file mixes several servers.
    */
   #noteSelf(member: MemberRef): void {
-    const kind = refKindOf(member);
+    const kind = getMemberRefKind(member);
     if (this.#speaking.get(kind) === member) return;
     // A server can legitimately get an earlier address back, so tolerate that a limited number of times.
     if (this.#self.has(member) && (kind !== 'address' || ++this.#returns > RETURNS_MAX))
@@ -226,16 +226,18 @@ class Survey {
     this.#members.know(member);
   }
 
-  #noteSilence(silence: Silence): void {
+  #noteSilence(silence: SilentInterval): void {
     const shortest = this.#silences.at(-1);
-    const length = silenceDuration(silence);
+    const length = getSilenceDurationUs(silence);
     if (
       length <= 0 ||
-      (this.#silences.length >= SILENCES_MAX && shortest !== undefined && length <= silenceDuration(shortest))
+      (this.#silences.length >= SILENCES_MAX &&
+        shortest !== undefined &&
+        length <= getSilenceDurationUs(shortest))
     )
       return;
     this.#silences = [...this.#silences, silence]
-      .sort((a, b) => silenceDuration(b) - silenceDuration(a))
+      .sort((a, b) => getSilenceDurationUs(b) - getSilenceDurationUs(a))
       .slice(0, SILENCES_MAX);
   }
 
@@ -293,10 +295,10 @@ class Survey {
   }
 }
 
-export function silenceDuration({ fromUs, toUs }: Silence): number {
+export function getSilenceDurationUs({ fromUs, toUs }: SilentInterval): number {
   return toUs - fromUs;
 }
 
-function isShared(fact: LogFact): fact is SharedFact {
+function isShared(fact: LogFact): fact is CrossServerFact {
   return SHARED.has(fact.kind) && !('isHearsay' in fact);
 }

@@ -75,7 +75,11 @@ export class MemberRegistry {
   #of(ref: MemberRef): MemberIdentity {
     let known = this.#known.get(ref);
     if (known === undefined) {
-      known = { refs: new Set([ref]), id: refKindOf(ref) === 'id' ? ref : undefined, called: undefined };
+      known = {
+        refs: new Set([ref]),
+        id: getMemberRefKind(ref) === 'id' ? ref : undefined,
+        called: undefined,
+      };
       this.#known.set(ref, known);
       this.#names = undefined;
     }
@@ -116,9 +120,9 @@ function shortOf(ref: MemberRef): string {
   return /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]+$/i.test(ref) ? ref.slice(0, 8) : ref;
 }
 
-export type RefKind = 'name' | 'address' | 'id';
+export type MemberRefKind = 'name' | 'address' | 'id';
 
-export function refKindOf(ref: MemberRef): RefKind {
+export function getMemberRefKind(ref: MemberRef): MemberRefKind {
   if (ref.startsWith('name ')) return 'name';
   return /[:/]/.test(ref) ? 'address' : 'id';
 }

@@ -5,15 +5,15 @@
  */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { readLines } from '../lines.ts';
-import { requiredCause, producedCause, type CauseKey, type CauseOccurrence } from './causes.ts';
+import { getRequiredCauseKey, getProducedCauseKey, type CauseKey, type CauseOccurrence } from './causes.ts';
 import { toCommonClock, type ServerClock } from './clocks.ts';
 import type { LogFact } from './facts.ts';
 import { LogLineParser } from './log-line.ts';
-import { LINE_BYTES_MAX, fileModifiedYear } from './log-survey.ts';
+import { LINE_BYTES_MAX, getFileModifiedYear } from './log-survey.ts';
 import { parseLogFacts } from './log-system.ts';
 import type { MemberRegistry } from './member-registry.ts';
-import { resolveCandidacy } from './pre-votes.ts';
-import { duplicatesEndUs, type LoggingServer } from './servers.ts';
+import { reclassifyPreVoteCandidacy } from './pre-votes.ts';
+import { findDuplicateLinesEndUs, type ServerWithLogs } from './servers.ts';
 
 const SECOND_US = 1_000_000;
 /**
@@ -39,7 +39,7 @@ export interface MergedLine {
 }
 
 export interface MergeInput {
-  readonly servers: readonly LoggingServer[];
+  readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   readonly members: MemberRegistry;
   /** The actions of each server that are visible in other logs. */
@@ -111,14 +111,14 @@ class Merge {
 
   #causesOf({ node, facts }: MergedLine): CauseKey[] {
     return facts.flatMap((fact) => {
-      const cause = fact.kind === 'ended' ? undefined : requiredCause(fact, node, this.#members);
+      const cause = fact.kind === 'ended' ? undefined : getRequiredCauseKey(fact, node, this.#members);
       return cause === undefined ? [] : [cause];
     });
   }
 
   #pass({ node, facts }: MergedLine): void {
     for (const fact of facts) {
-      const cause = fact.kind === 'ended' ? undefined : producedCause(fact, node, this.#members);
+      const cause = fact.kind === 'ended' ? undefined : getProducedCauseKey(fact, node, this.#members);
       if (cause !== undefined) this.#emitted.set(cause, (this.#emitted.get(cause) ?? 0) + 1);
     }
   }
@@ -131,7 +131,7 @@ function nextOf(stream: Generator<MergedLine> | undefined): MergedLine | undefin
 
 /** Yields the facts of one server, skipping lines that have none. */
 function* readServerFacts(
-  { node, logs }: LoggingServer,
+  { node, logs }: ServerWithLogs,
   clock: ServerClock | undefined,
   { progress }: MergeInput,
 ): Generator<MergedLine> {
@@ -146,8 +146,8 @@ function* readServerFacts(
   for (const log of logs) {
     const { file, system, passingMembers } = log;
     let members = 0;
-    const reading = new LogLineParser(fileModifiedYear(file));
-    const knownUs = duplicatesEndUs(log, lastUs);
+    const reading = new LogLineParser(getFileModifiedYear(file));
+    const knownUs = findDuplicateLinesEndUs(log, lastUs);
     const options = { lineBytesMax: LINE_BYTES_MAX, progress: (bytes: number) => progress(file, bytes) };
     for (const { text } of readLines(file, options)) {
       const line = reading.read(text);
@@ -175,7 +175,7 @@ function* readServerFacts(
         yield {
           node,
           atUs: at(ownUs),
-          facts: facts.map((fact) => resolveCandidacy(fact, line.atUs ?? ownUs, log)),
+          facts: facts.map((fact) => reclassifyPreVoteCandidacy(fact, line.atUs ?? ownUs, log)),
         };
     }
   }

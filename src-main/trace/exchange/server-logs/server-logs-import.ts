@@ -7,11 +7,11 @@ import { createImportedHeader } from '../imported-header.ts';
 import type { ImportedRun, ImportJob } from '../import-job.ts';
 import { ExchangeError } from '../output-file.ts';
 import { SourceClock } from '../source-clock.ts';
-import { surveyCluster, type SurveyedCluster } from './cluster-survey.ts';
-import { FilesProgress, identifyLogFiles } from './log-files.ts';
+import { scanClusterLogs, type ClusterLogSummary } from './cluster-survey.ts';
+import { MultiFileProgress, identifyLogFiles } from './log-files.ts';
 import { mergeLogs } from './merged-logs.ts';
 import { buildImportNotes, type ImportNote } from './import-notes.ts';
-import { ServerRun, type EventSink } from './server-run.ts';
+import { ServerLogEventBuilder, type EventSink } from './server-run.ts';
 import { findSilentLeaders } from './silent-leaders.ts';
 
 const DAY_US = 86_400 * 1_000_000;
@@ -26,11 +26,11 @@ const TITLE_LENGTH_MAX = 120;
  */
 export function importServerLogs(job: ImportJob): ImportedRun {
   const files = identifyLogFiles(job);
-  const progress = new FilesProgress(files, job.progress);
-  const cluster = surveyCluster(files, progress);
+  const progress = new MultiFileProgress(files, job.progress);
+  const cluster = scanClusterLogs(files, progress);
   const clock = new SourceClock(job.spools);
   const recording = new RunClock(clock, cluster);
-  const run = new ServerRun(cluster, recording);
+  const run = new ServerLogEventBuilder(cluster, recording);
   const between = tasksBetweenLines(cluster, run);
   progress.startSecondPass();
   for (const line of mergeLogs({ ...cluster, progress: progress.of })) {
@@ -77,7 +77,7 @@ interface Task {
 }
 
 /** Returns the inferred changes that have no log line of their own, latest first. */
-function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
+function tasksBetweenLines(cluster: ClusterLogSummary, run: ServerLogEventBuilder): Task[] {
   const { leaderships, holes } = cluster;
   const tasks: Task[] = findSilentLeaders(cluster).map(({ leadership, atUs, reason }) => ({
     atUs,
@@ -99,10 +99,10 @@ function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
  */
 class RunClock implements EventSink {
   readonly #clock: SourceClock;
-  readonly #nodes: SurveyedCluster['nodes'];
+  readonly #nodes: ClusterLogSummary['nodes'];
   #startUs: number | undefined;
 
-  constructor(clock: SourceClock, { nodes }: SurveyedCluster) {
+  constructor(clock: SourceClock, { nodes }: ClusterLogSummary) {
     this.#clock = clock;
     this.#nodes = nodes;
   }

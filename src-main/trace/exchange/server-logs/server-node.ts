@@ -1,21 +1,21 @@
 /** Tracks one member from its own log or from other members' logs, and converts facts to events. */
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../consensus/replica.ts';
-import type { EventPayload, Provenance, EventDerivation } from '../../model/events.ts';
-import type { LogRun } from '../../model/state.ts';
+import type { EventPayload, EventProvenance, EventSourceKind } from '../../model/events.ts';
+import type { LogTermRange } from '../../model/state.ts';
 import { UNKNOWN_TERM } from '../etcd-log.ts';
-import type { LogEnd } from './facts.ts';
+import type { LastLogPosition } from './facts.ts';
 
 /** An event of a node, marked as either parsed from its log or inferred. */
-export type ServerEvent = EventPayload & Provenance & { readonly via: EventDerivation };
+export type ServerEvent = EventPayload & EventProvenance & { readonly via: EventSourceKind };
 
 /** The initial state of a member, as far as its log reports it. */
 interface InitialState {
   readonly term?: Term | undefined;
   readonly applied?: LogIndex | undefined;
-  readonly last?: LogEnd | undefined;
+  readonly last?: LastLogPosition | undefined;
 }
 
-const ASSUMED: Provenance = { termAssumed: true };
+const ASSUMED: EventProvenance = { termAssumed: true };
 
 export class ServerNode {
   readonly id: NodeId;
@@ -25,7 +25,7 @@ export class ServerNode {
   /** True if the member has been seen since it last exited. */
   isUp = false;
   /** The last reported end of the member's Raft log. */
-  last: LogEnd = { index: 0, term: 0 };
+  last: LastLogPosition = { index: 0, term: 0 };
   readonly #granted = new Set<NodeId>();
   #votedFor: NodeId | null = null;
   /** The term of the current candidacy or leadership, if a log line gives that term. */
@@ -40,7 +40,7 @@ export class ServerNode {
   }
 
   /** Starts the member. This is also used when it is found running without a logged start. */
-  start({ term = this.term, applied = 0, last }: InitialState, via: EventDerivation): ServerEvent {
+  start({ term = this.term, applied = 0, last }: InitialState, via: EventSourceKind): ServerEvent {
     this.isUp = true;
     this.term = term;
     this.role = 'follower';
@@ -70,7 +70,7 @@ export class ServerNode {
   /** Enters a higher term. Returns no events if the member is already in that term or a later one. */
   enterTerm(
     term: Term | undefined,
-    via: EventDerivation,
+    via: EventSourceKind,
     reason = this.#reason ?? 'it learned of a higher term',
   ): ServerEvent[] {
     if (term === undefined || term <= this.term) return [];
@@ -85,7 +85,7 @@ export class ServerNode {
    *
    * @param isAssumed True if `term` is a guess.
    */
-  become(to: Role, term: Term | undefined, via: EventDerivation, isAssumed = false): ServerEvent[] {
+  become(to: Role, term: Term | undefined, via: EventSourceKind, isAssumed = false): ServerEvent[] {
     const reason = this.#reason ?? this.#ownReason(to);
     const events = this.enterTerm(term, via, reason);
     // A candidate that starts another election gets a role event even though its role is unchanged.
@@ -118,7 +118,7 @@ export class ServerNode {
   follow(
     leader: NodeId | null,
     term: Term | undefined,
-    via: EventDerivation,
+    via: EventSourceKind,
     isAssumed = false,
   ): ServerEvent[] {
     const events = this.enterTerm(
@@ -132,7 +132,7 @@ export class ServerNode {
     return [...events, { kind: 'leader', term: this.term, leader, via, ...assumed }];
   }
 
-  vote(candidate: NodeId, term: Term, reason: string, via: EventDerivation): ServerEvent[] {
+  vote(candidate: NodeId, term: Term, reason: string, via: EventSourceKind): ServerEvent[] {
     const events = this.enterTerm(term, via, `${candidate} requested its vote`);
     if (term < this.term || this.#votedFor === candidate) return events;
     this.#votedFor = candidate;
@@ -146,7 +146,7 @@ export class ServerNode {
     isPre: boolean,
     granted: boolean,
     needed: number,
-    via: EventDerivation,
+    via: EventSourceKind,
   ): ServerEvent {
     if (granted) this.#granted.add(voter);
     const votes = this.#granted.size;
@@ -154,7 +154,7 @@ export class ServerNode {
   }
 
   /** Sets the configuration. Returns no events if it is unchanged. */
-  configure(configuration: Configuration, via: EventDerivation): ServerEvent[] {
+  configure(configuration: Configuration, via: EventSourceKind): ServerEvent[] {
     if (JSON.stringify(configuration) === JSON.stringify(this.#configuration)) return [];
     this.#configuration = configuration;
     const events: ServerEvent[] = [
@@ -189,7 +189,7 @@ export class ServerNode {
 }
 
 /** Builds the term ranges for a log in which only the last entry's term is known. */
-function runsUpTo({ index, term }: LogEnd): LogRun[] {
-  const runs: LogRun[] = index > 1 ? [{ first: 1, last: index - 1, term: UNKNOWN_TERM }] : [];
+function runsUpTo({ index, term }: LastLogPosition): LogTermRange[] {
+  const runs: LogTermRange[] = index > 1 ? [{ first: 1, last: index - 1, term: UNKNOWN_TERM }] : [];
   return index === 0 ? runs : [...runs, { first: index, last: index, term }];
 }

@@ -2,10 +2,10 @@
 import type { Configuration, NodeId } from '../../../consensus/replica.ts';
 import type { EventId } from '../../model/events.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
-import type { SurveyedCluster } from './cluster-survey.ts';
+import type { ClusterLogSummary } from './cluster-survey.ts';
 import { WarningBursts } from './warning-bursts.ts';
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
-import type { Leadership } from './leaderships.ts';
+import type { LeadershipPeriod } from './leaderships.ts';
 import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
 import { ServerNode, type ServerEvent } from './server-node.ts';
 import { VoteMessages } from './vote-messages.ts';
@@ -39,9 +39,9 @@ type RunningNodeFact = Extract<
   }
 >;
 
-type RunFacts = Pick<SurveyedCluster, 'members' | 'nodes' | 'servers' | 'counted' | 'leaderships'>;
+type RunFacts = Pick<ClusterLogSummary, 'members' | 'nodes' | 'servers' | 'counted' | 'leaderships'>;
 
-export class ServerRun {
+export class ServerLogEventBuilder {
   readonly #facts: RunFacts;
   readonly #to: EventSink;
   readonly #logging: ReadonlySet<NodeId>;
@@ -74,7 +74,7 @@ export class ServerRun {
   }
 
   /** Starts or ends a leadership that is inferred from other servers' logs. */
-  lead({ leader, term, isTermAssumed }: Leadership, atUs: number, begins: boolean): void {
+  lead({ leader, term, isTermAssumed }: LeadershipPeriod, atUs: number, begins: boolean): void {
     this.#to.moment(atUs);
     const node = this.#running(leader, term);
     if (begins) {
@@ -84,7 +84,7 @@ export class ServerRun {
   }
 
   /** Ends the leadership of a node that was replaced while it was logging nothing. */
-  silence({ leader, term }: Leadership, atUs: number, reason: string): void {
+  silence({ leader, term }: LeadershipPeriod, atUs: number, reason: string): void {
     this.#to.moment(atUs);
     const node = this.#node(leader);
     if (node.isUp) this.#depose(node, term, reason);

@@ -2,15 +2,15 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import type { MemberRef } from './facts.ts';
-import type { SurveyedLog } from './log-survey.ts';
-import { refKindOf, type MemberRegistry } from './member-registry.ts';
-import { nameRef } from './go-values.ts';
+import type { ServerLogSummary } from './log-survey.ts';
+import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
+import { toMemberNameRef } from './go-values.ts';
 
 /** A server whose log was provided. */
-export interface LoggingServer {
+export interface ServerWithLogs {
   readonly node: NodeId;
   /** The server's log files, in time order. */
-  readonly logs: readonly SurveyedLog[];
+  readonly logs: readonly ServerLogSummary[];
   /** True if the logs do not identify the member, so the node is named after its file. */
   readonly isNamedByFile: boolean;
 }
@@ -22,28 +22,34 @@ const SECOND_US = 1_000_000;
  * second, the file is treated as a continuation and nothing is skipped, because different lines can share a
  * timestamp.
  */
-export function duplicatesEndUs({ firstUs }: Pick<SurveyedLog, 'firstUs'>, lastUs: number): number {
+export function findDuplicateLinesEndUs(
+  { firstUs }: Pick<ServerLogSummary, 'firstUs'>,
+  lastUs: number,
+): number {
   return firstUs < lastUs - SECOND_US ? lastUs : -Infinity;
 }
 
 /** Returns the server's election facts without duplicates. */
-export function collectSharedFacts({ logs }: LoggingServer): SurveyedLog['shared'] {
+export function collectCrossServerFacts({ logs }: ServerWithLogs): ServerLogSummary['shared'] {
   let lastUs = -Infinity;
   return logs.flatMap((log) => {
-    const knownUs = duplicatesEndUs(log, lastUs);
+    const knownUs = findDuplicateLinesEndUs(log, lastUs);
     lastUs = Math.max(lastUs, log.lastUs);
     return log.shared.filter(({ atUs }) => atUs > knownUs);
   });
 }
 
-export function groupLogsByServer(logs: readonly SurveyedLog[], members: MemberRegistry): LoggingServer[] {
+export function groupLogsByServer(
+  logs: readonly ServerLogSummary[],
+  members: MemberRegistry,
+): ServerWithLogs[] {
   const owners = ownersOf(logs, members);
   nameByFiles(owners, members);
-  const byNode = new Map<NodeId, { logs: SurveyedLog[]; isNamedByFile: boolean }>();
+  const byNode = new Map<NodeId, { logs: ServerLogSummary[]; isNamedByFile: boolean }>();
   for (const log of logs) {
     const owner = owners.get(log);
-    const ref = owner ?? nameRef(logFileStem(log.name));
-    if (owner === undefined) members.join([ref], logFileStem(log.name));
+    const ref = owner ?? toMemberNameRef(getLogFileStem(log.name));
+    if (owner === undefined) members.join([ref], getLogFileStem(log.name));
     const node = members.nodeOf(ref);
     const server = byNode.get(node) ?? { logs: [], isNamedByFile: owner === undefined };
     server.logs.push(log);
@@ -62,10 +68,10 @@ export function groupLogsByServer(logs: readonly SurveyedLog[], members: MemberR
  * Names servers after their files if each has a distinct file name, which is more readable than a
  * 36-character id.
  */
-function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: MemberRegistry): void {
+function nameByFiles(owners: ReadonlyMap<ServerLogSummary, MemberRef>, members: MemberRegistry): void {
   const byStem = new Map<string, MemberRef>();
   for (const [{ name }, owner] of owners) {
-    const stem = logFileStem(name);
+    const stem = getLogFileStem(name);
     const other = byStem.get(stem);
     if (other !== undefined && !members.isSame(other, owner)) return;
     byStem.set(stem, owner);
@@ -77,12 +83,15 @@ function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: Membe
  * Determines which member wrote each log. A JSON log from hashicorp/raft names only its peers, so its owner
  * is found by elimination.
  */
-function ownersOf(logs: readonly SurveyedLog[], members: MemberRegistry): Map<SurveyedLog, MemberRef> {
-  const owners = new Map<SurveyedLog, MemberRef>();
+function ownersOf(
+  logs: readonly ServerLogSummary[],
+  members: MemberRegistry,
+): Map<ServerLogSummary, MemberRef> {
+  const owners = new Map<ServerLogSummary, MemberRef>();
   for (const log of logs) {
     const refs = [...log.self];
     // Prefer an id or address, because several members may have the same name.
-    const self = refs.find((ref) => refKindOf(ref) !== 'name') ?? refs[0];
+    const self = refs.find((ref) => getMemberRefKind(ref) !== 'name') ?? refs[0];
     if (self !== undefined) owners.set(log, self);
   }
   for (let isNew = true; isNew;) {
@@ -99,8 +108,8 @@ function ownersOf(logs: readonly SurveyedLog[], members: MemberRegistry): Map<Su
 }
 
 function candidatesFor(
-  log: SurveyedLog,
-  owners: ReadonlyMap<SurveyedLog, MemberRef>,
+  log: ServerLogSummary,
+  owners: ReadonlyMap<ServerLogSummary, MemberRef>,
   members: MemberRegistry,
 ): MemberRef[] {
   const isOther = (ref: MemberRef): boolean => [...log.others].some((other) => members.isSame(other, ref));
@@ -114,7 +123,7 @@ function candidatesFor(
   return named.length === 1 ? named : left;
 }
 
-function overlaps(one: SurveyedLog, other: SurveyedLog): boolean {
+function overlaps(one: ServerLogSummary, other: ServerLogSummary): boolean {
   return one.firstUs <= other.lastUs && other.firstUs <= one.lastUs;
 }
 
@@ -126,7 +135,7 @@ function isIn(node: NodeId, fileName: string): boolean {
  * Removes extensions and rotation suffixes: `consul-1.log.2` and `consul-1-2024-05-01T10-00-00.000.log` both
  * give `consul-1`.
  */
-export function logFileStem(fileName: string): string {
+export function getLogFileStem(fileName: string): string {
   const stem = fileName
     .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[T_-][\d.-]+)?(?=\.|$)/, '')
     .replace(/(?:\.(?:log|txt|json|ndjson|out|\d+))+$/i, '');

@@ -1,7 +1,7 @@
 /** Finds leaders that were replaced while their own logs were silent, because they had stalled or exited. */
 import { formatUtcTime, toCommonClock } from './clocks.ts';
-import type { SurveyedCluster } from './cluster-survey.ts';
-import type { Leadership } from './leaderships.ts';
+import type { ClusterLogSummary } from './cluster-survey.ts';
+import type { LeadershipPeriod } from './leaderships.ts';
 
 /**
  * A leader that is running and connected is expected to log, within this time, that it has been replaced or
@@ -10,13 +10,13 @@ import type { Leadership } from './leaderships.ts';
 const HEARD_WITHIN_US = 1_000_000;
 
 export interface SilentLeader {
-  readonly leadership: Leadership;
+  readonly leadership: LeadershipPeriod;
   /** The time at which the next leader took over. */
   readonly atUs: number;
   readonly reason: string;
 }
 
-type Surveyed = Pick<SurveyedCluster, 'leaderships' | 'servers' | 'clocks' | 'holes'>;
+type Surveyed = Pick<ClusterLogSummary, 'leaderships' | 'servers' | 'clocks' | 'holes'>;
 
 export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
   return cluster.leaderships.flatMap((leadership, at) => {
@@ -40,7 +40,7 @@ export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
  * log has no such pause, or if it then logged the loss of its quorum, which shows that it kept running.
  */
 function endOfSilence(
-  leader: Leadership['leader'],
+  leader: LeadershipPeriod['leader'],
   atUs: number,
   { servers, clocks }: Surveyed,
 ): number | undefined {

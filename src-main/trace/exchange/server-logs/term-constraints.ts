@@ -5,7 +5,7 @@
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { ClockConstraint } from './clock-bounds.ts';
-import type { SharedFact, TimedFact } from './log-survey.ts';
+import type { CrossServerFact, TimestampedLogFact } from './log-survey.ts';
 import type { ServerFacts } from './leaderships.ts';
 import type { MemberRegistry } from './member-registry.ts';
 
@@ -37,7 +37,7 @@ interface WonElection extends ServerTimestamp {
  * Derives clock constraints from the order of terms. They are valid only if every member's log is available,
  * because a missing member could have started any term.
  */
-export function deriveTermConstraints(
+export function deriveClockConstraintsFromTerms(
   serverFacts: readonly ServerFacts[],
   members: MemberRegistry,
 ): ClockConstraint[] {
@@ -114,7 +114,7 @@ function wonBy({ timedFacts }: ServerFacts, server: number, members: MemberRegis
 
 function lostElectionsOf({ node, timedFacts }: ServerFacts, server: number): LostElection[] {
   const roles = timedFacts.filter(
-    (one): one is TimedFact<Extract<SharedFact, { kind: 'role' }>> => one.fact.kind === 'role',
+    (one): one is TimestampedLogFact<Extract<CrossServerFact, { kind: 'role' }>> => one.fact.kind === 'role',
   );
   return roles.flatMap(({ fact, atUs, withinUs }, at) => {
     const before = roles[at - 1]?.fact;

@@ -2,8 +2,8 @@
  * Reconstructs vote requests and replies as messages from the lines that the candidate and the voter logged.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { EventId, EventDerivation } from '../../model/events.ts';
-import { voteReplyKey, type CauseKey } from './causes.ts';
+import type { EventId, EventSourceKind } from '../../model/events.ts';
+import { createVoteReplyKey, type CauseKey } from './causes.ts';
 import type { LogFact } from './facts.ts';
 import type { ServerNode } from './server-node.ts';
 import type { EventSink } from './server-run.ts';
@@ -40,7 +40,7 @@ export class VoteMessages {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = pre ? term + 1 : term;
     this.#asked.set(`${type} ${candidate.id}>${to}`, asked);
-    if (!this.#votersWithLogs.has(to) && !this.#counted.has(voteReplyKey(to, candidate.id, term, pre)))
+    if (!this.#votersWithLogs.has(to) && !this.#counted.has(createVoteReplyKey(to, candidate.id, term, pre)))
       return;
     const body = last === undefined ? {} : { lastLogIndex: last.index, lastLogTerm: last.term };
     this.#send(candidate.id, to, type, asked, body, 'log');
@@ -51,7 +51,7 @@ export class VoteMessages {
     voter: ServerNode,
     candidate: NodeId,
     { pre, term, granted, reason, behind }: Cast,
-    via: EventDerivation,
+    via: EventSourceKind,
   ): void {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = this.#askedIn(type, candidate, voter.id, term);
@@ -67,7 +67,7 @@ export class VoteMessages {
         { kind: 'refuse', what: type, peer: candidate, reason, ...code, via },
         request,
       );
-    if (!this.#counted.has(voteReplyKey(voter.id, candidate, pre ? asked - 1 : asked, pre))) return;
+    if (!this.#counted.has(createVoteReplyKey(voter.id, candidate, pre ? asked - 1 : asked, pre))) return;
     const body = granted ? { granted } : { granted, reason };
     this.#send(voter.id, candidate, `${type}Reply`, asked, body, 'derived', request);
   }
@@ -98,7 +98,7 @@ export class VoteMessages {
     type: string,
     term: Term,
     body: object,
-    via: EventDerivation,
+    via: EventSourceKind,
     cause?: EventId,
   ): void {
     const id = this.#to.record(from, { kind: 'send', to, type, term, bytes: 0, body, via }, cause);
@@ -111,7 +111,7 @@ export class VoteMessages {
   /**
    * Records a delivery. If no log shows the send, the message gets a placeholder id that refers to no event.
    */
-  #deliver(from: NodeId, to: NodeId, type: string, term: Term, via: EventDerivation): EventId {
+  #deliver(from: NodeId, to: NodeId, type: string, term: Term, via: EventSourceKind): EventId {
     const key = keyOf(type, term, from, to);
     const message = this.#inFlight.get(key) ?? `${from}/0/${++this.#unsent}`;
     this.#inFlight.delete(key);

@@ -5,7 +5,7 @@ import { isLinkFault, getFaultParameters, getFaultTargets, type InjectedFault, t
 import { parseLinkName } from './links.ts';
 
 /** Returns the active faults on the node itself, excluding those on its links. */
-export function faultsOnNode<A extends InjectedFault>(active: Iterable<A>, node: NodeId): A[] {
+export function listFaultsOnNode<A extends InjectedFault>(active: Iterable<A>, node: NodeId): A[] {
   return [...active].filter(({ fault }) => !isLinkFault(fault) && fault.node === node);
 }
 
@@ -19,7 +19,7 @@ export function getAffectedNodes(fault: Fault): NodeId[] {
 }
 
 /** Builds the `fault-started` event for a fault. `forMs` is its planned duration, if it has one. */
-export function faultStartedEvent(
+export function createFaultStartedEvent(
   fault: FaultId,
   what: Fault,
   forMs: number | undefined,

@@ -4,7 +4,7 @@
  */
 
 /** A fault as a trace records it. The trace may be external, so nothing is assumed about the parameters. */
-export interface RecordedEffect {
+export interface RecordedFaultEffect {
   readonly type: string;
   readonly parameters: object;
 }
@@ -16,18 +16,18 @@ const HOLDING_TYPES: readonly string[] = ['clog', 'hold', 'half-open'];
 /** Fault types that drop a fraction of the messages, and so block a link if the fraction is 1. */
 const DROPPING_TYPES: readonly string[] = ['loss', 'corrupt'];
 
-export function holdsBackMessages(type: string): boolean {
+export function isMessageHoldingFault(type: string): boolean {
   return HOLDING_TYPES.includes(type);
 }
 
 /** True if the fault blocks every message that it applies to. */
-export function blocksMessages({ type, parameters }: RecordedEffect): boolean {
+export function blocksMessages({ type, parameters }: RecordedFaultEffect): boolean {
   if (DROPPING_TYPES.includes(type)) return (parameters as { share?: unknown }).share === 1;
-  return type === 'partition' || holdsBackMessages(type);
+  return type === 'partition' || isMessageHoldingFault(type);
 }
 
 /** True if the fault blocks one of the given message types or, if none are given, all messages. */
-export function blocksLink(fault: RecordedEffect, types: readonly string[] = []): boolean {
+export function blocksLink(fault: RecordedFaultEffect, types: readonly string[] = []): boolean {
   const { messages } = fault.parameters as { messages?: unknown };
   return blocksMessages(fault) && (!Array.isArray(messages) || types.some((type) => messages.includes(type)));
 }

@@ -1,7 +1,7 @@
 /** Detects faults that cannot be active at the same time. */
 import type { InjectedFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
-import { holdsBackMessages, blocksMessages } from './blocking.ts';
+import { isMessageHoldingFault, blocksMessages } from './blocking.ts';
 
 const CLOCK_FAULTS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
 
@@ -36,9 +36,11 @@ export function isAlreadyBlocked(fault: Fault, active: readonly InjectedFault[])
 }
 
 /** Returns the `links` on which no active fault is holding back messages. */
-export function linksWithoutHold(links: readonly LinkName[], active: readonly InjectedFault[]): LinkName[] {
+export function excludeLinksOnHold(links: readonly LinkName[], active: readonly InjectedFault[]): LinkName[] {
   const kept = new Set(
-    active.flatMap(({ fault }) => (isLinkFault(fault) && holdsBackMessages(fault.type) ? fault.links : [])),
+    active.flatMap(({ fault }) =>
+      isLinkFault(fault) && isMessageHoldingFault(fault.type) ? fault.links : [],
+    ),
   );
   return links.filter((link) => !kept.has(link));
 }
@@ -49,7 +51,7 @@ function contradict(one: LinkFault, other: LinkFault): boolean {
   if (one.type === other.type) return one.type !== 'partition';
   if (one.type === 'partition' || other.type === 'partition')
     return one.type === 'half-open' || other.type === 'half-open';
-  return holdsBackMessages(one.type) && holdsBackMessages(other.type);
+  return isMessageHoldingFault(one.type) && isMessageHoldingFault(other.type);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Describes faults for users. */
-import type { Distribution, Fault } from './fault.ts';
+import type { DelayDistribution, Fault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
 
 /** Describes a fault as a lower-case phrase without a full stop: `loss of 10% on n1>n2`. */
@@ -29,7 +29,7 @@ export function describeRecordedFault(fault: unknown): string | undefined {
 }
 
 /** Describes a delay distribution: `20 ms ± 5 ms`. */
-export function describeDistribution(distribution: Distribution): string {
+export function describeDelayDistribution(distribution: DelayDistribution): string {
   switch (distribution.kind) {
     case 'fixed':
       return phrase`${distribution.ms} ms`;
@@ -49,7 +49,7 @@ function describeLinkFault(fault: Extract<Fault, { links: unknown }>): string {
     case 'partition':
       return fault.shape === undefined ? 'partition' : phrase`partition (${fault.shape})`;
     case 'delay':
-      return phrase`delay of ${describeDistribution(fault.delay)}`;
+      return phrase`delay of ${describeDelayDistribution(fault.delay)}`;
     case 'loss':
       return phrase`loss of ${percent(fault.share)}`;
     case 'duplicate':
@@ -90,7 +90,7 @@ function describeNodeFault(fault: Exclude<Fault, { links: unknown }>): string {
     case 'clock-strobe':
       return phrase`clock strobe of ${fault.byMs} ms every ${fault.everyMs} ms`;
     case 'slow-disk':
-      return phrase`disk writes slowed by ${describeDistribution(fault.write)}`;
+      return phrase`disk writes slowed by ${describeDelayDistribution(fault.write)}`;
     case 'failing-sync':
       return phrase`failing fsync${times(fault.nth)}`;
     case 'full-disk':

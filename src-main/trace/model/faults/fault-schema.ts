@@ -1,6 +1,6 @@
 /** The schemas that validate faults in external input. Nodes do not load this module; they use `fault.ts`. */
 import { z } from 'zod';
-import { errorWithLimits } from '../limit-errors.ts';
+import { createRangeErrorOptions } from '../limit-errors.ts';
 import { FAILPOINT_NAMES } from './failpoint-names.ts';
 import { REGIONS } from './regions.ts';
 
@@ -30,7 +30,7 @@ const share = (what: string) =>
 const region = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
 
 /** The schema of a delay distribution. Negative samples are treated as 0. */
-export const distributionSchema = z.discriminatedUnion('kind', [
+export const delayDistributionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('fixed'), ms: milliseconds('the delay') }),
   z
     .strictObject({
@@ -55,7 +55,7 @@ export const distributionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('wan'), from: region, to: region })
     .refine(({ from, to }) => from !== to, 'the two regions must be different'),
 ]);
-export type Distribution = z.infer<typeof distributionSchema>;
+export type DelayDistribution = z.infer<typeof delayDistributionSchema>;
 
 /** A directed link, sender first. */
 const linkName = z
@@ -78,7 +78,7 @@ const messages = { messages: z.array(z.string().min(1).max(32)).min(1).max(32).o
 const messageFaults = [
   /** Blocks all messages. `shape` names the kind of partition and is only used for display. */
   z.strictObject({ type: z.literal('partition'), ...links, shape: z.string().max(80).optional() }),
-  z.strictObject({ type: z.literal('delay'), ...links, ...messages, delay: distributionSchema }),
+  z.strictObject({ type: z.literal('delay'), ...links, ...messages, delay: delayDistributionSchema }),
   z.strictObject({
     type: z.literal('loss'),
     ...links,
@@ -104,7 +104,7 @@ const messageFaults = [
     type: z.literal('rate'),
     ...links,
     bytesPerSecond: z
-      .int(errorWithLimits('a number of bytes per second'))
+      .int(createRangeErrorOptions('a number of bytes per second'))
       .min(100, 'the rate must be at least 100 bytes per second')
       .max(1e9),
   }),
@@ -182,7 +182,7 @@ const clockFaults = [
   z.strictObject({
     type: z.literal('clock-step'),
     ...node,
-    byMs: z.number(errorWithLimits('a clock step in milliseconds')).min(-HOUR_MS).max(HOUR_MS),
+    byMs: z.number(createRangeErrorOptions('a clock step in milliseconds')).min(-HOUR_MS).max(HOUR_MS),
   }),
   /** The clock runs at `rate` times real time. */
   z.strictObject({
@@ -201,7 +201,7 @@ const clockFaults = [
 ] as const;
 
 const diskFaults = [
-  z.strictObject({ type: z.literal('slow-disk'), ...node, write: distributionSchema }),
+  z.strictObject({ type: z.literal('slow-disk'), ...node, write: delayDistributionSchema }),
   /** The `nth` fsync from now fails, and the process exits. */
   z.strictObject({ type: z.literal('failing-sync'), ...node, ...nth }),
   /** Only `bytesLeft` more bytes can be written. */

@@ -10,7 +10,7 @@ import type {
   TransportFaultType,
 } from './fault-schema.ts';
 
-export type { Distribution, Fault, LinkName } from './fault-schema.ts';
+export type { DelayDistribution, Fault, LinkName } from './fault-schema.ts';
 
 export type FaultType = Fault['type'];
 export type FaultOf<T extends FaultType> = Extract<Fault, { readonly type: T }>;

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { LinkName } from './fault.ts';
 
-export function linkName(from: NodeId, to: NodeId): LinkName {
+export function formatLinkName(from: NodeId, to: NodeId): LinkName {
   return `${from}>${to}`;
 }
 
@@ -12,25 +12,25 @@ export function parseLinkName(link: LinkName): { from: NodeId; to: NodeId } {
 }
 
 /** Returns every link from a node in `from` to a node in `to`. */
-export function linksBetween(from: readonly NodeId[], to: readonly NodeId[]): LinkName[] {
-  return from.flatMap((a) => to.filter((b) => b !== a).map((b) => linkName(a, b)));
+export function listLinksBetween(from: readonly NodeId[], to: readonly NodeId[]): LinkName[] {
+  return from.flatMap((a) => to.filter((b) => b !== a).map((b) => formatLinkName(a, b)));
 }
 
-export function allLinks(nodes: readonly NodeId[]): LinkName[] {
-  return linksBetween(nodes, nodes);
+export function listAllLinks(nodes: readonly NodeId[]): LinkName[] {
+  return listLinksBetween(nodes, nodes);
 }
 
 /**
  * Returns the links in both directions between every pair of groups. A node that is in no group is isolated.
  */
-export function linksBetweenGroups(
+export function listLinksBetweenGroups(
   groups: readonly (readonly NodeId[])[],
   nodes: readonly NodeId[],
 ): LinkName[] {
   const alone = nodes.filter((node) => !groups.some((group) => group.includes(node))).map((node) => [node]);
   const every = [...groups, ...alone];
   return every.flatMap((group, at) =>
-    every.flatMap((other, otherAt) => (at === otherAt ? [] : linksBetween(group, other))),
+    every.flatMap((other, otherAt) => (at === otherAt ? [] : listLinksBetween(group, other))),
   );
 }
 
@@ -38,12 +38,12 @@ export function linksBetweenGroups(
  * Returns the links to block so that two halves can communicate only through `bridge` (as in Cloudflare's
  * outage of 2020-11-02).
  */
-export function bridgePartitionLinks(bridge: NodeId, nodes: readonly NodeId[]): LinkName[] {
+export function listLinksCutByBridgePartition(bridge: NodeId, nodes: readonly NodeId[]): LinkName[] {
   const others = nodes.filter((node) => node !== bridge);
   const half = Math.floor(others.length / 2);
   return [
-    ...linksBetween(others.slice(0, half), others.slice(half)),
-    ...linksBetween(others.slice(half), others.slice(0, half)),
+    ...listLinksBetween(others.slice(0, half), others.slice(half)),
+    ...listLinksBetween(others.slice(half), others.slice(0, half)),
   ];
 }
 
@@ -51,13 +51,13 @@ export function bridgePartitionLinks(bridge: NodeId, nodes: readonly NodeId[]): 
  * Returns the links to block so that each node hears only its neighbours in a ring. Every node then sees a
  * different majority (Jepsen's majorities-ring).
  */
-export function majorityRingPartitionLinks(nodes: readonly NodeId[]): LinkName[] {
+export function listLinksCutByMajorityRing(nodes: readonly NodeId[]): LinkName[] {
   const size = nodes.length;
   const reach = Math.floor((Math.floor(size / 2) + 1) / 2);
   return nodes.flatMap((node, at) =>
     nodes.flatMap((other, otherAt) => {
       const apart = Math.min(Math.abs(at - otherAt), size - Math.abs(at - otherAt));
-      return apart > reach ? [linkName(other, node)] : [];
+      return apart > reach ? [formatLinkName(other, node)] : [];
     }),
   );
 }

@@ -25,10 +25,10 @@ export function checkFaultPrecondition(
   return node.paused ? `${id} is already paused.` : undefined;
 }
 
-export function unknownFaultMessage(fault: string, active: readonly string[]): string {
+export function formatUnknownFaultError(fault: string, active: readonly string[]): string {
   return `Fault ${fault} is not active. Active faults: ${active.join(', ') || 'none'}.`;
 }
 
-export function unknownNodeMessage(id: string, nodes: readonly string[]): string {
+export function formatUnknownNodeError(id: string, nodes: readonly string[]): string {
   return `There is no node ${id} in this cluster. Its nodes are ${nodes.join(', ')}.`;
 }

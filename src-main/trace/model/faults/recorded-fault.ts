@@ -2,7 +2,7 @@
 import { faultSchema, type Fault } from './fault-schema.ts';
 
 /** The origin that is recorded when a node exits for an external reason, not because of an injected fault. */
-export const EXTERNAL_ORIGIN = 'outside the lab';
+export const EXTERNAL_FAULT_ORIGIN = 'outside the lab';
 
 /**
  * Parses a recorded fault. Returns undefined for external causes (`crash`) and for unknown faults in external

@@ -63,7 +63,7 @@ const ROUND_TRIPS: Readonly<Record<string, readonly [min: number, mean: number, 
  *
  * @throws If both regions are the same.
  */
-export function latencyBetweenRegions(from: Region, to: Region): OneWayLatency {
+export function getLatencyBetweenRegions(from: Region, to: Region): OneWayLatency {
   const trip = ROUND_TRIPS[`${from} ${to}`] ?? ROUND_TRIPS[`${to} ${from}`];
   if (trip === undefined) throw new Error(`no latency was measured from ${from} to ${to}`);
   const [min, mean, max] = trip;

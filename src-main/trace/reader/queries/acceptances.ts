@@ -3,8 +3,8 @@
  * replaced.
  */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { SlotSpan } from '../../model/ballot-progress.ts';
-import type { EventHead, Nanoseconds } from '../../model/events.ts';
+import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
+import type { EventHeader, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 import { findWriteAfter } from './durable.ts';
 
@@ -15,7 +15,7 @@ import { findWriteAfter } from './durable.ts';
 const SLOTS_AT_ONCE_MAX = 10_000;
 
 /** The values that one node accepted for a range of slots in one ballot. */
-export interface HeldValues extends Readonly<SlotSpan> {
+export interface AcceptedValueRange extends Readonly<PaxosSlotRange> {
   readonly node: NodeId;
   /** The ballot in which the values were first proposed. */
   readonly term: Term;
@@ -25,21 +25,21 @@ export interface HeldValues extends Readonly<SlotSpan> {
 }
 
 /** Returns all values that a node has held in these slots up to `atNs`. */
-export function readHeldValues(
+export function readAcceptedValues(
   trace: TraceConnection,
   node: NodeId,
-  { first, last }: SlotSpan,
+  { first, last }: PaxosSlotRange,
   atNs: Nanoseconds,
-): HeldValues[] {
+): AcceptedValueRange[] {
   return trace
     .statement(
       `SELECT node, first, last, term, ballot, from_ns AS fromNs, to_ns AS toNs FROM entry INDEXED BY entry_by_end
       WHERE node = ? AND last >= ? AND last < ? AND first <= ? AND ballot IS NOT NULL AND from_ns <= ?`,
     )
-    .all(node, first, last + SLOTS_AT_ONCE_MAX, last, atNs) as HeldValues[];
+    .all(node, first, last + SLOTS_AT_ONCE_MAX, last, atNs) as AcceptedValueRange[];
 }
 
-export type Acceptance = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
+export type AcceptEventRef = Pick<EventHeader, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
 /**
  * Finds the event in which a node accepted a value. Returns undefined if it learned the value from a peer or
@@ -47,15 +47,15 @@ export type Acceptance = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atN
  */
 export function findAcceptance(
   trace: TraceConnection,
-  { node, fromNs }: HeldValues,
+  { node, fromNs }: AcceptedValueRange,
   slot: LogIndex,
-): Acceptance | undefined {
+): AcceptEventRef | undefined {
   return trace
     .statement(
       `SELECT source, incarnation, seq, at_ns AS atNs FROM event INDEXED BY event_by_kind
       WHERE kind = 'accept' AND at_ns = ? AND source = ? AND body ->> '$.first' <= ? AND body ->> '$.last' >= ? LIMIT 1`,
     )
-    .get(fromNs, node, slot, slot) as Acceptance | undefined;
+    .get(fromNs, node, slot, slot) as AcceptEventRef | undefined;
 }
 
 /**
@@ -65,7 +65,7 @@ export function findAcceptance(
  */
 export function wasOnDisk(
   trace: TraceConnection,
-  held: HeldValues,
+  held: AcceptedValueRange,
   slot: LogIndex,
   atNs: Nanoseconds,
 ): boolean {

@@ -1,12 +1,12 @@
 /** Determines the voters of a Paxos run and the quorum size for each phase of a ballot. */
-import type { Quorums } from '../../../consensus/paxos/options.ts';
+import type { QuorumSizes } from '../../../consensus/paxos/options.ts';
 import { resolveQuorumSizes } from '../../../consensus/paxos/options.ts';
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { ClusterState } from '../../model/state.ts';
 import { readRunQuorums } from '../../run-row.ts';
 import type { TraceConnection } from '../connection.ts';
 
-export interface BallotQuorums extends Quorums {
+export interface BallotQuorums extends QuorumSizes {
   readonly voters: readonly NodeId[];
 }
 
@@ -14,7 +14,10 @@ export interface BallotQuorums extends Quorums {
  * Returns the voters and quorum sizes. Any cluster state of the run can be passed, because Paxos membership
  * is fixed.
  */
-export function ballotQuorums(trace: TraceConnection, { nodes }: Pick<ClusterState, 'nodes'>): BallotQuorums {
+export function getBallotQuorums(
+  trace: TraceConnection,
+  { nodes }: Pick<ClusterState, 'nodes'>,
+): BallotQuorums {
   const recorded = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration
     .voters;
   const voters = recorded ?? nodes.map(({ id }) => id);

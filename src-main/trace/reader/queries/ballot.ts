@@ -1,22 +1,22 @@
 /** Computes the progress of a Paxos ballot: which acceptors promised, and which accepted its value. */
-import { proposerOf } from '../../../consensus/paxos/ballots.ts';
+import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { ReplyStage, BallotProgress, RecoveredSlots } from '../../model/ballot-progress.ts';
+import type { AcceptorReplyStatus, BallotProgress, RecoveredSlots } from '../../model/ballot-progress.ts';
 import type { EventId, MessageId, Nanoseconds } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { ClusterState } from '../../model/state.ts';
-import { RANK_ENTRIES } from '../../recorder/message-facts.ts';
-import { MESSAGE_SPANS_NS } from '../../schema.ts';
+import { MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
+import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { findAcceptance, readHeldValues } from './acceptances.ts';
-import type { Acceptance } from './acceptances.ts';
-import { ballotQuorums } from './ballot-quorums.ts';
+import { findAcceptance, readAcceptedValues } from './acceptances.ts';
+import type { AcceptEventRef } from './acceptances.ts';
+import { getBallotQuorums } from './ballot-quorums.ts';
 import { findWriteAfter } from './durable.ts';
 import { readMessageBody } from './messages.ts';
-import { basicPaxosBallotProgress } from './basic-paxos-ballot.ts';
+import { getBasicPaxosBallotProgress } from './basic-paxos-ballot.ts';
 import { buildBallotPhase } from './phases.ts';
-import { stateAt } from './state-at.ts';
+import { getClusterStateAt } from './state-at.ts';
 import { findRecoveredSlots } from './recovered-slots.ts';
 
 /** The maximum number of replies to examine. An acceptor replies again to every retransmission. */
@@ -27,20 +27,20 @@ export function queryBallot(
   trace: TraceConnection,
   { ballot: number, atNs, slot: wanted }: QueryParams<'ballot'>,
 ): BallotProgress | null {
-  const proposer = proposerOf(number);
+  const proposer = getBallotProposer(number);
   if (proposer !== null && isLeaderlessProtocol(trace.protocol))
-    return basicPaxosBallotProgress(trace, proposer, number, atNs);
+    return getBasicPaxosBallotProgress(trace, proposer, number, atNs);
   const begunNs = proposer === null ? undefined : begunAt(trace, number, proposer);
   if (proposer === null || begunNs === undefined) return null;
   // Read the state from just before the proposer leaves the ballot, because at that timestamp it may already
   // overwrite its proposals with other values.
   const untilNs = Math.min(atNs, leftAt(trace, proposer, begunNs) - 1);
-  const state = stateAt(trace, untilNs);
-  const { voters, prepare, accept } = ballotQuorums(trace, state);
+  const state = getClusterStateAt(trace, untilNs);
+  const { voters, prepare, accept } = getBallotQuorums(trace, state);
   const slot = slotOf(state, proposer, number, wanted);
   const accepted =
     slot === null
-      ? new Map<NodeId, ReplyStage>()
+      ? new Map<NodeId, AcceptorReplyStatus>()
       : acceptancesOf(trace, state, atNs, { number, proposer, slot, untilNs });
   return {
     ballot: number,
@@ -93,7 +93,11 @@ interface PromiseEvent {
   granted: number | null;
 }
 
-function promisesOf(trace: TraceConnection, number: Term, atNs: Nanoseconds): Map<NodeId, ReplyStage> {
+function promisesOf(
+  trace: TraceConnection,
+  number: Term,
+  atNs: Nanoseconds,
+): Map<NodeId, AcceptorReplyStatus> {
   const events = trace
     .statement(
       `SELECT kind, CASE kind WHEN 'vote' THEN source ELSE body ->> '$.voter' END AS node, body ->> '$.granted' AS granted
@@ -101,7 +105,7 @@ function promisesOf(trace: TraceConnection, number: Term, atNs: Nanoseconds): Ma
       WHERE kind IN ('vote', 'tally') AND at_ns <= ? AND term = ? ORDER BY at_ns, incarnation, seq`,
     )
     .all(atNs, number) as PromiseEvent[];
-  const stages = new Map<NodeId, ReplyStage>();
+  const stages = new Map<NodeId, AcceptorReplyStatus>();
   for (const { kind, node, granted } of events) {
     if (stages.get(node) === 'counted') continue;
     const stage = kind === 'vote' ? 'given' : granted === 1 ? 'counted' : 'refused';
@@ -142,11 +146,11 @@ function acceptancesOf(
   { nodes }: ClusterState,
   atNs: Nanoseconds,
   proposal: Proposal,
-): Map<NodeId, ReplyStage> {
+): Map<NodeId, AcceptorReplyStatus> {
   const { proposer, slot, untilNs } = proposal;
   const own = acceptedBy(trace, proposer, untilNs, proposal);
   const heard = own === undefined ? [] : receivedAcceptances(trace, own.atNs, proposal);
-  const stages = new Map<NodeId, ReplyStage>(heard.map((node) => [node, 'counted']));
+  const stages = new Map<NodeId, AcceptorReplyStatus>(heard.map((node) => [node, 'counted']));
   for (const { id } of nodes) {
     if (!stages.has(id) && acceptedBy(trace, id, atNs, proposal) !== undefined) stages.set(id, 'given');
   }
@@ -162,8 +166,8 @@ function acceptedBy(
   node: NodeId,
   atNs: Nanoseconds,
   { number, slot }: Proposal,
-): Acceptance | undefined {
-  const [first] = readHeldValues(trace, node, { first: slot, last: slot }, atNs)
+): AcceptEventRef | undefined {
+  const [first] = readAcceptedValues(trace, node, { first: slot, last: slot }, atNs)
     .filter(({ ballot: accepted }) => accepted === number)
     .sort((a, b) => a.fromNs - b.fromNs);
   return first && findAcceptance(trace, first, slot);
@@ -175,11 +179,11 @@ function receivedAcceptances(
   proposedNs: Nanoseconds,
   { number, proposer, slot, untilNs }: Proposal,
 ): NodeId[] {
-  const spans = [...MESSAGE_SPANS_NS.keys(), MESSAGE_SPANS_NS.length].join(', ');
+  const spans = [...MESSAGE_DELAY_THRESHOLDS_NS.keys(), MESSAGE_DELAY_THRESHOLDS_NS.length].join(', ');
   const answers = trace
     .statement(
       `SELECT id, sender FROM message INDEXED BY message_by_rank
-      WHERE rank = ${RANK_ENTRIES} AND span IN (${spans}) AND sent_ns >= ? AND sent_ns <= ?
+      WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${spans}) AND sent_ns >= ? AND sent_ns <= ?
         AND type = 'Accepted' AND receiver = ? AND term = ? AND delivered_ns <= ? ORDER BY delivered_ns LIMIT ${ANSWERS_MAX}`,
     )
     .all(proposedNs, untilNs, proposer, number, untilNs) as { id: MessageId; sender: NodeId }[];

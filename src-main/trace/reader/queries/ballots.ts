@@ -1,28 +1,39 @@
 /** Queries the ballots of basic Paxos: individually if there are few, and otherwise as counts by outcome. */
 import { describeCommand } from '../../../consensus/kv/command.ts';
-import { proposerOf } from '../../../consensus/paxos/ballots.ts';
+import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import { BallotTracker } from '../../model/ballots.ts';
-import type { BallotCount, BallotBucket, BallotRow, ProposedValue, Proposal } from '../../model/ballots.ts';
+import type {
+  BallotOutcomeCounts,
+  BallotOutcomeBucket,
+  BallotRow,
+  ProposedValue,
+  BallotEvent,
+} from '../../model/ballots.ts';
 import type { Nanoseconds, TraceEvent } from '../../model/events.ts';
-import { BALLOT_MARKS } from '../../model/lane-marks.ts';
+import { BALLOT_OUTCOME_MARKERS } from '../../model/lane-marks.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
-import { COARSE_SLOTS_NS } from '../../schema.ts';
+import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import {
+  getBucketForTimeSlot,
+  hasAtMostRows,
+  overlapsDiscardedRange,
+  selectTimeSlots,
+} from './time-slots.ts';
 import type { BucketedRange } from './time-slots.ts';
-import { traceEndNs, stateAt } from './state-at.ts';
+import { getTraceEndNs, getClusterStateAt } from './state-at.ts';
 
 /** The number of events per ballot: begun, proposed and ended. */
 const EVENTS_PER_BALLOT = 3;
 /** How many events after the time range are searched for the end of a ballot that is still open. */
 const LOOKAHEAD_MAX = 5_000;
 
-const MARKS = BALLOT_MARKS.map((kind) => `'${kind}'`).join(', ');
+const MARKS = BALLOT_OUTCOME_MARKERS.map((kind) => `'${kind}'`).join(', ');
 const OF_BALLOTS = `FROM event INDEXED BY event_by_kind WHERE kind = 'ballot' AND at_ns >= ? AND at_ns < ?`;
 
 export function queryBallots(trace: TraceConnection, params: QueryParams<'ballots'>): QueryResult<'ballots'> {
@@ -31,7 +42,7 @@ export function queryBallots(trace: TraceConnection, params: QueryParams<'ballot
   const isMany = !hasAtMostRows(trace, OF_BALLOTS, [fromNs, toNs], limit * EVENTS_PER_BALLOT);
   if (buckets !== undefined) {
     const cut = { fromNs, toNs, buckets };
-    const slots = selectTimeSlots(cut, COARSE_SLOTS_NS);
+    const slots = selectTimeSlots(cut, COARSE_SLOT_WIDTHS_NS);
     if (isMany || (slots !== undefined && overlapsDiscardedRange(trace, params, slots.slotNs))) {
       const crowds = slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots);
       return { ballots: [], crowds, total: totalOf(crowds) };
@@ -42,14 +53,14 @@ export function queryBallots(trace: TraceConnection, params: QueryParams<'ballot
 }
 
 /** Counts each node's ballots over the whole run, using the precomputed counts in the `mark` table. */
-export function countBallots(trace: TraceConnection): BallotCount[] {
-  const widestNs = Math.max(...COARSE_SLOTS_NS);
+export function countBallots(trace: TraceConnection): BallotOutcomeCounts[] {
+  const widestNs = Math.max(...COARSE_SLOT_WIDTHS_NS);
   const rows = trace
     .statement(
       `SELECT node, sum(iif(kind = 'ballot-chosen', count, 0)) AS chosen, sum(iif(kind = 'ballot-outbid', count, 0)) AS outbid
       FROM mark WHERE slot_ns = ? AND kind IN (${MARKS}) GROUP BY node`,
     )
-    .all(widestNs) as BallotCount[];
+    .all(widestNs) as BallotOutcomeCounts[];
   return rows.sort((a, b) => compareNodeIds(a.node, b.node));
 }
 
@@ -80,7 +91,7 @@ function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: numb
   }
   for (const node of fold.open) {
     let looked = 0;
-    for (const event of eventsBetween(trace, toNs, traceEndNs(trace) + 1)) {
+    for (const event of eventsBetween(trace, toNs, getTraceEndNs(trace) + 1)) {
       const isIts = event.source === node || (event.kind === 'process-exited' && event.node === node);
       if (isIts) fold.feed(event);
       if (!fold.open.includes(node) || ++looked > LOOKAHEAD_MAX) break;
@@ -94,7 +105,7 @@ type Window = Pick<BucketedRange, 'fromNs' | 'toNs'>;
 /** Returns the earlier events of ballots that are in progress or backing off at `fromNs`. */
 function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
   if (fromNs <= 0) return [];
-  return stateAt(trace, fromNs - 1).nodes.flatMap(({ id, ownBallot }) => {
+  return getClusterStateAt(trace, fromNs - 1).nodes.flatMap(({ id, ownBallot }) => {
     if (ownBallot === undefined) return [];
     const { stage, begunNs, atNs, pauseMs = 0 } = ownBallot;
     const isActive = stage === 'begun' || stage === 'proposed' || atNs + pauseMs * 1e6 > fromNs;
@@ -140,7 +151,7 @@ function rowsOf(
  */
 function valueOf(
   trace: TraceConnection,
-  { source, incarnation, seq, slot }: Proposal,
+  { source, incarnation, seq, slot }: BallotEvent,
 ): Pick<ProposedValue, 'from' | 'command'> {
   const term = trace
     .statement(
@@ -150,7 +161,7 @@ function valueOf(
     .pluck()
     .get(source, incarnation, seq, seq + 2) as Term | undefined;
   if (term === undefined) return { from: null, command: null };
-  return { from: proposerOf(term), command: commandOf(trace, slot, term) };
+  return { from: getBallotProposer(term), command: commandOf(trace, slot, term) };
 }
 
 function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string | null {
@@ -171,11 +182,11 @@ function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string |
  */
 function countIn(trace: TraceConnection, { fromNs, toNs }: Window): number {
   const cut = { fromNs, toNs, buckets: 1 };
-  const slots = selectTimeSlots(cut, COARSE_SLOTS_NS);
+  const slots = selectTimeSlots(cut, COARSE_SLOT_WIDTHS_NS);
   return totalOf(slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots));
 }
 
-function totalOf(crowds: readonly BallotBucket[]): number {
+function totalOf(crowds: readonly BallotOutcomeBucket[]): number {
   return crowds.reduce((sum, { chosen, outbid }) => sum + chosen + outbid, 0);
 }
 
@@ -189,7 +200,7 @@ function crowdsBySlots(
   trace: TraceConnection,
   cut: BucketedRange,
   { slotNs, first, end }: NonNullable<ReturnType<typeof selectTimeSlots>>,
-): BallotBucket[] {
+): BallotOutcomeBucket[] {
   const rows = trace
     .statement(
       `SELECT slot, node, kind, count FROM mark
@@ -198,7 +209,7 @@ function crowdsBySlots(
     .all(slotNs, first, end) as (Counted & { slot: number })[];
   return crowdsOf(
     cut,
-    rows.map((row) => ({ ...row, bucket: bucketOfSlot(row.slot, slotNs, cut) })),
+    rows.map((row) => ({ ...row, bucket: getBucketForTimeSlot(row.slot, slotNs, cut) })),
   );
 }
 
@@ -206,7 +217,7 @@ function crowdsBySlots(
  * Counts ballots per bucket from the individual events. Used for buckets that are narrower than the
  * precomputed time slots.
  */
-function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotBucket[] {
+function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotOutcomeBucket[] {
   const { fromNs, toNs, buckets } = cut;
   const rows = trace
     .statement(
@@ -220,9 +231,9 @@ function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotBucket
 function crowdsOf(
   { fromNs, toNs, buckets }: BucketedRange,
   rows: readonly (Counted & { readonly bucket: number })[],
-): BallotBucket[] {
+): BallotOutcomeBucket[] {
   const widthNs = (toNs - fromNs) / buckets;
-  const crowds = new Map<string, BallotBucket>();
+  const crowds = new Map<string, BallotOutcomeBucket>();
   for (const { bucket, node, kind, count } of rows) {
     const isChosen = kind === 'ballot-chosen';
     if (!isChosen && kind !== 'ballot-outbid') continue;

@@ -3,23 +3,23 @@
  * or a value is chosen.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { ReplyStage, BallotProgress } from '../../model/ballot-progress.ts';
+import type { AcceptorReplyStatus, BallotProgress } from '../../model/ballot-progress.ts';
 import type { BallotRow } from '../../model/ballots.ts';
-import type { EventHead, Nanoseconds } from '../../model/events.ts';
-import { RANK_ELECTION, RANK_ENTRIES } from '../../recorder/message-facts.ts';
-import { MESSAGE_SPANS_NS } from '../../schema.ts';
+import type { EventHeader, Nanoseconds } from '../../model/events.ts';
+import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
+import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { ballotQuorums } from './ballot-quorums.ts';
+import { getBallotQuorums } from './ballot-quorums.ts';
 import { readBallot } from './ballots.ts';
 import { findWriteAfter } from './durable.ts';
 import { buildBallotPhase } from './phases.ts';
-import { stateAt } from './state-at.ts';
+import { getClusterStateAt } from './state-at.ts';
 
 /** How long after the end of a ballot to keep looking for replies. */
 const LATE_NS = 5e9;
 
 /** Returns the ballot's progress at `atNs`, or null if the node never started it. */
-export function basicPaxosBallotProgress(
+export function getBasicPaxosBallotProgress(
   trace: TraceConnection,
   proposer: NodeId,
   ballot: Term,
@@ -28,7 +28,7 @@ export function basicPaxosBallotProgress(
   const begun = beginning(trace, proposer, ballot, atNs);
   const course = begun && readBallot(trace, proposer, ballot, begun.atNs);
   if (begun === undefined || course === undefined) return null;
-  const { voters, prepare, accept } = ballotQuorums(trace, stateAt(trace, atNs));
+  const { voters, prepare, accept } = getBallotQuorums(trace, getClusterStateAt(trace, atNs));
   const { value, endedNs } = course;
   const hasProposed = value !== null && value.proposedNs <= atNs;
   // The proposer counts a reply only while it is still waiting for replies.
@@ -42,7 +42,7 @@ export function basicPaxosBallotProgress(
     );
   const accepted = hasProposed
     ? answersTo(trace, course, 'accept', atNs, endedNs)
-    : new Map<NodeId, ReplyStage>();
+    : new Map<NodeId, AcceptorReplyStatus>();
   return {
     ballot,
     proposer,
@@ -54,7 +54,7 @@ export function basicPaxosBallotProgress(
   };
 }
 
-type Head = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
+type Head = Pick<EventHeader, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
 /**
  * Finds the event that started the ballot, searching outwards from `atNs`. Each ballot number is used only
@@ -78,8 +78,8 @@ function beginning(
 }
 
 const ANSWERS = {
-  vote: { type: 'Promise', rank: RANK_ELECTION, where: 'term = @ballot' },
-  accept: { type: 'Accepted', rank: RANK_ENTRIES, where: "body ->> '$.ballot' = @ballot" },
+  vote: { type: 'Promise', rank: MESSAGE_PRIORITY_ELECTION, where: 'term = @ballot' },
+  accept: { type: 'Accepted', rank: MESSAGE_PRIORITY_ENTRIES, where: "body ->> '$.ballot' = @ballot" },
 } as const;
 
 function answersTo(
@@ -88,7 +88,7 @@ function answersTo(
   kind: keyof typeof ANSWERS,
   atNs: Nanoseconds,
   waitedToNs: Nanoseconds | null,
-): Map<NodeId, ReplyStage> {
+): Map<NodeId, AcceptorReplyStatus> {
   const { type, rank, where } = ANSWERS[kind];
   const toNs = Math.min(atNs, (endedNs ?? atNs) + LATE_NS);
   const heardToNs = Math.min(atNs, waitedToNs ?? atNs);
@@ -98,7 +98,7 @@ function answersTo(
       WHERE kind = '${kind}' AND at_ns >= @begunNs AND at_ns <= @toNs AND ${where} ORDER BY at_ns`,
     )
     .all({ begunNs, toNs, ballot }) as Head[];
-  const stages = new Map<NodeId, ReplyStage>();
+  const stages = new Map<NodeId, AcceptorReplyStatus>();
   for (const node of refusedBy(trace, { ballot, proposer, begunNs, toNs: heardToNs }))
     stages.set(node, 'refused');
   for (const event of given) {
@@ -119,7 +119,7 @@ interface Received {
 }
 
 function refusedBy(trace: TraceConnection, received: Received): NodeId[] {
-  return receivedFrom(trace, received, 'Reject', RANK_ELECTION);
+  return receivedFrom(trace, received, 'Reject', MESSAGE_PRIORITY_ELECTION);
 }
 
 /** Returns the nodes whose replies of the given type have reached the proposer. */
@@ -129,7 +129,7 @@ function receivedFrom(
   type: string,
   rank: number,
 ): NodeId[] {
-  const spans = [...MESSAGE_SPANS_NS.keys(), MESSAGE_SPANS_NS.length].join(', ');
+  const spans = [...MESSAGE_DELAY_THRESHOLDS_NS.keys(), MESSAGE_DELAY_THRESHOLDS_NS.length].join(', ');
   return trace
     .statement(
       `SELECT DISTINCT sender FROM message INDEXED BY message_by_rank

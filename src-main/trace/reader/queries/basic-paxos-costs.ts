@@ -7,7 +7,7 @@ import type { RunCosts } from '../../model/run-metrics.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import type { TraceConnection } from '../connection.ts';
 
-export function basicPaxosCosts(
+export function computeBasicPaxosCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
 ): Pick<RunCosts, 'downtimeMs' | 'slotsRecovered' | 'noOps'> {

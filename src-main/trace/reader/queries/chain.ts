@@ -5,7 +5,7 @@ import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
-import { messageById } from './messages.ts';
+import { findMessageById } from './messages.ts';
 
 const LENGTH_MAX = 1_000;
 
@@ -13,7 +13,7 @@ const LENGTH_MAX = 1_000;
  * Implements the `chain` query. Returns the nearest `limit` causes and the first `limit` effects, found
  * breadth first.
  */
-export function queryChain(trace: TraceConnection, params: QueryParams<'chain'>): QueryResult<'chain'> {
+export function queryCausalChain(trace: TraceConnection, params: QueryParams<'chain'>): QueryResult<'chain'> {
   const limit = Math.min(params.limit, LENGTH_MAX);
   const causes = causesOf(trace, params.id, limit);
   const effects = effectsOf(trace, params.id, limit);
@@ -26,7 +26,7 @@ function messagesOf(trace: TraceConnection, events: readonly EventDetail[]): Mes
     if (event.kind === 'send') ids.add(id);
     else if ('message' in event) ids.add(event.message);
   }
-  return [...ids].map((id) => messageById(trace, id)).filter((row) => row !== null);
+  return [...ids].map((id) => findMessageById(trace, id)).filter((row) => row !== null);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Pages through the state-changing events of a run, in order. */
-import { EVENT_KINDS, eventId } from '../../model/events.ts';
+import { EVENT_KINDS, formatEventId } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { isStateChange } from '../../model/reducer.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -11,7 +11,10 @@ const KINDS = EVENT_KINDS.filter(isStateChange)
   .join(', ');
 const BEFORE_ALL = { source: '', incarnation: 0, seq: 0 };
 
-export function queryChanges(trace: TraceConnection, params: QueryParams<'changes'>): QueryResult<'changes'> {
+export function queryStateChanges(
+  trace: TraceConnection,
+  params: QueryParams<'changes'>,
+): QueryResult<'changes'> {
   const { after, toNs, limit } = params;
   const fromNs = after?.atNs ?? 0;
   const { source, incarnation, seq } = (after && parseEventId(after.id)) ?? BEFORE_ALL;
@@ -26,6 +29,6 @@ export function queryChanges(trace: TraceConnection, params: QueryParams<'change
   const last = events.at(-1);
   return {
     events,
-    next: last === undefined || events.length < limit ? null : { id: eventId(last), atNs: last.atNs },
+    next: last === undefined || events.length < limit ? null : { id: formatEventId(last), atNs: last.atNs },
   };
 }

@@ -1,12 +1,12 @@
 /** Determines which Paxos slots are chosen, and which nodes know that. */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { SlotSpan } from '../../model/ballot-progress.ts';
+import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import type { LogRun, NodeState } from '../../model/state.ts';
+import type { LogTermRange, NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readHeldValues, wasOnDisk } from './acceptances.ts';
-import type { HeldValues } from './acceptances.ts';
-import { ballotQuorums } from './ballot-quorums.ts';
+import { readAcceptedValues, wasOnDisk } from './acceptances.ts';
+import type { AcceptedValueRange } from './acceptances.ts';
+import { getBallotQuorums } from './ballot-quorums.ts';
 
 /** The maximum number of `choose` events to read for slots after a gap. */
 const LEARNED_MAX = 5_000;
@@ -15,7 +15,7 @@ const LEARNED_MAX = 5_000;
  * Returns, for each log position, whether the node knows that the slot is chosen. It knows this for all slots
  * up to its commit index, and for later slots that it learned about individually.
  */
-export function slotsKnownChosen(
+export function findSlotsKnownAsChosen(
   trace: TraceConnection,
   node: NodeState,
   atNs: Nanoseconds,
@@ -32,7 +32,7 @@ function learnedAfterGap(
   { id, incarnation, commit, lastIndex }: NodeState,
   atNs: Nanoseconds,
   upTo: LogIndex,
-): SlotSpan[] {
+): PaxosSlotRange[] {
   if (Math.min(upTo, lastIndex) <= commit) return [];
   // A node cannot know that a slot is chosen before it holds a value there.
   const heldNs = trace
@@ -51,7 +51,7 @@ function learnedAfterGap(
       WHERE kind = 'choose' AND at_ns >= ? AND at_ns <= ? AND source = ? AND incarnation = ?
         AND body ->> '$.last' > ? ORDER BY at_ns DESC LIMIT ${LEARNED_MAX}`,
     )
-    .all(heldNs, atNs, id, incarnation, commit) as SlotSpan[];
+    .all(heldNs, atNs, id, incarnation, commit) as PaxosSlotRange[];
 }
 
 interface KnownSlots {
@@ -66,19 +66,21 @@ interface KnownSlots {
  * A value is chosen once an accept quorum has had it on disk in one ballot (Paxos Made Simple §2.2), even if
  * no node knows that yet. It stays chosen when a later ballot re-proposes it.
  */
-export function chosenValuesAt(
+export function findChosenValues(
   trace: TraceConnection,
   rows: readonly KnownSlots[],
   atNs: Nanoseconds,
   positions: readonly LogIndex[],
 ): (Term | null)[] {
   const reported = positions.map((slot, at) => {
-    const knowing = rows.find(({ node, known }) => known[at] === true && logRunAt(node, slot) !== undefined);
-    return knowing && logRunAt(knowing.node, slot)?.term;
+    const knowing = rows.find(
+      ({ node, known }) => known[at] === true && findLogRangeAtIndex(node, slot) !== undefined,
+    );
+    return knowing && findLogRangeAtIndex(knowing.node, slot)?.term;
   });
   const open = positions.filter((_, at) => reported[at] === undefined);
   if (open.length === 0) return reported.map((term) => term ?? null);
-  const { voters, accept } = ballotQuorums(trace, { nodes: rows.map(({ node }) => node) });
+  const { voters, accept } = getBallotQuorums(trace, { nodes: rows.map(({ node }) => node) });
   const held = heldBySlot(trace, voters, open, atNs);
   return positions.map((slot, at) => {
     if (reported[at] !== undefined) return reported[at];
@@ -93,11 +95,11 @@ function heldBySlot(
   voters: readonly NodeId[],
   slots: readonly LogIndex[],
   atNs: Nanoseconds,
-): Map<LogIndex, HeldValues[]> {
-  const bySlot = new Map<LogIndex, HeldValues[]>(slots.map((slot) => [slot, []]));
+): Map<LogIndex, AcceptedValueRange[]> {
+  const bySlot = new Map<LogIndex, AcceptedValueRange[]>(slots.map((slot) => [slot, []]));
   const span = { first: slots[0] ?? 0, last: slots.at(-1) ?? 0 };
   for (const node of voters) {
-    for (const values of readHeldValues(trace, node, span, atNs)) {
+    for (const values of readAcceptedValues(trace, node, span, atNs)) {
       const last = Math.min(values.last, span.last);
       for (let slot = Math.max(values.first, span.first); slot <= last; slot++)
         bySlot.get(slot)?.push(values);
@@ -111,16 +113,16 @@ function heldBySlot(
  * ballots must propose the same value, so the value of the highest ballot is used, unless its events were
  * discarded.
  */
-function compactedValue(values: readonly HeldValues[], accept: number): Term {
+function compactedValue(values: readonly AcceptedValueRange[], accept: number): Term {
   const newest = values.reduce((best, one) => (one.ballot > best.ballot ? one : best), NOTHING);
   return holdersOf(values.filter(({ term }) => term === newest.term)).size >= accept ? newest.term : 0;
 }
 
-const NOTHING: Pick<HeldValues, 'term' | 'ballot'> = { term: 0, ballot: 0 };
+const NOTHING: Pick<AcceptedValueRange, 'term' | 'ballot'> = { term: 0, ballot: 0 };
 
 function valueOfQuorum(
   trace: TraceConnection,
-  values: readonly HeldValues[],
+  values: readonly AcceptedValueRange[],
   accept: number,
   slot: LogIndex,
   atNs: Nanoseconds,
@@ -134,10 +136,10 @@ function valueOfQuorum(
   return null;
 }
 
-function holdersOf(values: readonly HeldValues[]): Set<NodeId> {
+function holdersOf(values: readonly AcceptedValueRange[]): Set<NodeId> {
   return new Set(values.map(({ node }) => node));
 }
 
-export function logRunAt(node: NodeState, index: LogIndex): LogRun | undefined {
+export function findLogRangeAtIndex(node: NodeState, index: LogIndex): LogTermRange | undefined {
   return node.log.find(({ first, last }) => index >= first && index <= last);
 }

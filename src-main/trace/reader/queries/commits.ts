@@ -1,9 +1,14 @@
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
-import { DENSITY_SLOTS_NS } from '../../schema.ts';
+import { DENSITY_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import {
+  getBucketForTimeSlot,
+  hasAtMostRows,
+  overlapsDiscardedRange,
+  selectTimeSlots,
+} from './time-slots.ts';
 import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 /**
@@ -12,7 +17,7 @@ import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
  */
 const EVENTS_MAX = 400;
 const KINDS = ['commit', 'append'] as const;
-const [FINEST_NS = 0] = DENSITY_SLOTS_NS;
+const [FINEST_NS = 0] = DENSITY_SLOT_WIDTHS_NS;
 /**
  * If there are many commits, one precomputed time slot may be spread over up to this many buckets. Each of
  * them gets the slot's value.
@@ -134,7 +139,7 @@ function bySlots(
   const widthNs = (params.toNs - params.fromNs) / params.buckets;
   const covered = Math.max(1, Math.round(slotNs / widthNs));
   for (const [row, slot] of slots.entries()) {
-    const last = bucketOfSlot(slot, slotNs, params);
+    const last = getBucketForTimeSlot(slot, slotNs, params);
     const [indexes = {}, grown = {}] = [committed[row], appended[row]];
     for (let bucket = Math.max(0, last - covered + 1); bucket <= last; bucket++) {
       for (const node in indexes) progress.committed(node, bucket, indexes[node] ?? 0);

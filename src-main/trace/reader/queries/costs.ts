@@ -2,30 +2,30 @@
  * Computes the cost of consensus in a run, such as messages and fsyncs per command. Experiments report the
  * same metrics, but this implementation scales to traces of any length.
  */
-import { measureCertainty, COST_MEASURES } from '../../model/certainty.ts';
+import { getMeasureCertainty, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import type { SlotSpan } from '../../model/ballot-progress.ts';
+import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { RunCosts } from '../../model/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ElectionRow } from '../../model/rows.ts';
-import { MESSAGE_SPANS_NS } from '../../schema.ts';
-import { RANK_ELECTION, RANK_ENTRIES } from '../../recorder/message-facts.ts';
+import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
+import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readElections, readLeaderless } from '../rows.ts';
+import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { countCommands } from './command-count.ts';
-import { basicPaxosCosts } from './basic-paxos-costs.ts';
-import { medianRoundTrips } from './round-trips.ts';
-import { fsyncsPerCommand } from './syncs.ts';
+import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
+import { computeMedianRoundTrips } from './round-trips.ts';
+import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findRecoveredSlots } from './recovered-slots.ts';
 
 const ELECTIONS_MAX = 100_000;
-const SPANS = [...MESSAGE_SPANS_NS, Infinity].map((_, span) => span).join(', ');
+const SPANS = [...MESSAGE_DELAY_THRESHOLDS_NS, Infinity].map((_, span) => span).join(', ');
 
 /** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
 export function queryCosts(trace: TraceConnection): RunCosts {
   const found = recordedCosts(trace);
   for (const [cost, measure] of Object.entries(COST_MEASURES))
-    if (measureCertainty(measure, trace.coverage) !== 'exact') found[cost as keyof RunCosts] = null;
+    if (getMeasureCertainty(measure, trace.coverage) !== 'exact') found[cost as keyof RunCosts] = null;
   return found;
 }
 
@@ -51,7 +51,7 @@ function recordedCosts(trace: TraceConnection): RunCosts {
     ...perCommandCosts(trace, endNs, isLed, taken.noOps),
     downtimeMs,
     ...(election === undefined ? {} : leaderChangeCosts(trace, endNs, election)),
-    ...(isLed ? taken : basicPaxosCosts(trace, endNs)),
+    ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
   };
 }
 
@@ -85,15 +85,18 @@ function perCommandCosts(
   const { messages, bytes } = trace
     .statement(
       `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM message
-      WHERE +rank IN (${RANK_ENTRIES}, ?) AND sent_ns <= ?`,
+      WHERE +rank IN (${MESSAGE_PRIORITY_ENTRIES}, ?) AND sent_ns <= ?`,
     )
     // In basic Paxos each command needs its own Prepare phase, so Prepare and Promise messages count too.
-    .get(isLed ? RANK_ENTRIES : RANK_ELECTION, endNs) as { messages: number; bytes: number };
-  const syncs = fsyncsPerCommand(trace, endNs, done, isLed);
+    .get(isLed ? MESSAGE_PRIORITY_ENTRIES : MESSAGE_PRIORITY_ELECTION, endNs) as {
+    messages: number;
+    bytes: number;
+  };
+  const syncs = estimateFsyncsPerCommand(trace, endNs, done, isLed);
   return {
     messages: messages / commands,
     bytes: bytes / commands,
-    roundTrips: medianRoundTrips(trace, endNs),
+    roundTrips: computeMedianRoundTrips(trace, endNs),
     syncs: syncs === null ? null : (syncs * done(0, endNs + 1)) / commands,
   };
 }
@@ -107,7 +110,7 @@ function findFailover(
   endNs: Nanoseconds,
   elections: readonly ElectionRow[],
 ): ElectionRow | undefined {
-  const lost = readLeaderless(trace.database, ELECTIONS_MAX).filter(({ fromNs }) => fromNs <= endNs);
+  const lost = readLeaderlessPeriods(trace.database, ELECTIONS_MAX).filter(({ fromNs }) => fromNs <= endNs);
   const faultNs = trace
     .statement(
       `SELECT coalesce(max(at_ns), 0) FROM event INDEXED BY event_by_kind WHERE kind = 'fault-started' AND at_ns <= ?`,
@@ -131,11 +134,11 @@ function leaderChangeCosts(
     .statement(
       `SELECT count(*) AS changeMessages, coalesce(sum(bytes), 0) AS changeBytes FROM (
         SELECT bytes FROM message INDEXED BY message_by_rank
-        WHERE rank = ${RANK_ELECTION} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @endNs AND term <= @term
+        WHERE rank = ${MESSAGE_PRIORITY_ELECTION} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @endNs AND term <= @term
           AND (granted IS NOT 1 OR term > (SELECT term FROM election WHERE number = @number - 1))
         UNION ALL
         SELECT bytes FROM message INDEXED BY message_by_rank
-        WHERE rank = ${RANK_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @electedNs
+        WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @electedNs
           AND type IN ('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply') AND @leader IN (sender, receiver)
       )`,
     )
@@ -151,7 +154,7 @@ function recovered(
   elections: readonly ElectionRow[],
 ): { slotsRecovered: number; noOps: number } {
   const taken = elections.map(({ event }) => findRecoveredSlots(trace, event));
-  const sum = (spans: readonly SlotSpan[]): number =>
+  const sum = (spans: readonly PaxosSlotRange[]): number =>
     spans.reduce((total, { first, last }) => total + last - first + 1, 0);
   return {
     slotsRecovered: sum(taken.flatMap(({ again }) => again)),

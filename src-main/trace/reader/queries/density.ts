@@ -1,15 +1,18 @@
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
-import type { DensityBucket } from '../../model/timeline-rows.ts';
+import type { EventDensityBucket } from '../../model/timeline-rows.ts';
 import type { TraceConnection } from '../connection.ts';
-import { bucketOfSlot, selectTimeSlots } from './time-slots.ts';
+import { getBucketForTimeSlot, selectTimeSlots } from './time-slots.ts';
 import type { TimeSlotRange } from './time-slots.ts';
-import { traceEndNs } from './state-at.ts';
+import { getTraceEndNs } from './state-at.ts';
 
-export function queryDensity(trace: TraceConnection, params: QueryParams<'density'>): QueryResult<'density'> {
+export function queryEventDensity(
+  trace: TraceConnection,
+  params: QueryParams<'density'>,
+): QueryResult<'density'> {
   const { fromNs, toNs } = params;
-  if (toNs <= fromNs) return { buckets: [], endNs: traceEndNs(trace) };
+  if (toNs <= fromNs) return { buckets: [], endNs: getTraceEndNs(trace) };
   const widthNs = (toNs - fromNs) / params.buckets;
-  const buckets: DensityBucket[] = Array.from({ length: params.buckets }, (_, at) => ({
+  const buckets: EventDensityBucket[] = Array.from({ length: params.buckets }, (_, at) => ({
     fromNs: Math.round(fromNs + at * widthNs),
     toNs: Math.round(fromNs + (at + 1) * widthNs),
     events: 0,
@@ -19,14 +22,14 @@ export function queryDensity(trace: TraceConnection, params: QueryParams<'densit
   const slots = selectTimeSlots(params);
   if (slots === undefined) countEvents(trace, params, widthNs, buckets);
   else addSlots(trace, params, slots, buckets);
-  return { buckets, endNs: traceEndNs(trace) };
+  return { buckets, endNs: getTraceEndNs(trace) };
 }
 
 function addSlots(
   trace: TraceConnection,
   params: QueryParams<'density'>,
   { slotNs, first, end }: TimeSlotRange,
-  buckets: DensityBucket[],
+  buckets: EventDensityBucket[],
 ): void {
   const rows = trace
     .statement(
@@ -35,7 +38,7 @@ function addSlots(
     .raw();
   for (const row of rows.iterate(slotNs, first, end)) {
     const [slot, events, messages, operations] = row as [number, number, number, number];
-    const bucket = buckets[bucketOfSlot(slot, slotNs, params)];
+    const bucket = buckets[getBucketForTimeSlot(slot, slotNs, params)];
     if (bucket === undefined) continue;
     bucket.events += events;
     bucket.messages += messages;
@@ -47,7 +50,7 @@ function countEvents(
   trace: TraceConnection,
   { fromNs, toNs }: QueryParams<'density'>,
   widthNs: number,
-  buckets: DensityBucket[],
+  buckets: EventDensityBucket[],
 ): void {
   const count = (what: 'events' | 'messages' | 'operations', index: string, where: string): void => {
     const rows = trace

@@ -1,6 +1,6 @@
 /** Finds the disk write that made a node's log entry durable. */
 import type { LogIndex } from '../../../consensus/replica.ts';
-import type { EventHead, TraceEvent } from '../../model/events.ts';
+import type { EventHeader, TraceEvent } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
@@ -15,7 +15,7 @@ import type { EventRow } from '../rows.ts';
  */
 export function findWriteAfter(
   trace: TraceConnection,
-  { source, incarnation, seq }: Pick<EventHead, 'source' | 'incarnation' | 'seq'>,
+  { source, incarnation, seq }: Pick<EventHeader, 'source' | 'incarnation' | 'seq'>,
   index: LogIndex,
 ): TraceEvent | undefined {
   const row = trace

@@ -2,13 +2,13 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { MessageRow } from '../../model/rows.ts';
-import type { StoryStep } from '../../model/stories.ts';
-import { RANK_ENTRIES } from '../../recorder/message-facts.ts';
-import { MESSAGE_SPANS_NS } from '../../schema.ts';
+import type { LifecycleStep } from '../../model/stories.ts';
+import { MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
+import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readAllNodes, traceEndNs } from './state-at.ts';
+import { readAllNodes, getTraceEndNs } from './state-at.ts';
 import { ENTRY_OBTAINED_STAGES } from './entry-missing.ts';
-import { readMessageBody, messageById } from './messages.ts';
+import { readMessageBody, findMessageById } from './messages.ts';
 
 /**
  * The maximum number of messages to examine. An entry that a node never received may be retransmitted for the
@@ -27,11 +27,11 @@ interface RecordedEntries {
  * Returns the messages that carried an entry, in send order, from its creation until every node had it or the
  * run ended.
  */
-export function findCarrierMessages(
+export function findMessagesCarryingEntry(
   trace: TraceConnection,
   index: LogIndex,
   term: Term,
-  moments: readonly StoryStep[],
+  moments: readonly LifecycleStep[],
 ): MessageRow[] {
   const fromNs = moments[0]?.atNs ?? 0;
   const toNs = untilNs(trace, moments);
@@ -39,14 +39,14 @@ export function findCarrierMessages(
   for (const id of candidates(trace, fromNs, toNs)) {
     const body = readMessageBody(trace, id) as { entries?: RecordedEntries };
     if (!carries(body.entries, index, term)) continue;
-    const row = messageById(trace, id);
+    const row = findMessageById(trace, id);
     if (row !== null) carriers.push(row);
     if (carriers.length === CARRIERS_MAX) break;
   }
   return carriers;
 }
 
-function untilNs(trace: TraceConnection, moments: readonly StoryStep[]): Nanoseconds {
+function untilNs(trace: TraceConnection, moments: readonly LifecycleStep[]): Nanoseconds {
   const got = new Map<string, Nanoseconds>();
   let sentNs = 0;
   for (const { where, stage, atNs } of moments) {
@@ -56,16 +56,16 @@ function untilNs(trace: TraceConnection, moments: readonly StoryStep[]): Nanosec
     if (stage === 'appended' || stage === 'taught') sentNs = Math.max(sentNs, atNs);
   }
   const hasReachedAll = readAllNodes(trace).every((node) => got.has(node));
-  return hasReachedAll ? Math.max(sentNs, ...got.values()) : traceEndNs(trace);
+  return hasReachedAll ? Math.max(sentNs, ...got.values()) : getTraceEndNs(trace);
 }
 
 /** Yields the ids of messages with entries that were sent between `fromNs` and `toNs`, inclusive. */
 function* candidates(trace: TraceConnection, fromNs: Nanoseconds, toNs: Nanoseconds): Generator<string> {
-  const spans = [...MESSAGE_SPANS_NS.keys(), MESSAGE_SPANS_NS.length].join(', ');
+  const spans = [...MESSAGE_DELAY_THRESHOLDS_NS.keys(), MESSAGE_DELAY_THRESHOLDS_NS.length].join(', ');
   yield* trace.database
     .prepare(
       `SELECT id FROM message INDEXED BY message_by_rank
-      WHERE rank = ${RANK_ENTRIES} AND span IN (${spans}) AND sent_ns >= ? AND sent_ns <= ?
+      WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${spans}) AND sent_ns >= ? AND sent_ns <= ?
         AND entries > 0 ORDER BY sent_ns LIMIT ${LOOKED_AT_MAX}`,
     )
     .pluck()

@@ -1,14 +1,14 @@
 /** Finds the stages that a log entry never reached, such as being stored on a follower or being committed. */
 import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { MessageRow } from '../../model/rows.ts';
-import type { MissingStep, StoryStep, StoryStage } from '../../model/stories.ts';
+import type { MissingLifecycleStep, LifecycleStep, LifecycleStage } from '../../model/stories.ts';
 import type { NodeState } from '../../model/state.ts';
 import { getVocabulary } from '../../model/protocols.ts';
 import type { TraceConnection } from '../connection.ts';
-import { traceEndNs, stateAt } from './state-at.ts';
+import { getTraceEndNs, getClusterStateAt } from './state-at.ts';
 
 /** The stages in which a node obtains an entry or its effect. */
-export const ENTRY_OBTAINED_STAGES: readonly StoryStage[] = [
+export const ENTRY_OBTAINED_STAGES: readonly LifecycleStage[] = [
   'created',
   'adopted',
   'appended',
@@ -16,23 +16,23 @@ export const ENTRY_OBTAINED_STAGES: readonly StoryStage[] = [
   'found',
   'restored',
 ];
-const GONE: readonly StoryStage[] = ['truncated', 'lost'];
+const GONE: readonly LifecycleStage[] = ['truncated', 'lost'];
 
 /**
  * Lists the stages that an entry never reached on the nodes that were members when it was created. It does
  * not matter whether the entry was compacted.
  */
-export function findMissingSteps(
+export function findMissingLifecycleSteps(
   trace: TraceConnection,
   index: LogIndex,
-  moments: readonly StoryStep[],
+  moments: readonly LifecycleStep[],
   messages: readonly MessageRow[],
-): MissingStep[] {
+): MissingLifecycleStep[] {
   const first = moments[0];
   if (first === undefined) return [];
-  const end = stateAt(trace, traceEndNs(trace));
+  const end = getClusterStateAt(trace, getTraceEndNs(trace));
   const { committed } = getVocabulary(trace.protocol);
-  const missing: MissingStep[] = [];
+  const missing: MissingLifecycleStep[] = [];
   if (!moments.some(({ stage }) => stage === 'committed' || stage === 'restored')) {
     const holders = new Set(moments.filter(({ stage }) => stage === 'durable').map(({ where }) => where));
     const members = membersAt(trace, first.atNs).length;
@@ -57,7 +57,7 @@ export function findMissingSteps(
 }
 
 function membersAt(trace: TraceConnection, atNs: number): NodeId[] {
-  const { nodes } = stateAt(trace, atNs);
+  const { nodes } = getClusterStateAt(trace, atNs);
   const leader = nodes.find(({ role, status }) => role === 'leader' && status === 'running');
   const configuration = (leader ?? nodes[0])?.configuration?.configuration;
   if (configuration === undefined) return nodes.map(({ id }) => id);
@@ -68,7 +68,7 @@ function membersAt(trace: TraceConnection, atNs: number): NodeId[] {
 function describeMissingStep(
   node: NodeId,
   index: LogIndex,
-  own: readonly StoryStage[],
+  own: readonly LifecycleStage[],
   messages: readonly MessageRow[],
   end: NodeState | undefined,
   committed: string,

@@ -1,24 +1,24 @@
 /** Follows one log entry as each node appends, replicates, commits and applies it. */
 import { describeCommand } from '../../../consensus/kv/command.ts';
-import { proposerOf } from '../../../consensus/paxos/ballots.ts';
+import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
-import { eventId } from '../../model/events.ts';
+import { formatEventId } from '../../model/events.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../../model/events.ts';
 import { describeConfigurationEntry } from '../../model/members.ts';
 import type { QueryParams } from '../../model/queries.ts';
-import type { EntryStory, StoryStep, StoryStage } from '../../model/stories.ts';
+import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../model/stories.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { findWriteAfter } from './durable.ts';
-import { findCarrierMessages } from './entry-carriers.ts';
-import { findMissingSteps } from './entry-missing.ts';
+import { findMessagesCarryingEntry } from './entry-carriers.ts';
+import { findMissingLifecycleSteps } from './entry-missing.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
-import { messageById } from './messages.ts';
-import { readAllNodes, traceEndNs } from './state-at.ts';
+import { findMessageById } from './messages.ts';
+import { readAllNodes, getTraceEndNs } from './state-at.ts';
 
 /** A period during which one node held the entry. */
-export interface HeldEntry {
+export interface EntryHoldingPeriod {
   readonly node: NodeId;
   readonly term: Term;
   readonly fromNs: Nanoseconds;
@@ -38,10 +38,10 @@ interface StoredRange {
  * Implements the `entryStory` query. Returns null if no node ever held an entry at the index. Without a term,
  * it selects the committed entry, or else the latest.
  */
-export function queryEntryStory(
+export function queryEntryLifecycle(
   trace: TraceConnection,
   { index, term: wanted }: QueryParams<'entryStory'>,
-): EntryStory | null {
+): EntryLifecycle | null {
   const ranges = rangesAt(trace, index);
   const terms = [...new Set(ranges.map(({ term }) => term))].sort((a, b) => b - a);
   const term = wanted ?? terms.find((one) => wasCommitted(trace, index, one, ranges)) ?? terms[0];
@@ -53,7 +53,7 @@ export function queryEntryStory(
   }
   // The sort is stable, so simultaneous stages on one node keep their order.
   moments.sort((a, b) => a.atNs - b.atNs);
-  const messages = findCarrierMessages(trace, index, term, moments);
+  const messages = findMessagesCarryingEntry(trace, index, term, moments);
   const created = ranges.find((range) => range.term === term && range.commands !== null);
   const command = (JSON.parse(created?.commands ?? '[]') as string[])[index - (created?.first ?? index)];
   return {
@@ -66,9 +66,9 @@ export function queryEntryStory(
     messages,
     replies: moments
       .filter(({ stage }) => stage === 'acknowledged')
-      .map(({ event }) => messageById(trace, event))
+      .map(({ event }) => findMessageById(trace, event))
       .filter((row) => row !== null),
-    missing: findMissingSteps(trace, index, moments, messages),
+    missing: findMissingLifecycleSteps(trace, index, moments, messages),
   };
 }
 
@@ -80,7 +80,7 @@ function rangesAt(trace: TraceConnection, index: LogIndex): StoredRange[] {
   return readAllNodes(trace).flatMap((node) => statement.all(node, index, index) as StoredRange[]);
 }
 
-function heldOf({ node, term, from_ns: fromNs, to_ns: toNs }: StoredRange): HeldEntry {
+function heldOf({ node, term, from_ns: fromNs, to_ns: toNs }: StoredRange): EntryHoldingPeriod {
   return { node, term, fromNs, toNs };
 }
 
@@ -99,7 +99,7 @@ function wasCommitted(
  * Finds the commit event that covers the entry. Returns undefined if the node's commit index had passed the
  * entry before the node held it.
  */
-function commitOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): TraceEvent | undefined {
+function commitOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
   const event = firstEvent(trace, held, 'commit', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'commit' && event.from < index ? event : undefined;
 }
@@ -108,23 +108,23 @@ function commitOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): Tra
 function chosenBefore(
   trace: TraceConnection,
   index: LogIndex,
-  held: HeldEntry,
+  held: EntryHoldingPeriod,
   commit: TraceEvent | undefined,
 ): TraceEvent | undefined {
   const where = "body ->> '$.peer' IS NULL AND body ->> '$.first' <= ? AND body ->> '$.last' >= ?";
   return firstEvent(trace, { ...held, toNs: commit?.atNs ?? held.toNs }, 'choose', where, [index, index]);
 }
 
-function applyOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): TraceEvent | undefined {
+function applyOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
   const event = firstEvent(trace, held, 'apply', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'apply' && event.from <= index ? event : undefined;
 }
 
 /** Lists the entry's stages on one node, from when the node obtained it. */
-function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): StoryStep[] {
-  const moments: StoryStep[] = [];
-  const add = (stage: StoryStage, event: TraceEvent | undefined, message?: MessageId | null): void => {
-    if (event !== undefined) moments.push(toStoryStep(trace, stage, event, message ?? null));
+function momentsOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): LifecycleStep[] {
+  const moments: LifecycleStep[] = [];
+  const add = (stage: LifecycleStage, event: TraceEvent | undefined, message?: MessageId | null): void => {
+    if (event !== undefined) moments.push(toLifecycleStep(trace, stage, event, message ?? null));
   };
   const begun = beginning(trace, index, held);
   const commit = commitOf(trace, index, held);
@@ -135,12 +135,12 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): St
   // none, and an entry that was loaded from disk was acknowledged earlier.
   const sendsAcknowledgement = stageOf(begun) === 'appended';
   const acknowledged = sendsAcknowledgement ? acknowledgedAt(trace, index, held) : undefined;
-  add('acknowledged', acknowledged, acknowledged && eventId(acknowledged));
+  add('acknowledged', acknowledged, acknowledged && formatEventId(acknowledged));
   add('committed', chosenBefore(trace, index, held, commit) ?? commit);
   const applied = applyOf(trace, index, held);
   if (applied?.kind === 'apply')
     moments.push({
-      ...toStoryStep(trace, 'applied', applied, null),
+      ...toLifecycleStep(trace, 'applied', applied, null),
       ...(applied.skipped?.includes(index) === true ? { isRepeated: true } : {}),
     });
   if (held.toNs !== null) {
@@ -150,12 +150,12 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): St
   return moments;
 }
 
-export function toStoryStep(
+export function toLifecycleStep(
   trace: TraceConnection,
-  stage: StoryStage,
+  stage: LifecycleStage,
   event: TraceEvent,
   message: MessageId | null,
-): StoryStep {
+): LifecycleStep {
   const { id, text } = toEventDetail(trace, event);
   const outcome = event.kind === 'answer' || event.kind === 'complete' ? event.outcome : null;
   return {
@@ -169,7 +169,11 @@ export function toStoryStep(
  * Finds the event in which the node obtained the entry: an append, or the start at which it loaded the entry
  * from disk.
  */
-function beginning(trace: TraceConnection, index: LogIndex, held: HeldEntry): TraceEvent | undefined {
+function beginning(
+  trace: TraceConnection,
+  index: LogIndex,
+  held: EntryHoldingPeriod,
+): TraceEvent | undefined {
   const at = momentAt(held.node, held.fromNs);
   return (
     writtenAt(trace, at, index) ??
@@ -193,11 +197,11 @@ function isWritten(event: TraceEvent | undefined): event is Written {
   return event?.kind === 'append' || event?.kind === 'accept' || event?.kind === 'choose';
 }
 
-function stageOf(begun: TraceEvent | undefined): StoryStage {
+function stageOf(begun: TraceEvent | undefined): LifecycleStage {
   if (!isWritten(begun)) return 'found';
   if (begun.kind === 'choose') return 'taught';
   if (begun.entries !== undefined) return 'created';
-  return begun.kind === 'accept' && proposerOf(begun.ballot) === begun.source ? 'adopted' : 'appended';
+  return begun.kind === 'accept' && getBallotProposer(begun.ballot) === begun.source ? 'adopted' : 'appended';
 }
 
 /** Returns the message that the node was processing when it recorded the event. */
@@ -206,7 +210,11 @@ function triggeringMessage(trace: TraceConnection, event: TraceEvent): MessageId
   return cause?.kind === 'deliver' ? cause.message : null;
 }
 
-function acknowledgedAt(trace: TraceConnection, index: LogIndex, held: HeldEntry): TraceEvent | undefined {
+function acknowledgedAt(
+  trace: TraceConnection,
+  index: LogIndex,
+  held: EntryHoldingPeriod,
+): TraceEvent | undefined {
   return firstEvent(
     trace,
     held,
@@ -223,9 +231,9 @@ function acknowledgedAt(trace: TraceConnection, index: LogIndex, held: HeldEntry
 function endOf(
   trace: TraceConnection,
   index: LogIndex,
-  { node, term }: HeldEntry,
+  { node, term }: EntryHoldingPeriod,
   atNs: Nanoseconds,
-): [StoryStage, TraceEvent] | undefined {
+): [LifecycleStage, TraceEvent] | undefined {
   const at = momentAt(node, atNs);
   const truncated = firstEvent(trace, at, 'truncate', "body ->> '$.first' <= ?", [index]);
   if (truncated !== undefined) return ['truncated', truncated];
@@ -248,19 +256,21 @@ function restoredMoment(
   trace: TraceConnection,
   node: NodeId,
   index: LogIndex,
-  held: readonly HeldEntry[],
-): StoryStep[] {
+  held: readonly EntryHoldingPeriod[],
+): LifecycleStep[] {
   const fromNs = Math.min(...held.map((one) => one.fromNs));
   const where = "body ->> '$.stage' = 'installed' AND body ->> '$.index' >= ?";
   const event = firstEvent(trace, { node, fromNs, toNs: null }, 'snapshot', where, [index]);
-  return event === undefined ? [] : [toStoryStep(trace, 'restored', event, triggeringMessage(trace, event))];
+  return event === undefined
+    ? []
+    : [toLifecycleStep(trace, 'restored', event, triggeringMessage(trace, event))];
 }
 
 /** Returns the client operation that the entry carries, as recorded by the node that created it. */
 function operationOf(
   trace: TraceConnection,
   index: LogIndex,
-  moments: readonly StoryStep[],
+  moments: readonly LifecycleStep[],
 ): OperationId | null {
   const created = moments.find(({ stage }) => stage === 'created');
   const event = created && findEvent(trace, created.event)?.event;
@@ -273,7 +283,7 @@ function operationOf(
  * A time range on one node. It is half-open, because a node can remove an entry and process its replacement
  * at the same timestamp.
  */
-type Span = Pick<HeldEntry, 'node' | 'fromNs' | 'toNs'>;
+type Span = Pick<EntryHoldingPeriod, 'node' | 'fromNs' | 'toNs'>;
 
 function momentAt(node: NodeId, atNs: Nanoseconds): Span {
   return { node, fromNs: atNs, toNs: atNs + 1 };
@@ -318,5 +328,5 @@ function lastOf(trace: TraceConnection, node: NodeId): Nanoseconds {
     )
     .pluck()
     .get(node) as Nanoseconds | undefined;
-  return last ?? traceEndNs(trace);
+  return last ?? getTraceEndNs(trace);
 }

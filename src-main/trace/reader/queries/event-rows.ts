@@ -1,6 +1,6 @@
 /** Looks up single events and adds their descriptions. */
 import { describeEvent } from '../../model/describe.ts';
-import { eventId } from '../../model/events.ts';
+import { formatEventId } from '../../model/events.ts';
 import type { EventId, TraceEvent } from '../../model/events.ts';
 import type { EventDetail } from '../../model/rows.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -8,7 +8,7 @@ import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow, TracePosition } from '../rows.ts';
 
 export function toEventDetail({ protocol }: TraceConnection, event: TraceEvent): EventDetail {
-  return { id: eventId(event), event, text: describeEvent(event, protocol) };
+  return { id: formatEventId(event), event, text: describeEvent(event, protocol) };
 }
 
 export function findEvent(trace: TraceConnection, id: EventId): EventDetail | null {

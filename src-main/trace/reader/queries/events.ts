@@ -6,10 +6,10 @@ import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
-import { NO_CONDITION, eventConditions } from './filter.ts';
-import type { KindCondition, SqlCondition } from './filter.ts';
-import { searchSlices } from './slices.ts';
-import { traceEndNs } from './state-at.ts';
+import { NO_CONDITION, buildEventConditions } from './filter.ts';
+import type { EventKindCondition, SqlCondition } from './filter.ts';
+import { splitIntoSearchSlices } from './slices.ts';
+import { getTraceEndNs } from './state-at.ts';
 
 const ROWS_MAX = 50_000;
 /**
@@ -43,7 +43,7 @@ export function queryEvents(trace: TraceConnection, params: QueryParams<'events'
   const narrow = buildEventSelections(filter, false);
   if (filter.text !== undefined && filter.text !== '')
     return searchText(trace, narrow, window, limit, filter.text.toLowerCase());
-  const selections = buildEventSelections(filter, (toNs - fromNs) * WIDE_SHARE > traceEndNs(trace));
+  const selections = buildEventSelections(filter, (toNs - fromNs) * WIDE_SHARE > getTraceEndNs(trace));
   let total = 0;
   const rows: EventRow[] = [];
   for (const [at, selection] of selections.entries()) {
@@ -70,7 +70,7 @@ export function buildEventSelections(filter: EventFilter, wide: boolean): EventS
   const parts: SqlCondition[] = [];
   if (sources !== undefined) parts.push({ sql: `source IN (${marks(sources)})`, values: sources });
   if (term !== undefined) parts.push({ sql: 'term = ?', values: [term] });
-  const passing = eventConditions(filter, kinds && [...new Set<EventKind>(kinds)], wide);
+  const passing = buildEventConditions(filter, kinds && [...new Set<EventKind>(kinds)], wide);
   if (!isList(passing)) {
     if (passing.sql !== '') parts.push(passing);
     if (kinds === undefined) {
@@ -78,7 +78,7 @@ export function buildEventSelections(filter: EventFilter, wide: boolean): EventS
       return [selection(index, parts)];
     }
   }
-  const ofKinds: KindCondition[] = isList(passing)
+  const ofKinds: EventKindCondition[] = isList(passing)
     ? passing
     : [...new Set<EventKind>(kinds)].map((kind) => ({ kind, where: NO_CONDITION, index: 'event_by_kind' }));
   return ofKinds.map(({ kind, where, index }) =>
@@ -99,7 +99,7 @@ function selection(index: EventSelection['index'], parts: readonly SqlCondition[
   };
 }
 
-function isList(passing: ReturnType<typeof eventConditions>): passing is KindCondition[] {
+function isList(passing: ReturnType<typeof buildEventConditions>): passing is EventKindCondition[] {
   return Array.isArray(passing);
 }
 
@@ -169,7 +169,7 @@ function searchText(
   const found: EventRow[] = [];
   let total = 0;
   let goOnNs: Nanoseconds | undefined;
-  for (const slice of searchSlices(trace, window, window.newestFirst)) {
+  for (const slice of splitIntoSearchSlices(trace, window, window.newestFirst)) {
     const rows: EventRow[] = [];
     for (const selection of selections)
       for (const row of readEventRows(trace, selection, { ...window, ...slice }, -1))

@@ -22,7 +22,7 @@ const PROCESS_KINDS = [
 ] as const satisfies readonly EventKind[];
 
 /** True if the filter has any condition. */
-export function isFiltering(filter: TimelineFilter | undefined): filter is TimelineFilter {
+export function isFilterActive(filter: TimelineFilter | undefined): filter is TimelineFilter {
   if (filter === undefined) return false;
   const { nodes, types, terms, fates, text } = filter;
   return (nodes ?? types ?? terms ?? fates) !== undefined || (text ?? '') !== '';
@@ -34,7 +34,7 @@ export function filtersOnlyByKind({ nodes, types, terms, fates, text }: Timeline
 }
 
 /** Translates a filter into conditions on the `message` table. */
-export function messageConditions({ nodes, types, terms, fates, text }: TimelineFilter): SqlCondition {
+export function buildMessageConditions({ nodes, types, terms, fates, text }: TimelineFilter): SqlCondition {
   const parts: SqlCondition[] = [];
   if (nodes) {
     const some = marks(nodes);
@@ -62,7 +62,7 @@ const ID_PARTS = `sender, CAST(substr(id, length(sender) + 2) AS INTEGER),
 const MESSAGE_BODY = `lower(coalesce((SELECT body FROM event WHERE (source, incarnation, seq) = (${ID_PARTS})), ''))`;
 
 /** An event kind that can match a filter, with the remaining conditions on its rows. */
-export interface KindCondition {
+export interface EventKindCondition {
   readonly kind: EventKind;
   readonly where: SqlCondition;
   /** The index to use for this kind. */
@@ -76,11 +76,11 @@ export interface KindCondition {
  * Set `wide` for a large time range, so that message events are looked up through the `message` table instead
  * of scanned by kind.
  */
-export function eventConditions(
+export function buildEventConditions(
   { nodes, types, terms, fates }: TimelineFilter,
   kinds: readonly EventKind[] | undefined,
   wide: boolean,
-): KindCondition[] | SqlCondition {
+): EventKindCondition[] | SqlCondition {
   const everywhere: SqlCondition[] = [];
   if (nodes) {
     const some = marks(nodes);
@@ -94,7 +94,7 @@ export function eventConditions(
   if (types === undefined && fates === undefined) return joined(everywhere);
   const ofKind = (types ?? []).filter((type): type is EventKind => KINDS.has(type));
   const ofMessage = (types ?? []).filter((type) => !KINDS.has(type));
-  const passing: KindCondition[] = [];
+  const passing: EventKindCondition[] = [];
   for (const kind of kinds ?? EVENT_KINDS) {
     const named = types === undefined || ofKind.includes(kind);
     const isMessage = MESSAGE_KINDS.includes(kind);
@@ -116,7 +116,7 @@ export function eventConditions(
  * id as its own id, and the receiver's events have it as their cause.
  */
 function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): SqlCondition {
-  const { sql, values } = messageConditions(wanted);
+  const { sql, values } = buildMessageConditions(wanted);
   if (wide) {
     return kind === 'send'
       ? { sql: `(source, incarnation, seq) IN (SELECT ${ID_PARTS} FROM message WHERE ${sql})`, values }

@@ -4,55 +4,55 @@ import type { TraceConnection } from '../connection.ts';
 import { queryBallot } from './ballot.ts';
 import { queryBallots } from './ballots.ts';
 import { queryBookmarks } from './bookmarks.ts';
-import { queryChain } from './chain.ts';
-import { queryChanges } from './changes.ts';
+import { queryCausalChain } from './chain.ts';
+import { queryStateChanges } from './changes.ts';
 import { queryCommits } from './commits.ts';
 import { queryCosts } from './costs.ts';
-import { queryOutline } from './outline.ts';
-import { queryDensity } from './density.ts';
-import { queryEntryStory } from './entry-story.ts';
+import { queryRunOutline } from './outline.ts';
+import { queryEventDensity } from './density.ts';
+import { queryEntryLifecycle } from './entry-story.ts';
 import { queryEvent, queryEvents } from './events.ts';
 import { queryRunMetrics } from './run-metrics.ts';
-import { queryKeyMoments } from './key-moments.ts';
-import { queryLanes } from './lanes.ts';
+import { queryRunHighlights } from './key-moments.ts';
+import { queryTimelineLanes } from './lanes.ts';
 import { queryLogs } from './logs.ts';
-import { queryMarks } from './marks.ts';
+import { queryTimelineMarkers } from './marks.ts';
 import { queryMessage, queryMessages } from './messages.ts';
 import { queryLatencies, queryOperationByLatency } from './latencies.ts';
 import { queryOperationBuckets, queryOperations } from './operations.ts';
-import { queryOperationStory } from './operation-story.ts';
+import { queryOperationLifecycle } from './operation-story.ts';
 import {
   queryElections,
   queryFaults,
   queryFindings,
-  queryInfo,
-  queryLeaderless,
+  queryTraceInfo,
+  queryLeaderlessPeriods,
   queryTotals,
 } from './overview.ts';
-import { stateAt } from './state-at.ts';
-import { queryStep } from './step.ts';
+import { getClusterStateAt } from './state-at.ts';
+import { queryAdjacentItem } from './step.ts';
 import { queryTraffic } from './traffic.ts';
 
 export const queryHandlers: {
   [Q in QueryName]: (trace: TraceConnection, params: QueryParams<Q>) => QueryResult<Q>;
 } = {
-  info: queryInfo,
+  info: queryTraceInfo,
   totals: queryTotals,
   figures: queryRunMetrics,
   costs: queryCosts,
-  stateAt: (trace, { atNs }) => stateAt(trace, atNs),
-  lanes: queryLanes,
+  stateAt: (trace, { atNs }) => getClusterStateAt(trace, atNs),
+  lanes: queryTimelineLanes,
   messages: queryMessages,
   traffic: queryTraffic,
   message: queryMessage,
   events: queryEvents,
-  changes: queryChanges,
+  changes: queryStateChanges,
   event: queryEvent,
-  chain: queryChain,
-  step: queryStep,
+  chain: queryCausalChain,
+  step: queryAdjacentItem,
   elections: queryElections,
-  keyMoments: queryKeyMoments,
-  leaderless: queryLeaderless,
+  keyMoments: queryRunHighlights,
+  leaderless: queryLeaderlessPeriods,
   faults: queryFaults,
   findings: queryFindings,
   operations: queryOperations,
@@ -60,13 +60,13 @@ export const queryHandlers: {
   latencies: queryLatencies,
   operationTaking: queryOperationByLatency,
   commits: queryCommits,
-  marks: queryMarks,
-  density: queryDensity,
-  entryStory: queryEntryStory,
-  operationStory: queryOperationStory,
+  marks: queryTimelineMarkers,
+  density: queryEventDensity,
+  entryStory: queryEntryLifecycle,
+  operationStory: queryOperationLifecycle,
   ballot: queryBallot,
   ballots: queryBallots,
   bookmarks: queryBookmarks,
-  course: queryOutline,
+  course: queryRunOutline,
   logs: queryLogs,
 };

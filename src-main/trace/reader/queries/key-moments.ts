@@ -1,14 +1,14 @@
 /** Finds the highlights of a run, such as the first loss of a leader and the first rule violation. */
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import type { KeyMoments } from '../../model/queries.ts';
+import type { RunHighlights } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readColumns, aggregateValues } from './columns.ts';
 
-export function queryKeyMoments(trace: TraceConnection): KeyMoments {
+export function queryRunHighlights(trace: TraceConnection): RunHighlights {
   const firstFinding = trace
     .statement('SELECT rule, at_ns AS atNs, event, text FROM finding ORDER BY at_ns, key LIMIT 1')
-    .get() as KeyMoments['firstFinding'] | undefined;
+    .get() as RunHighlights['firstFinding'] | undefined;
   return {
     ...firstLoss(trace),
     unanswered: longestUnanswered(trace),
@@ -17,7 +17,7 @@ export function queryKeyMoments(trace: TraceConnection): KeyMoments {
   };
 }
 
-function firstLoss(trace: TraceConnection): Pick<KeyMoments, 'leaderLost' | 'recovered'> {
+function firstLoss(trace: TraceConnection): Pick<RunHighlights, 'leaderLost' | 'recovered'> {
   const row = trace
     .statement(
       `SELECT from_ns AS fromNs, to_ns AS toNs, leader, ended_by AS endedBy, election,
@@ -46,7 +46,7 @@ function firstLoss(trace: TraceConnection): Pick<KeyMoments, 'leaderLost' | 'rec
  * Finds the longest period in which clients got no reply. It scans backwards, so that at each reply it knows
  * when the operations still waiting were invoked.
  */
-function longestUnanswered(trace: TraceConnection): KeyMoments['unanswered'] {
+function longestUnanswered(trace: TraceConnection): RunHighlights['unanswered'] {
   const [completed = [], invoked = [], answered = []] = readColumns(
     trace,
     [aggregateValues('completed_ns'), aggregateValues('invoked_ns'), aggregateValues("outcome = 'ok'")],

@@ -3,7 +3,7 @@ import type { QueryResult } from '../../model/queries.ts';
 import type { LaneSegment, LeasePeriod } from '../../model/timeline-rows.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import type { TraceConnection } from '../connection.ts';
-import { traceEndNs } from './state-at.ts';
+import { getTraceEndNs } from './state-at.ts';
 
 interface Window {
   fromNs: Nanoseconds;
@@ -16,8 +16,8 @@ type StoredLane = LaneSegment & { lease: number };
  * Implements the `lanes` query: for each node's row of the timeline, the periods of constant status, role and
  * term, and the periods with a lease. They are clipped to the time range. A node that never started has none.
  */
-export function queryLanes(trace: TraceConnection, window: Window): QueryResult<'lanes'> {
-  const isOpen = window.toNs > traceEndNs(trace);
+export function queryTimelineLanes(trace: TraceConnection, window: Window): QueryResult<'lanes'> {
+  const isOpen = window.toNs > getTraceEndNs(trace);
   const segments: LaneSegment[] = [];
   const leases: LeasePeriod[] = [];
   for (const node of nodesWithLanes(trace)) {

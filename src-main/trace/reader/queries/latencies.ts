@@ -1,8 +1,8 @@
 /** Computes the latencies of acknowledged operations over a whole run. */
-import { latencyBucketEndMs, latencyBucketIndex } from '../../model/latency.ts';
+import { getLatencyBucketEndMs, getLatencyBucketIndex } from '../../model/latency.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { OperationRow } from '../../model/rows.ts';
-import { COARSE_SLOTS_NS } from '../../schema.ts';
+import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { OPERATION_COLUMNS } from './operations.ts';
 import { hasAtMostRows, overlapsDiscardedRange } from './time-slots.ts';
@@ -21,7 +21,7 @@ export function queryLatencies(trace: TraceConnection): QueryResult<'latencies'>
   return {
     classes: [...counts]
       .sort(([one], [other]) => one - other)
-      .map(([at, count]) => ({ toMs: latencyBucketEndMs(at), count })),
+      .map(([at, count]) => ({ toMs: getLatencyBucketEndMs(at), count })),
   };
 }
 
@@ -29,7 +29,7 @@ function oneByOne(trace: TraceConnection): Map<number, number> {
   const counts = new Map<number, number>();
   const took = trace.statement(`SELECT completed_ns - coalesce(invoked_ns, completed_ns) ${ACKNOWLEDGED}`);
   for (const ns of took.pluck().iterate() as Iterable<number>) {
-    const at = latencyBucketIndex(ns);
+    const at = getLatencyBucketIndex(ns);
     counts.set(at, (counts.get(at) ?? 0) + 1);
   }
   return counts;
@@ -38,7 +38,7 @@ function oneByOne(trace: TraceConnection): Map<number, number> {
 function bySlots(trace: TraceConnection): Map<number, number> {
   const counts = new Map<number, number>();
   const rows = trace.statement('SELECT latencies FROM operation_density WHERE slot_ns = ?').pluck();
-  for (const text of rows.iterate(COARSE_SLOTS_NS.at(-1)) as Iterable<string>)
+  for (const text of rows.iterate(COARSE_SLOT_WIDTHS_NS.at(-1)) as Iterable<string>)
     for (const [at, count] of Object.entries(JSON.parse(text) as Record<string, number>))
       counts.set(Number(at), (counts.get(Number(at)) ?? 0) + count);
   return counts;

@@ -4,12 +4,12 @@ import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import { describeConfigurationEntry } from '../../model/members.ts';
 import { hasBallots } from '../../model/protocols.ts';
-import type { LogWindow, RemovedEntry } from '../../model/log-window.ts';
+import type { NodeLogsSlice, RemovedEntry } from '../../model/log-window.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { chosenValuesAt, slotsKnownChosen, logRunAt } from './chosen-slots.ts';
-import { stateAt } from './state-at.ts';
+import { findChosenValues, findSlotsKnownAsChosen, findLogRangeAtIndex } from './chosen-slots.ts';
+import { getClusterStateAt } from './state-at.ts';
 
 const COUNT_MAX = 1_000;
 /**
@@ -18,8 +18,8 @@ const COUNT_MAX = 1_000;
  */
 const RUN_MAX = 1_000;
 
-export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): LogWindow {
-  const { nodes } = stateAt(trace, params.atNs);
+export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): NodeLogsSlice {
+  const { nodes } = getClusterStateAt(trace, params.atNs);
   const count = Math.min(params.count, COUNT_MAX);
   const newest = Math.max(0, ...nodes.map((node) => node.lastIndex));
   const firstIndex = params.firstIndex ?? Math.max(1, newest - count + 1);
@@ -47,14 +47,17 @@ export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): 
     })),
   };
   if (!hasBallots(trace.protocol)) return { ...window, commands: commandsOf(trace, nodes, positions) };
-  const rows = nodes.map((node) => ({ node, known: slotsKnownChosen(trace, node, params.atNs, positions) }));
-  const chosen = chosenValuesAt(trace, rows, params.atNs, positions);
+  const rows = nodes.map((node) => ({
+    node,
+    known: findSlotsKnownAsChosen(trace, node, params.atNs, positions),
+  }));
+  const chosen = findChosenValues(trace, rows, params.atNs, positions);
   return {
     ...window,
     nodes: window.nodes.map((shown, at) => {
       const { node, known } = rows[at] ?? {};
       if (node === undefined || known === undefined) return shown;
-      const ballots = positions.map((index) => logRunAt(node, index)?.ballot ?? null);
+      const ballots = positions.map((index) => findLogRangeAtIndex(node, index)?.ballot ?? null);
       return { ...shown, ballots, promise: node.term, last: node.lastIndex, known };
     }),
     chosen,
@@ -96,7 +99,7 @@ function removedFrom(
 }
 
 function termAt(node: NodeState, index: LogIndex): Term | null {
-  return logRunAt(node, index)?.term ?? null;
+  return findLogRangeAtIndex(node, index)?.term ?? null;
 }
 
 /**

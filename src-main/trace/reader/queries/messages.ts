@@ -1,12 +1,16 @@
 import type { MessageId, Nanoseconds } from '../../model/events.ts';
 import type { QueryResult, QueryParams, TimelineFilter } from '../../model/queries.ts';
-import type { MessageDetail, MessageFate, MessageRow } from '../../model/rows.ts';
-import { RANK_ELECTION, RANK_ENTRIES, RANK_HEARTBEAT } from '../../recorder/message-facts.ts';
-import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS } from '../../schema.ts';
+import type { MessageDetail, MessageDeliveryOutcome, MessageRow } from '../../model/rows.ts';
+import {
+  MESSAGE_PRIORITY_ELECTION,
+  MESSAGE_PRIORITY_ENTRIES,
+  MESSAGE_PRIORITY_HEARTBEAT,
+} from '../../recorder/message-facts.ts';
+import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { parseEventId } from './event-rows.ts';
-import { isFiltering, messageConditions } from './filter.ts';
-import { searchSlices } from './slices.ts';
+import { isFilterActive, buildMessageConditions } from './filter.ts';
+import { splitIntoSearchSlices } from './slices.ts';
 
 const ROWS_MAX = 50_000;
 /** If there are too many messages to draw, the time range is sampled in this many intervals. */
@@ -26,7 +30,7 @@ export interface StoredMessage {
   sent_ns: number;
   arrived_ns: number | null;
   delivered_ns: number | null;
-  fate: MessageFate;
+  fate: MessageDeliveryOutcome;
   reason: string | null;
   bytes: number;
   entries: number;
@@ -34,11 +38,11 @@ export interface StoredMessage {
 }
 
 export function queryMessage(trace: TraceConnection, { id }: QueryParams<'message'>): MessageDetail | null {
-  const row = messageById(trace, id);
+  const row = findMessageById(trace, id);
   return row === null ? null : { ...row, body: readMessageBody(trace, id) };
 }
 
-export function messageById(trace: TraceConnection, id: MessageId): MessageRow | null {
+export function findMessageById(trace: TraceConnection, id: MessageId): MessageRow | null {
   const row = trace.statement(`SELECT ${COLUMNS} FROM message WHERE id = ? AND sent_ns IS NOT NULL`).get(id);
   return row === undefined ? null : toMessageRow(row as StoredMessage);
 }
@@ -65,7 +69,7 @@ export function queryMessages(
 ): QueryResult<'messages'> {
   const { fromNs, toNs, filter } = params;
   const limit = Math.min(params.limit, ROWS_MAX);
-  if (isFiltering(filter)) return searchMessages(trace, { ...params, limit }, filter);
+  if (isFilterActive(filter)) return searchMessages(trace, { ...params, limit }, filter);
   const ranks = ranksOf(params.heartbeats);
   const rows: StoredMessage[] = [];
   let total = 0;
@@ -81,7 +85,9 @@ export function queryMessages(
 }
 
 function ranksOf(heartbeats: boolean): number[] {
-  return heartbeats ? [RANK_ELECTION, RANK_ENTRIES, RANK_HEARTBEAT] : [RANK_ELECTION, RANK_ENTRIES];
+  return heartbeats
+    ? [MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES, MESSAGE_PRIORITY_HEARTBEAT]
+    : [MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES];
 }
 
 /**
@@ -93,7 +99,7 @@ function searchMessages(
   { fromNs, toNs, heartbeats, limit }: QueryParams<'messages'>,
   filter: TimelineFilter,
 ): QueryResult<'messages'> {
-  const { sql, values } = messageConditions(filter);
+  const { sql, values } = buildMessageConditions(filter);
   const keysOf = trace
     .statement(`SELECT key FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} AND ${sql}`)
     .pluck();
@@ -101,9 +107,9 @@ function searchMessages(
     (rank) => ({ rank, keys: [] as number[] }),
   );
   let goOnNs: Nanoseconds | undefined;
-  for (const slice of searchSlices(trace, { fromNs, toNs })) {
+  for (const slice of splitIntoSearchSlices(trace, { fromNs, toNs })) {
     for (const { rank, keys } of found) {
-      for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
+      for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
         // The first part of the search also covers messages that were sent before the range and were still in
         // flight at its start.
         const sinceNs = slice.fromNs === fromNs ? sentFromNs : slice.fromNs;
@@ -133,12 +139,12 @@ function searchMessages(
  * Messages are indexed by how long they were in flight (`span`). Returns, for each such class, the earliest
  * send time at which a message can still be in flight at `fromNs`.
  */
-export function earliestSendTimes(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
-  const bounded = MESSAGE_SPANS_NS.map((boundNs, span) => ({
+export function getEarliestSendTimes(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
+  const bounded = MESSAGE_DELAY_THRESHOLDS_NS.map((boundNs, span) => ({
     span,
     sentFromNs: Math.max(0, fromNs - boundNs),
   }));
-  return [...bounded, { span: MESSAGE_SPANS_NS.length, sentFromNs: 0 }];
+  return [...bounded, { span: MESSAGE_DELAY_THRESHOLDS_NS.length, sentFromNs: 0 }];
 }
 
 export const MESSAGE_OVERLAPS_SQL =
@@ -158,7 +164,7 @@ const SLOTS_MIN = 20;
  */
 function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
-  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
     const counted = trace
       .statement(
         `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} LIMIT ?)`,
@@ -182,7 +188,7 @@ function countSent(
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
 ): number | undefined {
-  const slotNs = COARSE_SLOTS_NS.filter((one) => one * SLOTS_MIN <= toNs - fromNs).pop();
+  const slotNs = COARSE_SLOT_WIDTHS_NS.filter((one) => one * SLOTS_MIN <= toNs - fromNs).pop();
   if (slotNs === undefined) return undefined;
   const rows = trace
     .statement('SELECT links FROM link_density WHERE slot_ns = ? AND slot >= ? AND slot < ?')
@@ -197,7 +203,7 @@ function countSent(
 
 function countAll(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
-  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
     count += trace
       .statement(`SELECT count(*) FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL}`)
       .pluck()
@@ -217,7 +223,7 @@ export function readOverlappingMessages(
     `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} ORDER BY sent_ns LIMIT ?`,
   );
   const rows: StoredMessage[] = [];
-  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
     const left = limit - rows.length;
     if (left > 0)
       rows.push(...(statement.all(rank, span, sentFromNs, toNs, fromNs, left) as StoredMessage[]));
@@ -245,7 +251,7 @@ function sampleMessages(
     // busy interval would look much busier than the rest.
     const due = Math.floor((limit * (interval + 1)) / intervals) - rows.length;
     let share = Math.min(due, SHARE_MAX * Math.ceil(limit / intervals));
-    for (let span = MESSAGE_SPANS_NS.length; span >= 0 && share > 0; span--) {
+    for (let span = MESSAGE_DELAY_THRESHOLDS_NS.length; span >= 0 && share > 0; span--) {
       const found = statement.all(rank, span, sentFromNs, sentToNs, share) as StoredMessage[];
       rows.push(...found);
       share -= found.length;

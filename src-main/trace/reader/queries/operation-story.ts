@@ -2,11 +2,17 @@
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../model/events.ts';
 import type { QueryParams } from '../../model/queries.ts';
-import type { EntryStory, MissingStep, OperationStory, StoryStep, StoryStage } from '../../model/stories.ts';
+import type {
+  EntryLifecycle,
+  MissingLifecycleStep,
+  OperationLifecycle,
+  LifecycleStep,
+  LifecycleStage,
+} from '../../model/stories.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { queryEntryStory, toStoryStep } from './entry-story.ts';
+import { queryEntryLifecycle, toLifecycleStep } from './entry-story.ts';
 
 /**
  * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.
@@ -15,7 +21,7 @@ const LASTS_NS_MAX = 120_000_000_000;
 const MOMENTS_MAX = 500;
 const ENTRIES_MAX = 4;
 
-const STAGES: Partial<Record<EventKind, StoryStage>> = {
+const STAGES: Partial<Record<EventKind, LifecycleStage>> = {
   invoke: 'invoked',
   request: 'requested',
   reads: 'read',
@@ -24,26 +30,26 @@ const STAGES: Partial<Record<EventKind, StoryStage>> = {
 };
 
 /** Implements the `operationStory` query. Returns null if the operation is not in the trace. */
-export function queryOperationStory(
+export function queryOperationLifecycle(
   trace: TraceConnection,
   { id }: QueryParams<'operationStory'>,
-): OperationStory | null {
+): OperationLifecycle | null {
   const operation = trace
     .statement(
       `SELECT id, client, call, op_key AS key, value, invoked_ns AS invokedNs, completed_ns AS completedNs, outcome,
         log_index AS "index", node, result, error, expected, attempts
       FROM operation WHERE id = ? AND invoked_ns IS NOT NULL`,
     )
-    .get(id) as OperationStory['operation'] | undefined;
+    .get(id) as OperationLifecycle['operation'] | undefined;
   if (operation === undefined) return null;
   const { invokedNs, completedNs } = operation;
   // A node may still process the operation after its client has timed out.
   const toNs = (completedNs ?? invokedNs) + (operation.outcome === 'ok' ? 0 : LASTS_NS_MAX);
   const events = eventsAbout(trace, id, invokedNs, toNs);
-  const moments: StoryStep[] = [];
+  const moments: LifecycleStep[] = [];
   for (const event of events) {
     const stage = STAGES[event.kind];
-    if (stage !== undefined) moments.push(toStoryStep(trace, stage, event, null));
+    if (stage !== undefined) moments.push(toLifecycleStep(trace, stage, event, null));
   }
   const entries = entriesOf(trace, id, events);
   return { operation, moments, entries, missing: missingOf(operation, moments, entries) };
@@ -77,24 +83,24 @@ function eventsAbout(
  * Returns the operation's log entries. Another leader may append a retry again, but client sessions ensure
  * that only one entry takes effect.
  */
-function entriesOf(trace: TraceConnection, id: OperationId, events: readonly TraceEvent[]): EntryStory[] {
-  const stories: EntryStory[] = [];
+function entriesOf(trace: TraceConnection, id: OperationId, events: readonly TraceEvent[]): EntryLifecycle[] {
+  const stories: EntryLifecycle[] = [];
   for (const event of events) {
     if ((event.kind !== 'append' && event.kind !== 'accept') || event.entries === undefined) continue;
     if (stories.length === ENTRIES_MAX) break;
     const at = event.entries.findIndex((entry) => entry.id === id);
-    const story = queryEntryStory(trace, { index: event.first + at, term: event.term });
+    const story = queryEntryLifecycle(trace, { index: event.first + at, term: event.term });
     if (story !== null) stories.push(story);
   }
   return stories;
 }
 
 function missingOf(
-  { outcome, attempts, error }: OperationStory['operation'],
-  moments: readonly StoryStep[],
-  entries: readonly EntryStory[],
-): MissingStep[] {
-  const missing: MissingStep[] = [];
+  { outcome, attempts, error }: OperationLifecycle['operation'],
+  moments: readonly LifecycleStep[],
+  entries: readonly EntryLifecycle[],
+): MissingLifecycleStep[] {
+  const missing: MissingLifecycleStep[] = [];
   const lack = (text: string): number => missing.push({ node: null, text });
   const requests = moments.filter(({ stage }) => stage === 'requested').length;
   const answers = moments.filter(({ stage }) => stage === 'answered').length;

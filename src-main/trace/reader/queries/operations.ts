@@ -3,10 +3,15 @@ import { summarizeHistograms, summarizeOperations } from '../../model/latency.ts
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { OperationBucket } from '../../model/timeline-rows.ts';
 import type { OperationRow } from '../../model/rows.ts';
-import { COARSE_SLOTS_NS } from '../../schema.ts';
+import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { aggregatePairs, readColumns, aggregateValues } from './columns.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import {
+  getBucketForTimeSlot,
+  hasAtMostRows,
+  overlapsDiscardedRange,
+  selectTimeSlots,
+} from './time-slots.ts';
 import type { TimeSlotRange } from './time-slots.ts';
 
 const ROWS_MAX = 50_000;
@@ -85,7 +90,7 @@ export function queryOperationBuckets(
 ): { buckets: OperationBucket[] } {
   const { fromNs, toNs } = params;
   if (toNs <= fromNs) return { buckets: [] };
-  const slots = selectTimeSlots(params, COARSE_SLOTS_NS);
+  const slots = selectTimeSlots(params, COARSE_SLOT_WIDTHS_NS);
   if (slots === undefined) return exactly(trace, params);
   const isExact =
     hasAtMostRows(trace, INVOKED, [fromNs, toNs], LOOKED_AT_MAX) &&
@@ -112,7 +117,7 @@ function bySlots(
       const counts = { invoked: 0, failed: 0, unknown: 0 };
       let longestNs = 0;
       const firstRow = row;
-      for (; row < at.length && bucketOfSlot(at[row] ?? 0, slotNs, params) <= bucket; row++) {
+      for (; row < at.length && getBucketForTimeSlot(at[row] ?? 0, slotNs, params) <= bucket; row++) {
         counts.invoked += invoked[row] ?? 0;
         counts.failed += failed[row] ?? 0;
         counts.unknown += unknown[row] ?? 0;

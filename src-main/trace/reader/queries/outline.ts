@@ -1,8 +1,12 @@
 /** Pages through the significant events of a run (its outline), which are used to compare two runs. */
-import { OutlineDigest, outlineKey, outlineEventKinds } from '../../model/run-outline.ts';
-import type { OutlineStep } from '../../model/run-outline.ts';
+import {
+  EventSequenceDigest,
+  getEventComparisonKey,
+  listComparedEventKinds,
+} from '../../model/run-outline.ts';
+import type { ComparedEvent } from '../../model/run-outline.ts';
 import { describeEvent } from '../../model/describe.ts';
-import { eventId } from '../../model/events.ts';
+import { formatEventId } from '../../model/events.ts';
 import type { EventId } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -14,10 +18,13 @@ import { parseEventId } from './event-rows.ts';
  * Implements the `course` query. It streams the source's events in sequence order, so memory use does not
  * depend on the length of the range.
  */
-export function queryOutline(trace: TraceConnection, params: QueryParams<'course'>): QueryResult<'course'> {
+export function queryRunOutline(
+  trace: TraceConnection,
+  params: QueryParams<'course'>,
+): QueryResult<'course'> {
   const { source, scope, fromNs, limit } = params;
   const after = params.after === undefined ? undefined : parseEventId(params.after);
-  const kinds = outlineEventKinds(scope);
+  const kinds = listComparedEventKinds(scope);
   const rows = trace.database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_id
@@ -25,14 +32,14 @@ export function queryOutline(trace: TraceConnection, params: QueryParams<'course
         AND kind IN (${kinds.map(() => '?').join(', ')}) ORDER BY incarnation, seq`,
     )
     .iterate(source, after?.incarnation ?? 0, after?.seq ?? 0, fromNs, ...kinds) as Iterable<EventRow>;
-  const digest = new OutlineDigest();
-  const steps: OutlineStep[] = [];
+  const digest = new EventSequenceDigest();
+  const steps: ComparedEvent[] = [];
   let count = 0;
   let last: EventId | null = null;
   let more = false;
   for (const row of rows) {
     const event = parseEventRow(row);
-    const key = outlineKey(event, scope);
+    const key = getEventComparisonKey(event, scope);
     if (key === undefined) continue;
     if (count === limit) {
       more = true;
@@ -40,7 +47,7 @@ export function queryOutline(trace: TraceConnection, params: QueryParams<'course
     }
     count++;
     digest.add(key);
-    last = eventId(event);
+    last = formatEventId(event);
     if (params.steps)
       steps.push({ id: last, atNs: event.atNs, key, text: describeEvent(event, trace.protocol) });
   }

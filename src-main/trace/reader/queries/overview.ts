@@ -3,13 +3,13 @@ import { parseForkPoint } from '../../model/parse-recorded-command.ts';
 import { statSync } from 'node:fs';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
-import type { ForkedFrom, TraceInfo, TraceTotals } from '../../model/queries.ts';
+import type { ForkSourceRun, TraceInfo, TraceTotals } from '../../model/queries.ts';
 import type { ElectionRow, FaultRow, FindingRow, LeaderlessRow } from '../../model/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
-import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS, SCHEMA_VERSION } from '../../schema.ts';
+import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { tooLongCondition } from '../check-external-trace.ts';
-import { readElections, readLeaderless } from '../rows.ts';
+import { buildOversizedValueCondition } from '../check-external-trace.ts';
+import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { countBallots } from './ballots.ts';
 import { readAllNodes } from './state-at.ts';
@@ -37,7 +37,7 @@ interface RunRow {
   gaps: number;
 }
 
-export function queryInfo(trace: TraceConnection): TraceInfo {
+export function queryTraceInfo(trace: TraceConnection): TraceInfo {
   const row = trace.statement('SELECT * FROM run').get() as RunRow;
   const { status, reason } = readTraceStatus(trace);
   return {
@@ -84,7 +84,7 @@ function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
   const row = trace
     .statement(
       `SELECT body -> '$.simulated' AS simulated, body ->> '$.simulated.forMs' AS forMs FROM event INDEXED BY event_by_kind
-      WHERE kind = 'run-started' AND NOT ${tooLongCondition('body')} AND json_valid(body) ORDER BY at_ns LIMIT 1`,
+      WHERE kind = 'run-started' AND NOT ${buildOversizedValueCondition('body')} AND json_valid(body) ORDER BY at_ns LIMIT 1`,
     )
     .get() as { simulated: string | null; forMs: unknown } | undefined;
   if (typeof row?.simulated !== 'string') return {};
@@ -95,11 +95,11 @@ function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
  * Returns the run and time that this run was forked from. For a fork of a fork, it returns the most recent
  * origin.
  */
-function forkedFrom(trace: TraceConnection): ForkedFrom | null {
+function forkedFrom(trace: TraceConnection): ForkSourceRun | null {
   const row = trace
     .statement(
       `SELECT body -> '$.command.from' FROM event INDEXED BY event_by_kind
-      WHERE kind = 'operator' AND source = 'lab' AND NOT ${tooLongCondition('body')} AND json_valid(body)
+      WHERE kind = 'operator' AND source = 'lab' AND NOT ${buildOversizedValueCondition('body')} AND json_valid(body)
         AND body ->> '$.command.kind' = 'fork'
       ORDER BY at_ns DESC LIMIT 1`,
     )
@@ -132,7 +132,7 @@ export function queryTotals(trace: TraceConnection): TraceTotals {
   };
 }
 
-const WIDEST_NS = Math.max(...COARSE_SLOTS_NS);
+const WIDEST_NS = Math.max(...COARSE_SLOT_WIDTHS_NS);
 
 function lostMessages(trace: TraceConnection): number {
   return trace
@@ -151,15 +151,15 @@ function openMessages(trace: TraceConnection): number {
       WHERE rank IN (0, 1, 2) AND span = ? AND sent_ns >= 0 AND ended_ns IS NULL`,
     )
     .pluck()
-    .get(MESSAGE_SPANS_NS.length) as number;
+    .get(MESSAGE_DELAY_THRESHOLDS_NS.length) as number;
 }
 
 export function queryElections({ database }: TraceConnection): { elections: ElectionRow[] } {
   return { elections: readElections(database, ELECTIONS_MAX) };
 }
 
-export function queryLeaderless({ database }: TraceConnection): { leaderless: LeaderlessRow[] } {
-  return { leaderless: readLeaderless(database, ELECTIONS_MAX) };
+export function queryLeaderlessPeriods({ database }: TraceConnection): { leaderless: LeaderlessRow[] } {
+  return { leaderless: readLeaderlessPeriods(database, ELECTIONS_MAX) };
 }
 
 export function queryFaults(trace: TraceConnection): { faults: FaultRow[] } {

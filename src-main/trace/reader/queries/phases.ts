@@ -1,8 +1,8 @@
 /** Orders the replies in one phase of a ballot for display. */
 import type { NodeId } from '../../../consensus/replica.ts';
-import type { ReplyStage, BallotPhase } from '../../model/ballot-progress.ts';
+import type { AcceptorReplyStatus, BallotPhase } from '../../model/ballot-progress.ts';
 
-const ORDER: readonly ReplyStage[] = ['counted', 'given', 'refused', 'awaited'];
+const ORDER: readonly AcceptorReplyStatus[] = ['counted', 'given', 'refused', 'awaited'];
 
 /**
  * Builds the progress of one ballot phase, with one item per voter.
@@ -12,7 +12,7 @@ const ORDER: readonly ReplyStage[] = ['counted', 'given', 'refused', 'awaited'];
 export function buildBallotPhase(
   needed: number,
   voters: readonly NodeId[],
-  stages: ReadonlyMap<NodeId, ReplyStage>,
+  stages: ReadonlyMap<NodeId, AcceptorReplyStatus>,
 ): BallotPhase {
   const nodes = [...stages.keys(), ...voters.filter((node) => !stages.has(node))];
   const answers = nodes.map((node) => ({ node, stage: stages.get(node) ?? ('awaited' as const) }));

@@ -1,9 +1,9 @@
 /** Finds the slots that a new leader fills before it serves any client request. */
-import type { SlotSpan, RecoveredSlots } from '../../model/ballot-progress.ts';
+import type { PaxosSlotRange, RecoveredSlots } from '../../model/ballot-progress.ts';
 import { splitEventId, type EventId } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-interface Proposed extends SlotSpan {
+interface Proposed extends PaxosSlotRange {
   readonly step: number;
   /** 1 if the value comes from an earlier ballot. */
   readonly again: 0 | 1;
@@ -38,7 +38,7 @@ export function findRecoveredSlots(trace: TraceConnection, elected: EventId): Re
 }
 
 /** Appends a span of slots, merging it with the previous one if they are adjacent. */
-function add(spans: SlotSpan[], { first, last }: SlotSpan): void {
+function add(spans: PaxosSlotRange[], { first, last }: PaxosSlotRange): void {
   const before = spans.at(-1);
   if (before?.last === first - 1) before.last = last;
   else spans.push({ first, last });

@@ -31,7 +31,7 @@ interface Cause {
  * Returns the median number of round trips between servers per write, including reads through the log.
  * Returns null if no client got a reply.
  */
-export function medianRoundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
+export function computeMedianRoundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const messages = [...answeredWrites(trace, endNs).values()]
     .map((cause) => messagesBefore(trace, cause))
     .sort((a, b) => a - b);

@@ -1,6 +1,6 @@
 /** Computes summary metrics for the whole run, for reports and run comparisons. */
 import type { Term } from '../../../consensus/replica.ts';
-import { percentileMs } from '../../model/latency.ts';
+import { getPercentileMs } from '../../model/latency.ts';
 import type { MessageMetrics, OperationMetrics, RunMetrics } from '../../model/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { OperationRow } from '../../model/rows.ts';
@@ -54,8 +54,8 @@ function operations(trace: TraceConnection): OperationMetrics[] {
     return {
       outcome,
       count: counts.get(outcome) ?? 0,
-      p50Ms: percentileMs(ascending, 0.5),
-      p99Ms: percentileMs(ascending, 0.99),
+      p50Ms: getPercentileMs(ascending, 0.5),
+      p99Ms: getPercentileMs(ascending, 0.99),
     };
   });
 }

@@ -29,7 +29,7 @@ export interface SearchSlice {
  * Yields consecutive slices of a time range, until it is covered or the time limit is reached. There is
  * always at least one.
  */
-export function* searchSlices(
+export function* splitIntoSearchSlices(
   trace: TraceConnection,
   { fromNs, toNs }: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds },
   newestFirst = false,

@@ -5,17 +5,17 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import { compareNodeIds, initialState, reduce } from '../../model/reducer.ts';
+import { compareNodeIds, createInitialClusterState, reduceClusterState } from '../../model/reducer.ts';
 import type { ClusterState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readKeyframe, readStateEvents } from '../rows.ts';
 
 /** Returns the cluster state after all events up to and including `atNs`. */
-export function stateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState {
+export function getClusterStateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState {
   const keyframe = readKeyframe(trace.database, atNs);
-  const state = keyframe?.state ?? initialState(readInitialNodes(trace));
+  const state = keyframe?.state ?? createInitialClusterState(readInitialNodes(trace));
   const from = keyframe ?? { atNs: 0, source: '', incarnation: 0, seq: 0 };
-  for (const event of readStateEvents(trace.database, from, atNs)) reduce(state, event);
+  for (const event of readStateEvents(trace.database, from, atNs)) reduceClusterState(state, event);
   state.atNs = atNs;
   return state;
 }
@@ -43,6 +43,6 @@ export function readAllNodes(trace: TraceConnection): NodeId[] {
 }
 
 /** Returns the time of the latest event. */
-export function traceEndNs(trace: TraceConnection): Nanoseconds {
+export function getTraceEndNs(trace: TraceConnection): Nanoseconds {
   return trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
 }

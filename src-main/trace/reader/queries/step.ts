@@ -4,17 +4,17 @@
  */
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
-import type { EventFilter, StepResult, QueryResult, QueryParams } from '../../model/queries.ts';
+import type { EventFilter, TimelineStepResult, QueryResult, QueryParams } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
 import type { EventRow, TracePosition } from '../rows.ts';
 import { toEventDetail, findEvent, parseEventId } from './event-rows.ts';
 import { eventContainsText, readEventRows, buildEventSelections } from './events.ts';
 import type { EventSelection } from './events.ts';
-import { isFiltering, filtersOnlyByKind } from './filter.ts';
-import { searchSlices } from './slices.ts';
+import { isFilterActive, filtersOnlyByKind } from './filter.ts';
+import { splitIntoSearchSlices } from './slices.ts';
 
-export function queryStep(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
+export function queryAdjacentItem(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
   switch (params.kind) {
     case 'event':
       return stepEvents(trace, params);
@@ -37,11 +37,11 @@ function stepEvents(
   kinds?: EventKind[],
 ): QueryResult<'step'> {
   const filter: EventFilter = {
-    ...(isFiltering(params.filter) ? params.filter : {}),
+    ...(isFilterActive(params.filter) ? params.filter : {}),
     ...(kinds === undefined ? {} : { kinds }),
   };
   const selections = buildEventSelections(filter, false);
-  if (isFiltering(params.filter) && !filtersOnlyByKind(params.filter))
+  if (isFilterActive(params.filter) && !filtersOnlyByKind(params.filter))
     return search(trace, params, selections, filter.text?.toLowerCase() ?? '');
   const forward = params.direction === 'next';
   const nearest = nearestOf(
@@ -115,7 +115,7 @@ function search(
     ? { fromNs: from ? atNs : atNs + 1, toNs: Number.MAX_SAFE_INTEGER }
     : { fromNs: 0, toNs: from ? atNs + 1 : atNs };
   let goOnNs: Nanoseconds | undefined;
-  for (const slice of searchSlices(trace, window, !forward)) {
+  for (const slice of splitIntoSearchSlices(trace, window, !forward)) {
     const found = selections.map((selection) => {
       for (const row of readEventRows(trace, selection, { ...slice, newestFirst: !forward }, -1))
         if (isBeyond(row) && eventContainsText(trace, row, text)) return row;
@@ -129,7 +129,7 @@ function search(
   return goOnNs === undefined ? null : { goOnNs: forward ? goOnNs - 1 : goOnNs };
 }
 
-function toStepResult(trace: TraceConnection, row: EventRow): StepResult {
+function toStepResult(trace: TraceConnection, row: EventRow): TimelineStepResult {
   const { id, event, text } = toEventDetail(trace, parseEventRow(row));
   return { atNs: event.atNs, id, text };
 }
@@ -148,7 +148,10 @@ function compare(a: string, b: string): number {
 }
 
 /** Steps to the nearest election. It uses the `election` table, which is small even in a long trace. */
-function stepElections(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): StepResult | null {
+function stepElections(
+  trace: TraceConnection,
+  { atNs, direction }: QueryParams<'step'>,
+): TimelineStepResult | null {
   const forward = direction === 'next';
   const event = trace
     .statement(
@@ -167,7 +170,7 @@ const ENDS_OF_BALLOTS: EventSelection = {
 };
 
 /** Steps to the nearest end of a basic Paxos ballot. */
-function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): StepResult | null {
+function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): TimelineStepResult | null {
   const row = neighbourOf(trace, params, ENDS_OF_BALLOTS);
   const event = row && parseEventRow(row);
   if (row === undefined || event?.kind !== 'ballot') return null;
@@ -178,7 +181,10 @@ function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): StepR
  * Steps to the nearest event in which a node was the first to enter a term. It reads only term changes,
  * starting at the cursor.
  */
-function stepTerms(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): StepResult | null {
+function stepTerms(
+  trace: TraceConnection,
+  { atNs, direction }: QueryParams<'step'>,
+): TimelineStepResult | null {
   const forward = direction === 'next';
   const rows = trace.database
     .prepare(
@@ -199,12 +205,15 @@ function stepTerms(trace: TraceConnection, { atNs, direction }: QueryParams<'ste
   return null;
 }
 
-function stepTo(trace: TraceConnection, id: EventId): StepResult | null {
+function stepTo(trace: TraceConnection, id: EventId): TimelineStepResult | null {
   const detail = findEvent(trace, id);
   return detail === null ? null : { atNs: detail.event.atNs, id, text: detail.text };
 }
 
-function stepFindings(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): StepResult | null {
+function stepFindings(
+  trace: TraceConnection,
+  { atNs, direction }: QueryParams<'step'>,
+): TimelineStepResult | null {
   const forward = direction === 'next';
   const row = trace
     .statement(

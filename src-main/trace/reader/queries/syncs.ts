@@ -21,7 +21,7 @@ interface Interval {
  * Returns the number of fsyncs per command. With a leader, a write that stores only a vote or promise does
  * not count. In basic Paxos it does, because every command needs its own promises.
  */
-export function fsyncsPerCommand(
+export function estimateFsyncsPerCommand(
   trace: TraceConnection,
   endNs: Nanoseconds,
   commandsDone: CommandCounter,

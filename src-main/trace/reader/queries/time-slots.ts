@@ -3,9 +3,9 @@
  * slots that cover the buckets of a chart.
  */
 import type { Nanoseconds } from '../../model/events.ts';
-import { DENSITY_SLOTS_NS, retainedSlotWidthNs } from '../../schema.ts';
+import { DENSITY_SLOT_WIDTHS_NS, getRetainedSlotWidthNs } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { traceEndNs } from './state-at.ts';
+import { getTraceEndNs } from './state-at.ts';
 
 export interface BucketedRange {
   fromNs: Nanoseconds;
@@ -32,7 +32,7 @@ export interface TimeSlotRange {
  */
 export function selectTimeSlots(
   { fromNs, toNs, buckets }: BucketedRange,
-  widthsNs: readonly Nanoseconds[] = DENSITY_SLOTS_NS,
+  widthsNs: readonly Nanoseconds[] = DENSITY_SLOT_WIDTHS_NS,
 ): TimeSlotRange | undefined {
   const widthNs = (toNs - fromNs) / buckets;
   const fitting = widthsNs.filter((slotNs) => widthNs % slotNs === 0 && fromNs % slotNs === 0).pop();
@@ -42,7 +42,7 @@ export function selectTimeSlots(
 }
 
 /** Returns the bucket that contains a slot's midpoint. */
-export function bucketOfSlot(
+export function getBucketForTimeSlot(
   slot: number,
   slotNs: Nanoseconds,
   { fromNs, toNs, buckets }: BucketedRange,
@@ -60,7 +60,7 @@ export function overlapsDiscardedRange(
   { fromNs, toNs }: Pick<BucketedRange, 'fromNs' | 'toNs'>,
   slotNs: Nanoseconds,
 ): boolean {
-  if (slotNs < retainedSlotWidthNs(traceEndNs(trace))) return false;
+  if (slotNs < getRetainedSlotWidthNs(getTraceEndNs(trace))) return false;
   const discarded = trace.statement(
     `SELECT 1 FROM event INDEXED BY event_by_kind WHERE kind = 'forgotten' AND at_ns < ? AND body ->> '$.toNs' > ? LIMIT 1`,
   );

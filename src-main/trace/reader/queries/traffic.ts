@@ -6,23 +6,27 @@ import { rowsToColumns } from '../../model/columns.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { LinkTrafficCounts, MessageClass } from '../../model/timeline-rows.ts';
-import { RANK_ELECTION, RANK_ENTRIES, RANK_HEARTBEAT } from '../../recorder/message-facts.ts';
-import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS } from '../../schema.ts';
+import {
+  MESSAGE_PRIORITY_ELECTION,
+  MESSAGE_PRIORITY_ENTRIES,
+  MESSAGE_PRIORITY_HEARTBEAT,
+} from '../../recorder/message-facts.ts';
+import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
 import {
   MESSAGE_OVERLAPS_SQL,
   toMessageRow,
-  earliestSendTimes,
+  getEarliestSendTimes,
   readOverlappingMessages,
 } from './messages.ts';
 import type { StoredMessage } from './messages.ts';
 import { overlapsDiscardedRange } from './time-slots.ts';
 
 const CLASSES: readonly { rank: number; class: MessageClass }[] = [
-  { rank: RANK_ELECTION, class: 'elections' },
-  { rank: RANK_ENTRIES, class: 'entries' },
-  { rank: RANK_HEARTBEAT, class: 'heartbeats' },
+  { rank: MESSAGE_PRIORITY_ELECTION, class: 'elections' },
+  { rank: MESSAGE_PRIORITY_ENTRIES, class: 'entries' },
+  { rank: MESSAGE_PRIORITY_HEARTBEAT, class: 'heartbeats' },
 ];
 
 /** The approximate sample size for a class with too many messages to draw individually. */
@@ -52,7 +56,7 @@ export function queryTraffic(trace: TraceConnection, params: QueryParams<'traffi
   const dense: MessageClass[] = [];
   const isPartly = overlapsDiscardedRange(trace, params, slotFor((toNs - fromNs) / buckets) ?? 0);
   for (const { rank, class: of } of CLASSES) {
-    if (rank === RANK_HEARTBEAT && !heartbeats) continue;
+    if (rank === MESSAGE_PRIORITY_HEARTBEAT && !heartbeats) continue;
     const room = limit - rows.length;
     if (!isPartly && countUpTo(trace, rank, fromNs, toNs, room + 1) <= room) {
       rows.push(...readOverlappingMessages(trace, rank, fromNs, toNs, room));
@@ -69,7 +73,7 @@ export function queryTraffic(trace: TraceConnection, params: QueryParams<'traffi
 
 /** Returns the widest time slot that divides a bucket evenly. */
 function slotFor(widthNs: number): number | undefined {
-  return COARSE_SLOTS_NS.findLast((slotNs) => widthNs >= slotNs && widthNs % slotNs === 0);
+  return COARSE_SLOT_WIDTHS_NS.findLast((slotNs) => widthNs >= slotNs && widthNs % slotNs === 0);
 }
 
 /**
@@ -131,7 +135,7 @@ function countUpTo(
     )
     .pluck();
   let count = 0;
-  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
     if (count < most) count += statement.get(rank, span, sentFromNs, toNs, fromNs, most - count) as number;
   }
   return count;
@@ -145,7 +149,7 @@ function sampleLinkCounts(
 ): LinkTrafficCounts[] {
   const widthNs = (toNs - fromNs) / buckets;
   const tallies: LinkTallies = new Map();
-  for (let span = 0; span <= MESSAGE_SPANS_NS.length; span++) {
+  for (let span = 0; span <= MESSAGE_DELAY_THRESHOLDS_NS.length; span++) {
     const values = [rank, span, fromNs, toNs];
     const count = trace
       .statement(`SELECT count(*) ${SENT}`)

@@ -2,11 +2,11 @@
  * Draws the network links that have a fault or are selected. While a node is being dragged, also draws the
  * links that dropping it would cut.
  */
-import { linkName } from '../../../../src-main/api/index.ts';
+import { formatLinkName } from '../../../../src-main/api/index.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
-import type { TopologyScene } from './draw.ts';
+import type { TopologyDrawingData } from './draw.ts';
 import type { Point } from './layout.ts';
-import type { PlacedLink } from './links.ts';
+import type { PositionedLink } from './links.ts';
 import { strokeLine } from './links.ts';
 
 /**
@@ -19,7 +19,7 @@ const QUEUE_MAX = 6;
 
 export function drawLinkFaults(
   context: CanvasRenderingContext2D,
-  scene: TopologyScene,
+  scene: TopologyDrawingData,
   tokens: DesignTokens,
 ): void {
   const { colour } = tokens;
@@ -49,14 +49,14 @@ export function drawLinkFaults(
 }
 
 /** Returns the point at the fraction `share` along a link, and the link's unit direction vector. */
-function along({ line }: PlacedLink, share: number): Point & { ux: number; uy: number } {
+function along({ line }: PositionedLink, share: number): Point & { ux: number; uy: number } {
   const [dx, dy] = [line.to.x - line.from.x, line.to.y - line.from.y];
   const length = Math.hypot(dx, dy) || 1;
   return { x: line.from.x + dx * share, y: line.from.y + dy * share, ux: dx / length, uy: dy / length };
 }
 
 /** Draws an arrowhead at the receiver's end of a link. */
-function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: DesignTokens): void {
+function drawHead(context: CanvasRenderingContext2D, link: PositionedLink, tokens: DesignTokens): void {
   const { x, y, ux, uy } = along(link, 1);
   const size = 0.4375 * tokens.rem;
   context.fillStyle = context.strokeStyle;
@@ -67,7 +67,7 @@ function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: D
   context.fill();
 }
 
-function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: DesignTokens): void {
+function drawCross(context: CanvasRenderingContext2D, link: PositionedLink, tokens: DesignTokens): void {
   // Draw the cross that marks a blocked link closer to the receiver, where the fault is applied. This also
   // keeps the crosses of the two directions apart.
   const { x, y } = along(link, 0.62);
@@ -85,7 +85,7 @@ function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: 
 /** Draws held messages as a queue in front of the receiver, with the oldest nearest to it. */
 function drawQueue(
   context: CanvasRenderingContext2D,
-  link: PlacedLink,
+  link: PositionedLink,
   held: number,
   tokens: DesignTokens,
 ): void {
@@ -108,12 +108,16 @@ function drawQueue(
 }
 
 /** Labels links with their faults. If both directions have the same faults, they share one label. */
-function drawLabels(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: DesignTokens): void {
-  const labels: { link: PlacedLink; text: string; near: boolean }[] = [];
+function drawLabels(
+  context: CanvasRenderingContext2D,
+  scene: TopologyDrawingData,
+  tokens: DesignTokens,
+): void {
+  const labels: { link: PositionedLink; text: string; near: boolean }[] = [];
   for (const link of scene.links) {
     const words = scene.troubles.get(link.name)?.words.join(', ') ?? '';
     if (words === '') continue;
-    const back = linkName(link.to, link.from);
+    const back = formatLinkName(link.to, link.from);
     const same = scene.troubles.get(back)?.words.join(', ') === words;
     if (same && link.from > link.to) continue;
     const near = [link.name, ...(same ? [back] : [])].some(

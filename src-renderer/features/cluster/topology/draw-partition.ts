@@ -29,7 +29,7 @@ function turn(a: Point, b: Point, c: Point): number {
 }
 
 /** Returns the convex hull of the points, clockwise on the screen. */
-export function convexHull(points: readonly Point[]): Point[] {
+export function computeConvexHull(points: readonly Point[]): Point[] {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   const half = (all: readonly Point[]): Point[] => {
     const hull: Point[] = [];
@@ -74,7 +74,7 @@ export function computePartitionRegions(
       return centre ? [cornersOf(centre, box)] : [];
     }),
   );
-  const whole = boxes.map((own) => convexHull(own.flat()));
+  const whole = boxes.map((own) => computeConvexHull(own.flat()));
   const isClear = whole.every((one, at) => !whole.slice(at + 1).some((other) => overlap(one, other)));
   if (isClear) return whole;
   const most = Math.max(...boxes.map((own) => own.length));

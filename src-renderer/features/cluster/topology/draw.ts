@@ -9,13 +9,13 @@ import type { DesignTokens } from '../../../drawing/tokens.ts';
 import { drawLinkFaults } from './draw-faults.ts';
 import { drawPartitionRegions, computePartitionRegions } from './draw-partition.ts';
 import type { MessageInFlight } from './flights.ts';
-import { flightLabel, isHeartbeat } from './flights.ts';
+import { formatMessageLabel, isHeartbeat } from './flights.ts';
 import type { Point, Size, TopologyLayout } from './layout.ts';
-import { linkLine } from './layout.ts';
-import type { LinkFaultState, PlacedLink } from './links.ts';
+import { computeLinkLine } from './layout.ts';
+import type { LinkFaultState, PositionedLink } from './links.ts';
 import { LINK_GAP_REM, LINK_OFFSET_REM, strokeLine } from './links.ts';
 
-export interface TopologyScene {
+export interface TopologyDrawingData {
   size: Size;
   layout: TopologyLayout;
   nodes: readonly NodeState[];
@@ -25,7 +25,7 @@ export interface TopologyScene {
   rates: ReadonlyMap<string, number>;
   flights: readonly MessageInFlight[];
   selected: NodeId | null;
-  links: readonly PlacedLink[];
+  links: readonly PositionedLink[];
   /** The faults and held messages on each link. */
   troubles: ReadonlyMap<LinkName, LinkFaultState>;
   /** The selected links, the hovered link, and the links that dropping the dragged node would block. */
@@ -41,7 +41,7 @@ const LABELS_MAX = 8;
 /** Draws the links and messages. The nodes are DOM elements on top of this canvas. */
 export function drawTopology(
   context: CanvasRenderingContext2D,
-  scene: TopologyScene,
+  scene: TopologyDrawingData,
   tokens: DesignTokens,
 ): void {
   const { size, layout, nodes } = scene;
@@ -67,7 +67,11 @@ function carries(node: NodeState): boolean {
   return node.status === 'running' || node.status === 'starting';
 }
 
-function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: DesignTokens): void {
+function drawLinks(
+  context: CanvasRenderingContext2D,
+  scene: TopologyDrawingData,
+  tokens: DesignTokens,
+): void {
   const { nodes, rates } = scene;
   const { colour } = tokens;
   const byId = new Map(nodes.map((node) => [node.id, node]));
@@ -95,7 +99,7 @@ function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, toke
  */
 function drawRate(
   context: CanvasRenderingContext2D,
-  scene: TopologyScene,
+  scene: TopologyDrawingData,
   a: NodeId,
   b: NodeId,
   line: { from: Point; to: Point },
@@ -144,7 +148,7 @@ function drawFlight(
   labelled: boolean,
 ): void {
   const rem = tokens.rem;
-  const line = linkLine(from, to, box, LINK_OFFSET_REM * rem, LINK_GAP_REM * rem);
+  const line = computeLinkLine(from, to, box, LINK_OFFSET_REM * rem, LINK_GAP_REM * rem);
   const x = line.from.x + (line.to.x - line.from.x) * flight.progress;
   const y = line.from.y + (line.to.y - line.from.y) * flight.progress;
   const radius = (isHeartbeat(flight.row) ? 0.1875 : 0.3125) * rem;
@@ -163,7 +167,7 @@ function drawFlight(
     context.arc(x, y, radius, 0, 2 * Math.PI);
     context.fill();
   }
-  const label = flight.count > 1 ? `${flight.count} waiting` : labelled ? flightLabel(flight.row) : '';
+  const label = flight.count > 1 ? `${flight.count} waiting` : labelled ? formatMessageLabel(flight.row) : '';
   if (!label) return;
   context.font = `${0.75 * rem}px 'Inter Variable', sans-serif`;
   context.textAlign = 'left';

@@ -47,7 +47,7 @@ function endOf(row: MessageRow): Nanoseconds {
  * inclusive, so stepping to either event shows the message. Messages that were never processed (for example,
  * because the receiver is paused) are merged into one marker per link, with a count.
  */
-export function messagesInFlightAt(rows: readonly MessageRow[], atNs: Nanoseconds): MessageInFlight[] {
+export function getMessagesInFlightAtTime(rows: readonly MessageRow[], atNs: Nanoseconds): MessageInFlight[] {
   const flights: MessageInFlight[] = [];
   const waiting = new Map<string, MessageInFlight>();
   for (const row of rows) {
@@ -95,7 +95,10 @@ export function planMessageAnimations(rows: readonly MessageRow[], rate: number)
   return plan;
 }
 
-export function animatedMessagesAt(plan: readonly MessageAnimation[], atNs: Nanoseconds): MessageInFlight[] {
+export function getAnimatedMessagesAtTime(
+  plan: readonly MessageAnimation[],
+  atNs: Nanoseconds,
+): MessageInFlight[] {
   const flights: MessageInFlight[] = [];
   for (const { row, startNs, endNs } of plan) {
     if (startNs > atNs || endNs < atNs) continue;
@@ -120,7 +123,7 @@ function flight(row: MessageRow, progress: number): MessageInFlight {
 /**
  * Returns the label of a message in flight, such as `RequestVote`, `vote`, `no vote`, `12 entries` or `ok`.
  */
-export function flightLabel({ type, granted, entries }: MessageRow): string {
+export function formatMessageLabel({ type, granted, entries }: MessageRow): string {
   const { mark, answers } = getMessageTypeInfo(type) ?? {};
   switch (mark) {
     case 'entries':

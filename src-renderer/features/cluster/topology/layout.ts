@@ -78,7 +78,7 @@ function fits(layout: TopologyLayout, room: Size): boolean {
  * Returns the directed line between the borders of two boxes, shifted to the right of the centre line by
  * `offset`.
  */
-export function linkLine(
+export function computeLinkLine(
   from: Point,
   to: Point,
   box: Size,

@@ -1,10 +1,10 @@
 /** The directed links of the topology: their geometry, hit testing and faults. */
-import { linkName } from '../../../../src-main/api/index.ts';
+import { formatLinkName } from '../../../../src-main/api/index.ts';
 import type { ActiveFault, LinkName, NodeId, NodeState } from '../../../../src-main/api/index.ts';
 import { describeFaultEffect } from '../../../wording/faults.ts';
 import { findBlockedLinks } from '../../faults/sides-store.ts';
 import type { Point, TopologyLayout } from './layout.ts';
-import { linkLine } from './layout.ts';
+import { computeLinkLine } from './layout.ts';
 
 /**
  * A link is drawn as two parallel lines, one per direction. This is the distance of each from the centre
@@ -16,26 +16,30 @@ export const LINK_GAP_REM = 0.375;
 /** The hit-test tolerance, in rem. */
 const REACH_REM = 0.5;
 
-export interface PlacedLink {
+export interface PositionedLink {
   name: LinkName;
   from: NodeId;
   to: NodeId;
   line: { from: Point; to: Point };
 }
 
-export function placeLinks(nodes: readonly NodeId[], layout: TopologyLayout, rem: number): PlacedLink[] {
+export function layoutLinks(nodes: readonly NodeId[], layout: TopologyLayout, rem: number): PositionedLink[] {
   return nodes.flatMap((from, i) =>
     nodes.flatMap((to, j) => {
       const [start, end] = [layout.centres[i], layout.centres[j]];
       if (i === j || !start || !end) return [];
-      const line = linkLine(start, end, layout.box, LINK_OFFSET_REM * rem, LINK_GAP_REM * rem);
-      return [{ name: linkName(from, to), from, to, line }];
+      const line = computeLinkLine(start, end, layout.box, LINK_OFFSET_REM * rem, LINK_GAP_REM * rem);
+      return [{ name: formatLinkName(from, to), from, to, line }];
     }),
   );
 }
 
 /** Returns the link nearest to `point` within the hit-test tolerance, or null if there is none. */
-export function linkAt(links: readonly PlacedLink[], point: Point, rem: number): LinkName | null {
+export function findLinkAtPosition(
+  links: readonly PositionedLink[],
+  point: Point,
+  rem: number,
+): LinkName | null {
   let best: LinkName | null = null;
   let least = REACH_REM * rem;
   for (const { name, line } of links) {
@@ -47,7 +51,7 @@ export function linkAt(links: readonly PlacedLink[], point: Point, rem: number):
   return best;
 }
 
-function distanceTo({ from, to }: PlacedLink['line'], point: Point): number {
+function distanceTo({ from, to }: PositionedLink['line'], point: Point): number {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = dx * dx + dy * dy;
   const along = length === 0 ? 0 : ((point.x - from.x) * dx + (point.y - from.y) * dy) / length;
@@ -87,8 +91,9 @@ export function collectLinkFaults(
     }
   }
   for (const node of nodes) {
-    for (const { from } of node.held) of(linkName(from, node.id)).held++;
-    for (const [from, count] of Object.entries(node.heldBehind)) of(linkName(from, node.id)).held += count;
+    for (const { from } of node.held) of(formatLinkName(from, node.id)).held++;
+    for (const [from, count] of Object.entries(node.heldBehind))
+      of(formatLinkName(from, node.id)).held += count;
   }
   return found;
 }

@@ -1,6 +1,6 @@
 import type { MessageRow } from '../../../../src-main/api/index.ts';
 import type { MessageInFlight } from './flights.ts';
-import { animatedMessagesAt, planMessageAnimations } from './flights.ts';
+import { getAnimatedMessagesAtTime, planMessageAnimations } from './flights.ts';
 import type { MessageAnimation } from './flights.ts';
 
 /** An election message that is already this old when it first appears is not animated. */
@@ -37,7 +37,7 @@ export class LiveVoteAnimator {
 
   /** Returns the messages to draw now. Empty once all animations have finished. */
   flights(nowMs: number): MessageInFlight[] {
-    return animatedMessagesAt(this.#plan, nowMs * 1e6);
+    return getAnimatedMessagesAtTime(this.#plan, nowMs * 1e6);
   }
 
   busy(nowMs: number): boolean {

@@ -1,31 +1,31 @@
 import type { Nanoseconds } from '../../../../src-main/api/index.ts';
-import { isIsolatedPoint } from '../../../components/charts/operation-series.ts';
-import type { OperationSeries, TimePoint } from '../../../components/charts/operation-series.ts';
+import { isIsolatedDataPoint } from '../../../components/charts/operation-series.ts';
+import type { OperationSeries, TimeSeriesPoint } from '../../../components/charts/operation-series.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
 import type { Size } from './layout.ts';
 
 /** A time range during which a fault was active. */
-export interface FaultBand {
+export interface FaultTimeRange {
   label: string;
   fromNs: Nanoseconds;
   /** The end of the fault, or null if it is still active. */
   toNs: Nanoseconds | null;
 }
 
-export interface OperationsStripScene {
+export interface ThroughputChartData {
   size: Size;
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
   /** The cursor position. The bands of faults that are still active end here. */
   atNs: Nanoseconds;
   series: OperationSeries;
-  bands: readonly FaultBand[];
+  bands: readonly FaultTimeRange[];
 }
 
 /** Draws throughput above p99 latency on a shared time axis, with faults as background bands. */
-export function drawOperationsStrip(
+export function drawThroughputChart(
   context: CanvasRenderingContext2D,
-  scene: OperationsStripScene,
+  scene: ThroughputChartData,
   tokens: DesignTokens,
 ): void {
   const { size, series } = scene;
@@ -58,7 +58,7 @@ export function drawOperationsStrip(
 
 function drawBands(
   context: CanvasRenderingContext2D,
-  scene: OperationsStripScene,
+  scene: ThroughputChartData,
   x: (ns: Nanoseconds) => number,
   tokens: DesignTokens,
 ): void {
@@ -102,7 +102,7 @@ function drawBands(
 /** Draws a series. A null value means that there was no data, and leaves a gap in the line. */
 function drawLine(
   context: CanvasRenderingContext2D,
-  points: readonly TimePoint[],
+  points: readonly TimeSeriesPoint[],
   x: (ns: Nanoseconds) => number,
   room: { top: number; bottom: number },
   colour: string,
@@ -118,7 +118,7 @@ function drawLine(
     const top = room.bottom - (point.y / highest) * (room.bottom - room.top);
     if (typeof points[at - 1]?.y === 'number') context.lineTo(left, top);
     else context.moveTo(left, top);
-    if (isIsolatedPoint(points, at)) context.arc(left, top, 1, 0, 2 * Math.PI);
+    if (isIsolatedDataPoint(points, at)) context.arc(left, top, 1, 0, 2 * Math.PI);
   }
   context.stroke();
 }

@@ -1,9 +1,9 @@
 /** Lays out messages as arrows from their send time to their end, and hit-tests them. */
-import { getMessageTypeInfo, type MessageMark, type MessageRow } from '../../../../src-main/api/index.ts';
+import { getMessageTypeInfo, type MessageSymbol, type MessageRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { TimelineLayout } from './layout.ts';
 
-export type MessageStyle = MessageMark | 'heartbeat' | 'other';
+export type MessageStyle = MessageSymbol | 'heartbeat' | 'other';
 
 export interface MessageArrow {
   readonly row: MessageRow;
@@ -35,20 +35,20 @@ export function getMessageStyle({ type, entries }: MessageRow): MessageStyle {
 }
 
 /** Returns when a message was delivered, or else when it arrived. Returns null if neither was recorded. */
-export function messageEndNs(row: MessageRow): number | null {
+export function getMessageEndNs(row: MessageRow): number | null {
   return row.deliveredNs ?? row.arrivedNs;
 }
 
 /** Returns the display text for a message's delivery status. */
-export function describeFate(fate: MessageRow['fate']): string {
+export function describeDeliveryStatus(fate: MessageRow['fate']): string {
   return fate === 'under-way' ? 'in flight' : fate;
 }
 
 /** Returns the median transit time of the messages that arrived. It is used to draw those that did not. */
-export function medianTransitNs(rows: readonly MessageRow[]): number {
+export function computeMedianTransitNs(rows: readonly MessageRow[]): number {
   const flights: number[] = [];
   for (const row of rows) {
-    const endNs = messageEndNs(row);
+    const endNs = getMessageEndNs(row);
     if (endNs !== null) flights.push(endNs - row.sentNs);
   }
   flights.sort((a, b) => a - b);
@@ -63,7 +63,7 @@ export function layOutMessageArrows(
   rows: readonly MessageRow[],
   layout: TimelineLayout,
   axis: TimelineAxis,
-  flightNs = medianTransitNs(rows),
+  flightNs = computeMedianTransitNs(rows),
 ): MessageArrow[] {
   const lanes = new Map(layout.lanes.map((lane) => [lane.node, lane]));
   const arrows: MessageArrow[] = [];
@@ -72,7 +72,7 @@ export function layOutMessageArrows(
     const to = lanes.get(row.to);
     if (!from || !to || from === to) continue;
     const down = to.centerPx > from.centerPx ? 1 : -1;
-    const endNs = messageEndNs(row);
+    const endNs = getMessageEndNs(row);
     const x1 = axis.sentX(row);
     const y1 = from.centerPx + (down * from.followerPx) / 2;
     const goalY = to.centerPx - (down * to.followerPx) / 2;
@@ -97,7 +97,7 @@ function shareOfWay(row: MessageRow, wayPx: number): number {
  * Returns the nearest arrow within `reachPx` of a point. Heartbeats and append replies have lower priority
  * than other messages.
  */
-export function findArrowAt(
+export function findArrowAtPosition(
   arrows: readonly MessageArrow[],
   x: number,
   y: number,

@@ -3,13 +3,13 @@
  * blocks, and when there are thousands, only their counts are loaded. This keeps the number of shapes below
  * the width in pixels.
  */
-import type { BallotBucket, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
+import type { BallotOutcomeBucket, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
-import type { LaneRow, TimelineLayout } from './layout.ts';
+import type { NodeLaneLayout, TimelineLayout } from './layout.ts';
 
-export interface PlacedBallot {
+export interface PositionedBallot {
   readonly row: BallotRow;
-  readonly lane: LaneRow;
+  readonly lane: NodeLaneLayout;
   /** The start and end in pixels from the left edge of the plot. They may be outside the plot. */
   readonly x: number;
   readonly endX: number;
@@ -21,7 +21,7 @@ export interface PlacedBallot {
 
 /** Adjacent narrow ballots that are drawn as one block. */
 export interface MergedBallots {
-  readonly lane: LaneRow;
+  readonly lane: NodeLaneLayout;
   readonly fromNs: number;
   readonly toNs: number;
   readonly x: number;
@@ -38,8 +38,8 @@ interface BallotColumn {
   readonly outbidShare: number;
 }
 
-export interface PlacedBallots {
-  readonly single: readonly PlacedBallot[];
+export interface BallotLayout {
+  readonly single: readonly PositionedBallot[];
   readonly runs: readonly MergedBallots[];
 }
 
@@ -48,16 +48,19 @@ const SINGLE_PX_MIN = 9;
 /** The maximum gap between two ballots that are merged into the same block. */
 const GAP_PX_MAX = 4;
 
-export const NO_BALLOTS: PlacedBallots = { single: [], runs: [] };
+export const EMPTY_BALLOT_LAYOUT: BallotLayout = { single: [], runs: [] };
 
-export function placeBallots(
-  { ballots, crowds }: { readonly ballots: readonly BallotRow[]; readonly crowds: readonly BallotBucket[] },
+export function layoutBallots(
+  {
+    ballots,
+    crowds,
+  }: { readonly ballots: readonly BallotRow[]; readonly crowds: readonly BallotOutcomeBucket[] },
   layout: TimelineLayout,
   axis: TimelineAxis,
   edgeNs: number,
-): PlacedBallots {
-  if (ballots.length === 0 && crowds.length === 0) return NO_BALLOTS;
-  const single: PlacedBallot[] = [];
+): BallotLayout {
+  if (ballots.length === 0 && crowds.length === 0) return EMPTY_BALLOT_LAYOUT;
+  const single: PositionedBallot[] = [];
   const runs: MergedBallots[] = [];
   for (const lane of layout.lanes) {
     const narrow: Narrow[] = crowds
@@ -75,7 +78,12 @@ export function placeBallots(
   return { single, runs };
 }
 
-function placeOne(row: BallotRow, lane: LaneRow, axis: TimelineAxis, edgeNs: number): PlacedBallot {
+function placeOne(
+  row: BallotRow,
+  lane: NodeLaneLayout,
+  axis: TimelineAxis,
+  edgeNs: number,
+): PositionedBallot {
   const at = (ns: number): number => axis.x(ns, lane.node);
   const endNs = row.endedNs ?? Math.max(edgeNs, row.begunNs);
   return {
@@ -97,11 +105,11 @@ interface Narrow {
   readonly outbid: number;
 }
 
-function inLane({ node, fromNs, toNs, chosen, outbid }: BallotBucket, axis: TimelineAxis): Narrow {
+function inLane({ node, fromNs, toNs, chosen, outbid }: BallotOutcomeBucket, axis: TimelineAxis): Narrow {
   return { fromNs, toNs, x: axis.x(fromNs, node), endX: axis.x(toNs, node), chosen, outbid };
 }
 
-function narrowOf({ row, x, endX }: PlacedBallot): Narrow {
+function narrowOf({ row, x, endX }: PositionedBallot): Narrow {
   const { begunNs, endedNs, end } = row;
   const counts = { chosen: Number(end === 'chosen'), outbid: Number(end === 'outbid') };
   return { fromNs: begunNs, toNs: endedNs ?? begunNs, x, endX, ...counts };
@@ -111,7 +119,7 @@ function narrowOf({ row, x, endX }: PlacedBallot): Narrow {
  * Merges adjacent narrow ballots into blocks.
  * @param narrow The ballots, in time order.
  */
-function runsOf(narrow: readonly Narrow[], lane: LaneRow, plotPx: number): MergedBallots[] {
+function runsOf(narrow: readonly Narrow[], lane: NodeLaneLayout, plotPx: number): MergedBallots[] {
   const runs: Narrow[][] = [];
   let endX = -Infinity;
   for (const one of narrow) {
@@ -161,7 +169,7 @@ function sum(members: readonly Narrow[], of: 'chosen' | 'outbid'): number {
   return members.reduce((total, one) => total + one[of], 0);
 }
 
-export function ballotBox({ lane, x, endX }: PlacedBallot): {
+export function getBallotBounds({ lane, x, endX }: PositionedBallot): {
   x: number;
   y: number;
   width: number;
@@ -174,12 +182,12 @@ export function ballotBox({ lane, x, endX }: PlacedBallot): {
  * Returns the ballot or block of merged ballots at `x` (pixels from the left edge of the plot) in a node's
  * lane.
  */
-export function findBallotAt(
-  { single, runs }: PlacedBallots,
+export function findBallotAtPosition(
+  { single, runs }: BallotLayout,
   node: NodeId,
   x: number,
-): PlacedBallot | MergedBallots | undefined {
-  const isThere = (one: PlacedBallot | MergedBallots): boolean =>
+): PositionedBallot | MergedBallots | undefined {
+  const isThere = (one: PositionedBallot | MergedBallots): boolean =>
     one.lane.node === node && x >= one.x - 1 && x <= Math.max(one.endX, one.x + 1) + 1;
   return single.findLast(isThere) ?? runs.findLast(isThere);
 }

@@ -182,7 +182,7 @@ export function createCausalAxis(clocks: LogicalClocks, view: Viewport, widthPx:
 const STEP_PX_MIN = 56;
 
 /** Returns ruler ticks at round numbers of causal steps before and after `zeroNs`, spaced to fit. */
-export function causalStepTicks(
+export function computeCausalAxisTicks(
   clocks: LogicalClocks,
   view: Viewport,
   widthPx: number,

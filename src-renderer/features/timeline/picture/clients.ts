@@ -5,7 +5,7 @@
 import type { ElectionRow, OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import { formatDuration } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
-import { electionEndNs, stackSpans } from '../../../drawing/spans.ts';
+import { getElectionEndNs, assignSpansToRows } from '../../../drawing/spans.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** A period in which clients were active but no operation was acknowledged. */
@@ -39,7 +39,7 @@ export function findDowntimePeriods(
       .slice(start, end)
       .some((bucket) => bucket.invoked + bucket.unknown + bucket.failed > 0);
     const election = elections.find(
-      (row) => row.startedNs < last.toNs && electionEndNs(row) > first.fromNs && row.downtimeMs !== null,
+      (row) => row.startedNs < last.toNs && getElectionEndNs(row) > first.fromNs && row.downtimeMs !== null,
     );
     if (!election && last.toNs - first.fromNs < SILENCE_NS_MIN) return;
     const answeredLater = end < buckets.length;
@@ -65,14 +65,14 @@ export function findDowntimePeriods(
  * Returns the value that corresponds to a full-height bar: the most operations acknowledged in any bucket,
  * and at least 1.
  */
-export function bucketScale(buckets: readonly OperationBucket[]): number {
+export function getMaxAcknowledgedPerBucket(buckets: readonly OperationBucket[]): number {
   let most = 0;
   for (const bucket of buckets) most = Math.max(most, bucket.acknowledged);
   return Math.max(most, 1);
 }
 
 /** The position of an operation in the clients row, in drawing pixels. */
-export interface PlacedOperation {
+export interface PositionedOperation {
   readonly row: OperationRow;
   readonly x: number;
   readonly y: number;
@@ -86,12 +86,12 @@ const OPERATION_ROWS_MAX = 8;
  * Places each operation in the first row where it overlaps no earlier one. If there are too many rows, the
  * rest share the last row.
  */
-export function placeOperations(
+export function layoutOperations(
   operations: readonly OperationRow[],
   layout: TimelineLayout,
   axis: TimelineAxis,
-): PlacedOperation[] {
-  const stacked = stackSpans(
+): PositionedOperation[] {
+  const stacked = assignSpansToRows(
     operations,
     (row) => row.invokedNs,
     (row) => row.completedNs ?? Infinity,
@@ -102,7 +102,7 @@ export function placeOperations(
   );
   const { topPx, heightPx } = layout.clients;
   const pitch = (heightPx - 12) / rows;
-  const placed: PlacedOperation[] = [];
+  const placed: PositionedOperation[] = [];
   for (const { item, row } of stacked) {
     const x = Math.max(axis.x(item.invokedNs), 0);
     const right = Math.min(axis.x(item.completedNs ?? Infinity), layout.plotPx);

@@ -5,9 +5,9 @@
 import type { BallotRow, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import { formatMilliseconds } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
 import { formatCount } from '../../../wording/format.ts';
-import type { MergedBallots, PlacedBallot, PlacedBallots } from './ballots.ts';
+import type { MergedBallots, PositionedBallot, BallotLayout } from './ballots.ts';
 import { drawCross } from './draw-marks.ts';
 
 /**
@@ -24,7 +24,7 @@ const LINES_MAX = 120;
 
 export function drawBallots(
   context: CanvasRenderingContext2D,
-  { single, runs }: PlacedBallots,
+  { single, runs }: BallotLayout,
   palette: Palette,
 ): number {
   for (const run of runs) drawRun(context, run, palette);
@@ -36,7 +36,7 @@ export function drawBallots(
  * Draws one ballot: solid if its value was chosen, pale otherwise. On a pale box, a line along the bottom
  * marks the proposal phase.
  */
-function drawBallot(context: CanvasRenderingContext2D, placed: PlacedBallot, palette: Palette): void {
+function drawBallot(context: CanvasRenderingContext2D, placed: PositionedBallot, palette: Palette): void {
   const { row, lane, x, endX, proposedX } = placed;
   const fills = palette.term(row.ballot);
   const [top, height] = [lane.centerPx - lane.leaderPx / 2, lane.leaderPx];
@@ -58,7 +58,7 @@ function drawBallot(context: CanvasRenderingContext2D, placed: PlacedBallot, pal
 /** Draws the proposer's backoff, during which another proposer can finish. */
 function drawBackoff(
   context: CanvasRenderingContext2D,
-  { lane, endX, pauseX }: PlacedBallot,
+  { lane, endX, pauseX }: PositionedBallot,
   palette: Palette,
 ): void {
   if (pauseX - endX < 3) return;
@@ -102,7 +102,7 @@ function numberOf(node: string): number {
  */
 export function drawPreemptions(
   context: CanvasRenderingContext2D,
-  { single }: PlacedBallots,
+  { single }: BallotLayout,
   palette: Palette,
 ): number {
   const byNumber = new Map(single.map((placed) => [placed.row.ballot, placed]));
@@ -155,7 +155,7 @@ function linesOf(row: BallotRow, { number }: ProtocolVocabulary, fits: (text: st
 
 export function drawBallotLabels(
   context: CanvasRenderingContext2D,
-  { single, runs }: PlacedBallots,
+  { single, runs }: BallotLayout,
   plotPx: number,
   palette: Palette,
 ): number {
@@ -168,7 +168,7 @@ export function drawBallotLabels(
 
 function writeBallot(
   context: CanvasRenderingContext2D,
-  { row, lane, x, endX, pauseX }: PlacedBallot,
+  { row, lane, x, endX, pauseX }: PositionedBallot,
   plotPx: number,
   palette: Palette,
 ): number {
@@ -177,10 +177,10 @@ function writeBallot(
   const room = Math.min(endX, plotPx) - from - (row.end === 'outbid' ? CROSS_ROOM_PX : INSET_PX);
   const linesMax = Math.min(Math.max(Math.floor(lane.leaderPx / LINE_PX), 1), 3);
   const plain = palette.sans(12);
-  const lines = linesOf(row, palette.words, (text) => textWidth(context, plain, text) <= room)
+  const lines = linesOf(row, palette.words, (text) => measureTextWidth(context, plain, text) <= room)
     .map((texts, at) => ({ texts, font: palette.sans(12, at === 0 ? 600 : 400) }))
     .flatMap(({ texts, font }) => {
-      const text = texts.find((one) => one !== '' && textWidth(context, font, one) <= room);
+      const text = texts.find((one) => one !== '' && measureTextWidth(context, font, one) <= room);
       return text === undefined ? [] : { text, font };
     })
     .slice(0, linesMax);
@@ -202,7 +202,7 @@ function writePause(
   const font = palette.sans(12);
   const text = `waits ${formatMilliseconds(pauseMs)}`;
   const from = Math.max(endX, 0) + 2 * CROSS_ROOM_PX;
-  if (pauseMs === 0 || from + textWidth(context, font, text) > pauseX - INSET_PX) return 0;
+  if (pauseMs === 0 || from + measureTextWidth(context, font, text) > pauseX - INSET_PX) return 0;
   context.fillStyle = palette.t2;
   context.fillText(text, from, y - 9);
   return 1;
@@ -219,7 +219,7 @@ function writeRun(
   const font = palette.sans(12);
   const from = Math.max(x, 0);
   const text = `${formatCount(chosen)} chosen, ${formatCount(outbid)} preempted`;
-  const width = textWidth(context, font, text);
+  const width = measureTextWidth(context, font, text);
   if (from + width > Math.min(endX, plotPx) || lane.pitchPx < 90) return 0;
   const y = lane.stripPx + 13;
   context.fillStyle = palette.s0;

@@ -5,9 +5,9 @@
 import type { OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
 import type { DowntimePeriod } from './clients.ts';
-import { bucketScale, placeOperations } from './clients.ts';
+import { getMaxAcknowledgedPerBucket, layoutOperations } from './clients.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** Draws the Timeline's clients row and returns the number of shapes drawn. */
@@ -60,7 +60,7 @@ function drawBuckets(
   const { topPx, heightPx } = layout.clients;
   const base = topPx + heightPx - 8;
   const reach = heightPx - 14;
-  const scale = bucketScale(buckets);
+  const scale = getMaxAcknowledgedPerBucket(buckets);
   let drawn = 0;
   context.fillStyle = palette.follower;
   for (const bucket of buckets) {
@@ -86,7 +86,7 @@ function drawOperations(
   axis: TimelineAxis,
   palette: Palette,
 ): number {
-  const placed = placeOperations(operations, layout, axis);
+  const placed = layoutOperations(operations, layout, axis);
   for (const { row, x, y, width, height } of placed) {
     context.fillStyle =
       row.outcome === 'ok' ? palette.follower : row.outcome === 'open' ? palette.down : palette.fault;
@@ -109,7 +109,7 @@ function writeSilences(
   for (const { fromNs, toNs, text } of periods) {
     const left = Math.max(axis.x(fromNs), 0);
     const right = Math.min(axis.x(toNs), layout.plotPx);
-    const width = textWidth(context, font, text);
+    const width = measureTextWidth(context, font, text);
     if (width + 12 > right - left) continue;
     context.fillStyle = palette.t2;
     context.fillText(text, (left + right - width) / 2, topPx + heightPx / 2);

@@ -1,20 +1,20 @@
 /** Draws the slots row of basic Paxos, which shows how each slot's value was chosen. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { slotContestTitles, type SlotContest } from '../../../wording/ballots.ts';
-import { SPAN_SPACING_PX_MIN, INSET_PX, drawSpanLabel } from './draw-spans.ts';
-import type { PlacedLabel } from './draw-spans.ts';
+import { getSlotTitleAlternatives, type SlotBallotSummary } from '../../../wording/ballots.ts';
+import { SPAN_SPACING_PX_MIN, LABEL_INSET_PX, drawSpanLabel } from './draw-spans.ts';
+import type { PositionedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
-import { SPAN_BAR_PX } from './layout.ts';
+import { SPAN_BAR_HEIGHT_PX } from './layout.ts';
 
-export function drawSlotContests(
+export function drawPaxosSlotsRow(
   context: CanvasRenderingContext2D,
-  contests: readonly SlotContest[],
+  contests: readonly SlotBallotSummary[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   edgeNs: number,
   palette: Palette,
-  names: PlacedLabel[] = [],
+  names: PositionedLabel[] = [],
 ): number {
   const y = layout.electionsPx;
   const font = palette.sans(12);
@@ -29,17 +29,17 @@ export function drawSlotContests(
     if (width <= 2 && left < lastX + SPAN_SPACING_PX_MIN) continue;
     lastX = left;
     context.fillStyle = palette.s3;
-    context.fillRect(left, y, width, SPAN_BAR_PX);
+    context.fillRect(left, y, width, SPAN_BAR_HEIGHT_PX);
     context.fillStyle = contest.chosen === null ? palette.down : palette.ok;
-    context.fillRect(left, y, 2, SPAN_BAR_PX);
+    context.fillRect(left, y, 2, SPAN_BAR_HEIGHT_PX);
     drawn += 2;
-    const start = Math.max(left, 0) + INSET_PX;
+    const start = Math.max(left, 0) + LABEL_INSET_PX;
     const next = contests[at + 1];
     // A label may extend beyond its bar, up to the next bar or the edge of the plot.
     const limit = next === undefined ? layout.plotPx : Math.min(axis.x(next.fromNs), layout.plotPx);
     if (limit - start <= 12) continue;
     let toPx = 0;
-    for (const text of slotContestTitles(contest, palette.words))
+    for (const text of getSlotTitleAlternatives(contest, palette.words))
       toPx ||= drawSpanLabel(context, text, start, y, limit, palette.t1, font);
     if (toPx === 0) continue;
     drawn++;

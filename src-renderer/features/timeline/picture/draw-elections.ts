@@ -5,12 +5,12 @@
 import type { ElectionRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { electionEndNs, electionTitle, interruptionTitle } from '../../../drawing/spans.ts';
-import { formatElectionBreakdown, formatInterruption } from '../../../wording/election-times.ts';
-import { SPAN_SPACING_PX_MIN, INSET_PX, drawSpanLabel } from './draw-spans.ts';
-import type { PlacedLabel } from './draw-spans.ts';
+import { getElectionEndNs, formatElectionTitle, formatQuorumLossTitle } from '../../../drawing/spans.ts';
+import { formatElectionBreakdown, formatQuorumLossDuration } from '../../../wording/election-times.ts';
+import { SPAN_SPACING_PX_MIN, LABEL_INSET_PX, drawSpanLabel } from './draw-spans.ts';
+import type { PositionedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
-import { SPAN_BAR_PX } from './layout.ts';
+import { SPAN_BAR_HEIGHT_PX } from './layout.ts';
 import type { RunWideData } from './load-timeline.ts';
 
 type Leaderless = Pick<RunWideData, 'elections' | 'interruptions'>;
@@ -21,7 +21,7 @@ export function drawElections(
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
-  names: PlacedLabel[] = [],
+  names: PositionedLabel[] = [],
 ): number {
   const y = layout.electionsPx;
   const nextElection = startsAfter(elections, ({ startedNs }) => startedNs);
@@ -30,7 +30,7 @@ export function drawElections(
   let drawn = 0;
   for (const election of elections) {
     const { startedNs } = election;
-    const bar = bars.draw(startedNs, electionEndNs(election), palette.leader);
+    const bar = bars.draw(startedNs, getElectionEndNs(election), palette.leader);
     if (bar === 'behind') break;
     if (bar === undefined) continue;
     drawn += 2;
@@ -45,13 +45,13 @@ export function drawElections(
 }
 
 /** Draws the periods in which a leader could not commit and then recovered without an election. */
-export function drawInterruptions(
+export function drawQuorumLossPeriods(
   context: CanvasRenderingContext2D,
   { elections, interruptions }: Leaderless,
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
-  names: PlacedLabel[] = [],
+  names: PositionedLabel[] = [],
 ): number {
   const nextElection = startsAfter(elections, ({ startedNs }) => startedNs);
   const nextInterruption = startsAfter(interruptions, ({ fromNs }) => fromNs);
@@ -65,10 +65,10 @@ export function drawInterruptions(
     if (bar === undefined) continue;
     drawn += 2;
     const limit = bars.limit(Math.min(nextElection(fromNs), nextInterruption(fromNs)));
-    const sum = formatInterruption(stretch, palette.words, palette.coverage);
-    const texts = [`${interruptionTitle(stretch, palette.words)}  ${sum}`, sum];
+    const sum = formatQuorumLossDuration(stretch, palette.words, palette.coverage);
+    const texts = [`${formatQuorumLossTitle(stretch, palette.words)}  ${sum}`, sum];
     // Write the label next to the bar, which is usually too short to hold it.
-    const start = Math.max(bar.right, bar.left + 2, 0) + INSET_PX;
+    const start = Math.max(bar.right, bar.left + 2, 0) + LABEL_INSET_PX;
     let toPx = 0;
     for (const text of texts)
       toPx ||= drawSpanLabel(context, text, start, layout.electionsPx, limit, palette.t2, font);
@@ -102,9 +102,9 @@ function leaderlessBars(
       if (width <= 2 && left < lastX + SPAN_SPACING_PX_MIN) return undefined;
       lastX = left;
       context.fillStyle = palette.s3;
-      context.fillRect(left, y, width, SPAN_BAR_PX);
+      context.fillRect(left, y, width, SPAN_BAR_HEIGHT_PX);
       context.fillStyle = edge;
-      context.fillRect(left, y, 2, SPAN_BAR_PX);
+      context.fillRect(left, y, 2, SPAN_BAR_HEIGHT_PX);
       return { left, right };
     },
     limit: (nextNs) => (nextNs === Infinity ? layout.plotPx : Math.min(axis.x(nextNs), layout.plotPx)),
@@ -136,10 +136,10 @@ function writeElection(
   palette: Palette,
 ): { texts: number; toPx: number } {
   const { left, right, y, limit } = place;
-  const start = Math.max(left, 0) + INSET_PX;
+  const start = Math.max(left, 0) + LABEL_INSET_PX;
   const shownRight = Math.min(Math.max(right, left + 2), plotPx);
   const [title, sum] = [
-    electionTitle(election, palette.words),
+    formatElectionTitle(election, palette.words),
     formatElectionBreakdown(election, palette.words, palette.coverage),
   ];
   const [sans, mono] = [palette.sans(12), palette.mono(12)];
@@ -149,7 +149,7 @@ function writeElection(
   // inside. If space is short, show only the total.
   const outside = inside ? sum : `${title}  ${sum}`;
   const [total = sum] = outside.split(' = ');
-  const from = Math.max(shownRight, 0) + INSET_PX;
+  const from = Math.max(shownRight, 0) + LABEL_INSET_PX;
   const toPx =
     drawSpanLabel(context, outside, from, y, limit, palette.t2, mono) ||
     drawSpanLabel(context, total, from, y, limit, palette.t2, mono) ||

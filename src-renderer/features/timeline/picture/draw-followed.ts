@@ -4,8 +4,8 @@
  */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
-import type { FollowedItem, FollowedStep, StepTone } from '../../following/followed-story.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
+import type { FollowedItem, FollowedStep, StepDisplayStyle } from '../../following/followed-story.ts';
 import { layOutMessageArrows } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
 import type { TimelineLayout } from './layout.ts';
@@ -17,7 +17,7 @@ const LABEL_GAP_PX = 7;
 const LABEL_AWAY_PX = 8;
 
 /** An event of the followed item, with its position. */
-export interface PlacedMoment {
+export interface PositionedFollowedStep {
   readonly moment: FollowedStep;
   readonly x: number;
   readonly y: number;
@@ -30,9 +30,9 @@ function placeMoments(
   moments: readonly FollowedStep[],
   layout: TimelineLayout,
   axis: TimelineAxis,
-): PlacedMoment[] {
+): PositionedFollowedStep[] {
   const lanes = new Map(layout.lanes.map((lane) => [lane.node, lane]));
-  const placed: PlacedMoment[] = [];
+  const placed: PositionedFollowedStep[] = [];
   for (const moment of moments) {
     const lane = lanes.get(moment.node);
     const x = axis.x(moment.atNs, lane?.node);
@@ -49,7 +49,7 @@ function placeMoments(
 }
 
 /** Draws the followed item. The context must already be clipped to the plot. */
-export function drawFollowed(
+export function drawFollowedItem(
   context: CanvasRenderingContext2D,
   followed: FollowedItem,
   layout: TimelineLayout,
@@ -70,7 +70,7 @@ export function drawFollowed(
   drawLabels(context, placed, palette);
 }
 
-function colourOf(tone: StepTone, palette: Palette): string {
+function colourOf(tone: StepDisplayStyle, palette: Palette): string {
   switch (tone) {
     case 'begun':
       return palette.accent;
@@ -102,7 +102,7 @@ function drawMark(
 /** Draws as many labels as fit on each lane without overlapping. Markers are drawn regardless. */
 function drawLabels(
   context: CanvasRenderingContext2D,
-  placed: readonly PlacedMoment[],
+  placed: readonly PositionedFollowedStep[],
   palette: Palette,
 ): void {
   context.font = palette.sans(12, 600);
@@ -112,7 +112,7 @@ function drawLabels(
     const left = x - MARK_PX;
     const labelY = labelYs.find((y) => left >= (takenTo.get(y) ?? -Infinity));
     if (labelY === undefined) continue;
-    const width = textWidth(context, palette.sans(12, 600), moment.label);
+    const width = measureTextWidth(context, palette.sans(12, 600), moment.label);
     context.fillStyle = palette.s0;
     context.fillRect(left - 2, labelY - 8, width + 4, 16);
     context.fillStyle = colourOf(moment.tone, palette);

@@ -3,7 +3,7 @@ import { RAFT_VOCABULARY } from '../../../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
-import { RULER_LABEL_ROW, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
+import { RULER_LABEL_ROW, SPAN_BAR_HEIGHT_PX, SPAN_ROW_HEIGHT_PX } from './layout.ts';
 
 const INSET_PX = 16;
 
@@ -56,11 +56,11 @@ export function drawGutter(
     );
   write(
     palette.words.isLed ? 'elections' : 'slots',
-    layout.electionsPx + SPAN_BAR_PX / 2,
+    layout.electionsPx + SPAN_BAR_HEIGHT_PX / 2,
     palette.sans(12),
     palette.t3,
   );
-  write('faults', layout.faultsPx + SPAN_ROW_PX / 2 - 2, palette.sans(12), palette.t3);
+  write('faults', layout.faultsPx + SPAN_ROW_HEIGHT_PX / 2 - 2, palette.sans(12), palette.t3);
   const known = new Map(words.nodes.map((node) => [node.id, node]));
   for (const lane of layout.lanes) {
     const node = known.get(lane.node);

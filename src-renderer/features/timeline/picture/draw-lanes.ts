@@ -3,10 +3,10 @@
  * on top of the messages.
  */
 import type { Palette } from '../../../drawing/palette.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
 import { drawCross, drawStar } from './draw-marks.ts';
 import type { LaneRect } from './segments.ts';
-import { segmentLabel } from './segments.ts';
+import { formatSegmentLabel } from './segments.ts';
 
 const LABEL_INSET_PX = 8;
 /** The width of the star icon that marks a leader, including the gap after it. */
@@ -62,7 +62,7 @@ function drawBaseline(context: CanvasRenderingContext2D, rect: LaneRect, palette
   const middle = rect.y + rect.height / 2;
   const text = fittingLabel(context, rect, palette)?.text;
   const from =
-    text === undefined ? rect.x : rect.x + DEATH_PX + 6 + textWidth(context, palette.sans(12), text);
+    text === undefined ? rect.x : rect.x + DEATH_PX + 6 + measureTextWidth(context, palette.sans(12), text);
   if (from >= rect.x + rect.width) return;
   context.strokeStyle = palette.down;
   context.lineWidth = 1.5;
@@ -100,7 +100,7 @@ function drawLabel(context: CanvasRenderingContext2D, rect: LaneRect, palette: P
   if (form === 'candidate' || form === 'pre-candidate' || form === 'paused' || form === 'learner') {
     // Put a plain background behind a label on a patterned bar.
     context.fillStyle = fills.tint.fill;
-    box(context, label.x - 4, y + 2, textWidth(context, palette.sans(12), label.text) + 8, height - 4);
+    box(context, label.x - 4, y + 2, measureTextWidth(context, palette.sans(12), label.text) + 8, height - 4);
   }
   context.fillStyle = form === 'dead' ? palette.t3 : form === 'leader' ? fills.solid.ink : fills.tint.ink;
   context.font = palette.sans(12, form === 'leader' ? 600 : 400);
@@ -122,8 +122,8 @@ function fittingLabel(
   const { words } = palette;
   const shorter =
     form === 'dead' || !words.isLed ? [] : [`${words.named(segment.term)}`, words.number(segment.term)];
-  const text = [segmentLabel(segment, words), ...shorter].find(
-    (label) => textWidth(context, font, label) <= room,
+  const text = [formatSegmentLabel(segment, words), ...shorter].find(
+    (label) => measureTextWidth(context, font, label) <= room,
   );
   return text === undefined || text === '' ? undefined : { text, x: rect.x + inset };
 }

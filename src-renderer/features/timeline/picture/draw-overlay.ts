@@ -4,12 +4,12 @@
  */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
 import type { MessageArrow } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
-import type { PlacedTick } from './draw-ruler.ts';
-import type { LaneRow, TimelineLayout } from './layout.ts';
-import { RULER_LABEL_ROW, SPAN_BAR_PX } from './layout.ts';
+import type { PositionedTick } from './draw-ruler.ts';
+import type { NodeLaneLayout, TimelineLayout } from './layout.ts';
+import { RULER_LABEL_ROW, SPAN_BAR_HEIGHT_PX } from './layout.ts';
 
 /**
  * Draws the cursor line and its time label in the ruler. In causal order, each lane has its own position for
@@ -19,7 +19,7 @@ export function drawCursor(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
   axis: TimelineAxis,
-  cursor: { readonly atNs: number; readonly text: string; readonly ticks: readonly PlacedTick[] },
+  cursor: { readonly atNs: number; readonly text: string; readonly ticks: readonly PositionedTick[] },
   palette: Palette,
 ): void {
   const x = axis.x(cursor.atNs);
@@ -32,7 +32,7 @@ export function drawCursor(
   context.fillRect(Math.round(x) - 0.75, top, 1.5, end - top);
   const font = palette.mono(12, 600);
   context.textBaseline = 'middle';
-  const width = textWidth(context, font, cursor.text) + 14;
+  const width = measureTextWidth(context, font, cursor.text) + 14;
   // Keep the label inside the plot, and blank out any tick label that it partly covers.
   const left = Math.min(Math.max(x - width / 2, 0), layout.plotPx - width);
   const tickFont = palette.mono(12);
@@ -40,7 +40,7 @@ export function drawCursor(
   for (const tick of cursor.ticks) {
     const at = tick.x + 4;
     if (at > left + width + 4 || at < left - 160) continue;
-    const labelWidth = textWidth(context, tickFont, tick.label);
+    const labelWidth = measureTextWidth(context, tickFont, tick.label);
     if (at + labelWidth > left - 4)
       context.fillRect(at - 2, RULER_LABEL_ROW.topPx, labelWidth + 6, RULER_LABEL_ROW.heightPx);
   }
@@ -114,20 +114,20 @@ export function drawBoxHighlight(
   context.strokeRect(box.x - 0.5, box.y - 0.5, Math.max(box.width, 3) + 1, box.height + 1);
 }
 
-export function spanBox(
+export function getTimeSpanBounds(
   axis: TimelineAxis,
   fromNs: number,
   toNs: number,
   y: number,
 ): { x: number; y: number; width: number; height: number } {
   const x = axis.x(fromNs);
-  return { x, y, width: Math.min(axis.x(toNs), axis.widthPx + 4) - x, height: SPAN_BAR_PX };
+  return { x, y, width: Math.min(axis.x(toNs), axis.widthPx + 4) - x, height: SPAN_BAR_HEIGHT_PX };
 }
 
 /** Marks the selected event with a diamond on its node's lane. */
-export function drawEventMark(
+export function drawSelectedEventMarker(
   context: CanvasRenderingContext2D,
-  lane: LaneRow,
+  lane: NodeLaneLayout,
   x: number,
   palette: Palette,
 ): void {

@@ -1,19 +1,19 @@
 /** Draws the Timeline's minimap, which shows the whole run. */
-import type { DensityBucket, ElectionRow, FaultRow, TraceInfo } from '../../../../src-main/api/index.ts';
+import type { EventDensityBucket, ElectionRow, FaultRow, TraceInfo } from '../../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { electionEndNs } from '../../../drawing/spans.ts';
+import { getElectionEndNs } from '../../../drawing/spans.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 import { timeToX } from '../../../drawing/viewport.ts';
 
-export interface OverviewScene {
+export interface OverviewDrawingData {
   readonly gutterPx: number;
   readonly plotPx: number;
   readonly heightPx: number;
   readonly whole: Viewport;
   readonly view: Viewport;
   readonly atNs: number;
-  readonly density: readonly DensityBucket[];
+  readonly density: readonly EventDensityBucket[];
   readonly bucketNs: number;
   /** The time ranges whose detailed events were discarded. Their bars are pale. */
   readonly forgotten: TraceInfo['forgotten'];
@@ -26,7 +26,7 @@ const BARS_TOP_PX = 10;
 const BARS_BOTTOM_PX = 34;
 const LABEL_PX = 44;
 
-export function drawOverview(context: CanvasRenderingContext2D, overview: OverviewScene): void {
+export function drawOverview(context: CanvasRenderingContext2D, overview: OverviewDrawingData): void {
   const { palette, whole, plotPx, gutterPx } = overview;
   context.textBaseline = 'middle';
   context.font = palette.sans(12);
@@ -39,7 +39,7 @@ export function drawOverview(context: CanvasRenderingContext2D, overview: Overvi
   context.fillStyle = palette.leader;
   for (const election of overview.elections) {
     const left = x(election.startedNs);
-    context.fillRect(left, 2, Math.max(x(electionEndNs(election)) - left, 2), 2);
+    context.fillRect(left, 2, Math.max(x(getElectionEndNs(election)) - left, 2), 2);
   }
   context.fillStyle = palette.fault;
   for (const fault of overview.faults) {
@@ -64,7 +64,7 @@ export function drawOverview(context: CanvasRenderingContext2D, overview: Overvi
   context.restore();
 }
 
-function drawDensity(context: CanvasRenderingContext2D, overview: OverviewScene): void {
+function drawDensity(context: CanvasRenderingContext2D, overview: OverviewDrawingData): void {
   const { density, forgotten, palette, plotPx, whole } = overview;
   let most = 1;
   for (const bucket of density) most = Math.max(most, bucket.events);

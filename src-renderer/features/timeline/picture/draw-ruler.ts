@@ -1,18 +1,18 @@
 /** Draws the ruler and the grid lines behind the lanes. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
 import type { Tick } from '../../../drawing/ticks.ts';
 import type { TimelineLayout } from './layout.ts';
-import { RULER_LABEL_ROW, RULER_PX } from './layout.ts';
+import { RULER_LABEL_ROW, RULER_HEIGHT_PX } from './layout.ts';
 
 /** A ruler tick, with its x position in the plot. */
-export interface PlacedTick {
+export interface PositionedTick {
   readonly x: number;
   readonly label: string;
 }
 
-export function placeTicks(ticks: readonly Tick[], axis: TimelineAxis): PlacedTick[] {
+export function layoutTicks(ticks: readonly Tick[], axis: TimelineAxis): PositionedTick[] {
   return ticks.map(({ atNs, label }) => ({ x: axis.x(atNs), label }));
 }
 
@@ -20,7 +20,7 @@ export function placeTicks(ticks: readonly Tick[], axis: TimelineAxis): PlacedTi
 export function drawRuler(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
-  ticks: readonly PlacedTick[],
+  ticks: readonly PositionedTick[],
   palette: Palette,
 ): number {
   const font = palette.mono(12);
@@ -35,13 +35,14 @@ export function drawRuler(
       1,
       layout.clients.topPx + layout.clients.heightPx - layout.lanesPx,
     );
-    context.fillRect(left, RULER_PX - 8, 1, 6);
+    context.fillRect(left, RULER_HEIGHT_PX - 8, 1, 6);
   }
   context.globalAlpha = 1;
   context.fillStyle = palette.t3;
   const middle = RULER_LABEL_ROW.topPx + RULER_LABEL_ROW.heightPx / 2 + 0.5;
   for (const { x, label } of ticks) {
-    if (x + 4 + textWidth(context, font, label) < layout.plotPx) context.fillText(label, x + 4, middle);
+    if (x + 4 + measureTextWidth(context, font, label) < layout.plotPx)
+      context.fillText(label, x + 4, middle);
   }
   return ticks.length * 3;
 }

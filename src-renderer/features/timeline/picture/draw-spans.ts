@@ -7,23 +7,23 @@ import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { StackedFault } from '../../../drawing/spans.ts';
 import { isInstantFault } from '../../../drawing/spans.ts';
-import { textWidth } from '../../../drawing/text-width.ts';
-import { faultTitle } from '../../../wording/faults.ts';
-import type { TimelineHit } from './hit-test.ts';
+import { measureTextWidth } from '../../../drawing/text-width.ts';
+import { formatFaultTitle } from '../../../wording/faults.ts';
+import type { TimelineHitTestResult } from './hit-test.ts';
 import type { TimelineLayout } from './layout.ts';
-import { FAULT_ROWS_MAX, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
+import { FAULT_ROWS_MAX, SPAN_BAR_HEIGHT_PX, SPAN_ROW_HEIGHT_PX } from './layout.ts';
 
 /**
  * The position of a label that may extend beyond its item. Clicking the label counts as clicking the item.
  */
-export interface PlacedLabel {
-  readonly hit: Extract<TimelineHit, { kind: 'election' | 'interruption' | 'contest' | 'fault' }>;
+export interface PositionedLabel {
+  readonly hit: Extract<TimelineHitTestResult, { kind: 'election' | 'interruption' | 'contest' | 'fault' }>;
   readonly fromPx: number;
   readonly toPx: number;
   readonly topPx: number;
 }
 
-export const INSET_PX = 8;
+export const LABEL_INSET_PX = 8;
 /** Spans that start within this many pixels of the previous one are indistinguishable, and are drawn once. */
 export const SPAN_SPACING_PX_MIN = 1.5;
 
@@ -33,7 +33,7 @@ export function drawFaults(
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
-  names: PlacedLabel[] = [],
+  names: PositionedLabel[] = [],
 ): number {
   let drawn = 0;
   const lastX = new Map<number, number>();
@@ -46,20 +46,28 @@ export function drawFaults(
     const shownRow = rowOf(row, layout);
     if (right - left <= 2 && left < (lastX.get(shownRow) ?? -Infinity) + SPAN_SPACING_PX_MIN) continue;
     lastX.set(shownRow, left);
-    const y = layout.faultsPx + shownRow * SPAN_ROW_PX;
+    const y = layout.faultsPx + shownRow * SPAN_ROW_HEIGHT_PX;
     context.fillStyle = palette.fault;
     const instant = isInstantFault(item) && right - left < MARK_PX;
-    if (instant) drawInstant(context, left, y + SPAN_BAR_PX / 2);
+    if (instant) drawInstant(context, left, y + SPAN_BAR_HEIGHT_PX / 2);
     else drawBand(context, left, right, y);
     drawn += 2;
-    const start = instant ? left + MARK_PX : Math.max(left, 0) + INSET_PX;
+    const start = instant ? left + MARK_PX : Math.max(left, 0) + LABEL_INSET_PX;
     const next = faults.slice(position + 1).find((other) => rowOf(other.row, layout) === shownRow);
     // A fault's title goes inside its bar, or next to its marker if it is instantaneous. The title must end
     // before the next fault in the same row, which can overlap this one when there are too few rows.
     const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
     const limit = Math.min(nextPx, instant ? layout.plotPx : right);
     if (limit - start <= 12) continue;
-    const toPx = drawSpanLabel(context, faultTitle(item), start, y, limit, palette.fault, palette.sans(12));
+    const toPx = drawSpanLabel(
+      context,
+      formatFaultTitle(item),
+      start,
+      y,
+      limit,
+      palette.fault,
+      palette.sans(12),
+    );
     if (toPx === 0) continue;
     drawn++;
     names.push({ hit: { kind: 'fault', fault: item }, fromPx: left, toPx, topPx: y });
@@ -75,9 +83,9 @@ function rowOf(row: number, layout: TimelineLayout): number {
 
 function drawBand(context: CanvasRenderingContext2D, left: number, right: number, y: number): void {
   context.globalAlpha = 0.16;
-  context.fillRect(Math.max(left, -4), y, Math.max(right - Math.max(left, -4), 2), SPAN_BAR_PX);
+  context.fillRect(Math.max(left, -4), y, Math.max(right - Math.max(left, -4), 2), SPAN_BAR_HEIGHT_PX);
   context.globalAlpha = 1;
-  context.fillRect(left, y, 2, SPAN_BAR_PX);
+  context.fillRect(left, y, 2, SPAN_BAR_HEIGHT_PX);
 }
 
 /** Draws an instantaneous fault as a diamond. */
@@ -99,8 +107,8 @@ export function drawRejectedRequests(
   axis: TimelineAxis,
   palette: Palette,
 ): number {
-  const middle = layout.faultsPx + SPAN_BAR_PX / 2;
-  const reach = REJECTED_RADIUS_PX;
+  const middle = layout.faultsPx + SPAN_BAR_HEIGHT_PX / 2;
+  const reach = REJECTED_MARKER_RADIUS_PX;
   let drawn = 0;
   let lastX = -Infinity;
   context.strokeStyle = palette.fault;
@@ -122,13 +130,13 @@ export function drawRejectedRequests(
 }
 
 /** The radius of the circle that marks a rejected user command. */
-export const REJECTED_RADIUS_PX = 5;
+export const REJECTED_MARKER_RADIUS_PX = 5;
 
 /**
  * Tints the lanes that faults act on, so that cause and effect appear together. A node fault tints the whole
  * lane. A link fault tints the top edge of the receiver's lane, because it is applied at the receiver.
  */
-export function drawFaultShade(
+export function drawFaultShading(
   context: CanvasRenderingContext2D,
   faults: readonly FaultRow[],
   layout: TimelineLayout,
@@ -200,9 +208,9 @@ export function drawSpanLabel(
   ink: string,
   font: string,
 ): number {
-  const end = x + textWidth(context, font, text);
+  const end = x + measureTextWidth(context, font, text);
   if (end > limit - 4) return 0;
   context.fillStyle = ink;
-  context.fillText(text, x, rowPx + SPAN_BAR_PX / 2 + 0.5);
+  context.fillText(text, x, rowPx + SPAN_BAR_HEIGHT_PX / 2 + 0.5);
   return end;
 }

@@ -8,7 +8,7 @@ import { GREY, parseColour } from '../../../drawing/colour.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
 import type { LogActivity } from './log-strip.ts';
-import { stripRects } from './log-strip.ts';
+import { toPixelRanges } from './log-strip.ts';
 import { getClearedPixelRows } from './pixel-rows.ts';
 
 const STRIP_PX = 4;
@@ -19,7 +19,7 @@ const APPENDED_ALPHA = 0.45;
  * Draws a thin band below each node's role bar that shows when its log grew and when its commit index
  * advanced. Returns the number of shapes drawn.
  */
-export function drawLogStrips(
+export function drawLogActivity(
   context: CanvasRenderingContext2D,
   { appended, committed }: LogActivity,
   layout: TimelineLayout,
@@ -36,7 +36,7 @@ export function drawLogStrips(
       [appended, APPENDED_ALPHA],
       [committed, 1],
     ] as const) {
-      for (const { x, width } of stripRects(course.get(node) ?? [], node, axis)) {
+      for (const { x, width } of toPixelRanges(course.get(node) ?? [], node, axis)) {
         const left = Math.round(x * ratio);
         rows.blend(row, left, Math.max(Math.round((x + width) * ratio), left + 1), colour, alpha);
         drawn++;

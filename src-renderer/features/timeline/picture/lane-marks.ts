@@ -2,13 +2,13 @@
  * Lays out and draws the lane markers for membership changes, snapshots, leadership transfers and lost
  * leases.
  */
-import type { LaneMark, LaneMarkKind } from '../../../../src-main/api/index.ts';
+import type { TimelineMarker, TimelineMarkerKind } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
 
-export interface PlacedMark {
-  readonly mark: LaneMark;
+export interface PositionedMarker {
+  readonly mark: TimelineMarker;
   /** The centre of the marker, in pixels from the left edge of the plot and from the top of the canvas. */
   readonly x: number;
   readonly y: number;
@@ -26,14 +26,14 @@ const ASIDE_PX_MAX = 2 * BESIDE_PX;
  * shape collide (such as a configuration that was adopted and then committed), the later one covers the
  * earlier. A marker of a different shape is shifted sideways instead.
  */
-export function placeMarks(
-  marks: readonly LaneMark[],
+export function layoutLaneMarkers(
+  marks: readonly TimelineMarker[],
   layout: TimelineLayout,
   axis: TimelineAxis,
-): PlacedMark[] {
+): PositionedMarker[] {
   const rows = new Map(layout.lanes.map((lane) => [lane.node, lane]));
-  const placed: PlacedMark[] = [];
-  const last = new Map<string, PlacedMark>();
+  const placed: PositionedMarker[] = [];
+  const last = new Map<string, PositionedMarker>();
   for (const mark of marks) {
     const lane = rows.get(mark.node);
     if (!lane) continue;
@@ -55,17 +55,21 @@ export function placeMarks(
 /**
  * Returns the category that determines a marker's shape: `configuration`, `snapshot`, `transfer` or `lease`.
  */
-function formOf(kind: LaneMarkKind): string {
+function formOf(kind: TimelineMarkerKind): string {
   return kind.slice(0, kind.indexOf('-'));
 }
 
 /** Returns the topmost marker at a point. */
-export function findMarkAt(placed: readonly PlacedMark[], x: number, y: number): PlacedMark | undefined {
+export function findMarkerAtPosition(
+  placed: readonly PositionedMarker[],
+  x: number,
+  y: number,
+): PositionedMarker | undefined {
   return placed.findLast((one) => Math.abs(one.x - x) <= REACH_PX + 1 && Math.abs(one.y - y) <= REACH_PX + 1);
 }
 
 /** The short name of each kind of marker. */
-export const LANE_MARK_LABELS: Record<LaneMarkKind, string> = {
+export const LANE_MARKER_LABELS: Record<TimelineMarkerKind, string> = {
   'configuration-adopted': 'configuration adopted',
   'configuration-committed': 'configuration committed',
   'configuration-rolled-back': 'configuration rolled back',
@@ -81,18 +85,18 @@ export const LANE_MARK_LABELS: Record<LaneMarkKind, string> = {
  * Draws the markers: a diamond for a membership change, a square for a snapshot, a triangle for a leadership
  * transfer and a circle for a lease. A filled marker means that the action has completed.
  */
-export function drawMarks(
+export function drawLaneMarkers(
   context: CanvasRenderingContext2D,
-  placed: readonly PlacedMark[],
+  placed: readonly PositionedMarker[],
   palette: Palette,
 ): number {
-  for (const { mark, x, y } of placed) drawMark(context, mark.kind, x, y, REACH_PX, palette);
+  for (const { mark, x, y } of placed) drawLaneMarker(context, mark.kind, x, y, REACH_PX, palette);
   return placed.length;
 }
 
-export function drawMark(
+export function drawLaneMarker(
   context: CanvasRenderingContext2D,
-  kind: LaneMarkKind,
+  kind: TimelineMarkerKind,
   x: number,
   y: number,
   reach: number,
@@ -111,7 +115,7 @@ export function drawMark(
   context.stroke();
 }
 
-function lookOf(kind: LaneMarkKind, palette: Palette): { colour: string; filled: boolean } {
+function lookOf(kind: TimelineMarkerKind, palette: Palette): { colour: string; filled: boolean } {
   switch (kind) {
     case 'configuration-adopted':
       return { colour: palette.accent, filled: false };
@@ -134,7 +138,7 @@ function lookOf(kind: LaneMarkKind, palette: Palette): { colour: string; filled:
 
 function outline(
   context: CanvasRenderingContext2D,
-  kind: LaneMarkKind,
+  kind: TimelineMarkerKind,
   x: number,
   y: number,
   reach: number,

@@ -2,16 +2,16 @@
 import type { NodeId } from '../../../../src-main/api/index.ts';
 
 /** The width of the left column that holds the row labels. */
-export const GUTTER_PX = 124;
-export const RULER_PX = 32;
+export const ROW_LABEL_WIDTH_PX = 124;
+export const RULER_HEIGHT_PX = 32;
 /**
  * The row of the ruler that holds the tick labels and the cursor's time. Bookmark flags have their own row
  * below it.
  */
 export const RULER_LABEL_ROW = { topPx: 1, heightPx: 17 } as const;
 const BOOKMARK_PX = 14;
-export const SPAN_ROW_PX = 20;
-export const SPAN_BAR_PX = 16;
+export const SPAN_ROW_HEIGHT_PX = 20;
+export const SPAN_BAR_HEIGHT_PX = 16;
 export const FAULT_ROWS_MAX = 4;
 const CLIENTS_PX = 44;
 const LANE_PITCH_MAX = 112;
@@ -19,7 +19,7 @@ const LANE_PITCH_MAX = 112;
 const LANE_PITCH_MIN = 36;
 const BOTTOM_PX = 8;
 
-export interface LaneRow {
+export interface NodeLaneLayout {
   readonly node: NodeId;
   readonly topPx: number;
   readonly pitchPx: number;
@@ -43,7 +43,7 @@ export interface TimelineLayout {
   readonly faultsPx: number;
   readonly faultRows: number;
   readonly lanesPx: number;
-  readonly lanes: readonly LaneRow[];
+  readonly lanes: readonly NodeLaneLayout[];
   readonly clients: { readonly topPx: number; readonly heightPx: number };
 }
 
@@ -58,9 +58,9 @@ export function layoutTimeline(size: {
   faultRows: number;
 }): TimelineLayout {
   const faultRows = Math.min(Math.max(size.faultRows, 1), FAULT_ROWS_MAX);
-  const electionsPx = RULER_PX;
-  const faultsPx = electionsPx + SPAN_ROW_PX;
-  const lanesPx = faultsPx + faultRows * SPAN_ROW_PX + 4;
+  const electionsPx = RULER_HEIGHT_PX;
+  const faultsPx = electionsPx + SPAN_ROW_HEIGHT_PX;
+  const lanesPx = faultsPx + faultRows * SPAN_ROW_HEIGHT_PX + 4;
   const count = Math.max(size.nodes.length, 1);
   const free = size.heightPx - lanesPx - CLIENTS_PX - BOTTOM_PX;
   const pitchPx = Math.floor(Math.min(Math.max(free / count, LANE_PITCH_MIN), LANE_PITCH_MAX));
@@ -85,8 +85,8 @@ export function layoutTimeline(size: {
   return {
     widthPx: size.widthPx,
     heightPx: Math.max(size.heightPx, clientsPx + CLIENTS_PX + BOTTOM_PX),
-    gutterPx: GUTTER_PX,
-    plotPx: Math.max(1, size.widthPx - GUTTER_PX),
+    gutterPx: ROW_LABEL_WIDTH_PX,
+    plotPx: Math.max(1, size.widthPx - ROW_LABEL_WIDTH_PX),
     bookmarksPx: electionsPx - BOOKMARK_PX,
     electionsPx,
     faultsPx,
@@ -97,6 +97,6 @@ export function layoutTimeline(size: {
   };
 }
 
-export function laneAt(layout: TimelineLayout, y: number): LaneRow | undefined {
+export function findLaneAtY(layout: TimelineLayout, y: number): NodeLaneLayout | undefined {
   return layout.lanes.find((lane) => y >= lane.topPx && y < lane.topPx + lane.pitchPx);
 }

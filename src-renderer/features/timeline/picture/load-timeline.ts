@@ -1,12 +1,12 @@
 /** Loads everything that is needed to draw one view of the Timeline. */
 import type {
-  BallotBucket,
+  BallotOutcomeBucket,
   BallotRow,
   ElectionRow,
   EventDetail,
   FaultRow,
   FindingRow,
-  LaneMark,
+  TimelineMarker,
   LaneSegment,
   LeaderlessRow,
   LeasePeriod,
@@ -21,14 +21,14 @@ import type {
   TimelineFilter,
 } from '../../../../src-main/api/index.ts';
 import { columnsToRows } from '../../../../src-main/api/index.ts';
-import { isInterruption } from '../../../drawing/spans.ts';
-import { alignBuckets } from '../../../drawing/ticks.ts';
+import { endedWithoutElection } from '../../../drawing/spans.ts';
+import { computeAlignedTimeBuckets } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import { groupBallotsBySlot, type SlotContest } from '../../../wording/ballots.ts';
-import { viewportSpan } from '../../../drawing/viewport.ts';
-import { medianTransitNs } from './arrows.ts';
+import { groupBallotsBySlot, type SlotBallotSummary } from '../../../wording/ballots.ts';
+import { getViewportDurationNs } from '../../../drawing/viewport.ts';
+import { computeMedianTransitNs } from './arrows.ts';
 import type { LoadedRange } from './loaded-ranges.ts';
-import { columnDurationFor, messageLimit, rangeToLoad } from './loaded-ranges.ts';
+import { getBucketDurationNs, getMaxMessageArrows, getTimeRangeToLoad } from './loaded-ranges.ts';
 import type { DowntimePeriod } from './clients.ts';
 import { findDowntimePeriods } from './clients.ts';
 import type { MessageHeatMap } from './message-heat-map.ts';
@@ -81,15 +81,15 @@ export interface TimelineData extends RunWideData {
   readonly silences: readonly DowntimePeriod[];
   /** The individual client operations, or null if there are too many. */
   readonly operations: readonly OperationRow[] | null;
-  readonly marks: readonly LaneMark[];
+  readonly marks: readonly TimelineMarker[];
   /**
    * The individual ballots of basic Paxos. If there are too many, this is empty and `crowds` holds their
    * counts per time bucket instead.
    */
   readonly ballots: readonly BallotRow[];
-  readonly crowds: readonly BallotBucket[];
+  readonly crowds: readonly BallotOutcomeBucket[];
   /** The log slots that the ballots competed for, each with a summary of its ballots. */
-  readonly contests: readonly SlotContest[];
+  readonly contests: readonly SlotBallotSummary[];
   readonly logs: LogActivity;
 }
 
@@ -141,7 +141,7 @@ export async function loadRunWideData(query: TraceQueryFunction): Promise<RunWid
   ]);
   return {
     elections: elections.elections,
-    interruptions: leaderless.leaderless.filter(isInterruption),
+    interruptions: leaderless.leaderless.filter(endedWithoutElection),
     faults: faults.faults,
     findings: findings.findings,
     refused,
@@ -171,11 +171,11 @@ export async function loadTimelineData(
   request: TimelineRequest,
 ): Promise<TimelineData> {
   const { view, plotPx, nodes, edgeNs } = request;
-  const columnNs = columnDurationFor(view, plotPx);
-  const columns = rangeToLoad(view, columnNs, edgeNs);
+  const columnNs = getBucketDurationNs(view, plotPx);
+  const columns = getTimeRangeToLoad(view, columnNs, edgeNs);
   const { fromNs, toNs } = columns;
   const window = { fromNs, toNs };
-  const bars = alignBuckets(window, columnNs * BAR_COLUMNS);
+  const bars = computeAlignedTimeBuckets(window, columnNs * BAR_COLUMNS);
   const [lanes, traffic, clients, commits, marks, ballots, operations] = await Promise.all([
     query('lanes', window),
     loadMessages(query, request, columns),
@@ -183,7 +183,7 @@ export async function loadTimelineData(
     query('commits', columns),
     query('marks', bars),
     request.isLed ? NO_BALLOTS : query('ballots', { ...bars, limit: BALLOTS_MAX }),
-    viewportSpan(view) <= OPERATIONS_NS_MAX
+    getViewportDurationNs(view) <= OPERATIONS_NS_MAX
       ? query('operations', { ...window, limit: OPERATIONS_MAX, allOrNone: true })
       : null,
   ]);
@@ -193,7 +193,7 @@ export async function loadTimelineData(
     segments: lanes.segments,
     leases: lanes.leases,
     messages: traffic.rows,
-    flightNs: medianTransitNs(traffic.rows),
+    flightNs: computeMedianTransitNs(traffic.rows),
     crowded: traffic.crowded,
     passing: traffic.passing,
     haze: traffic.haze.length > 0 ? buildMessageHeatMap(traffic, nodes, columns) : null,
@@ -220,7 +220,7 @@ async function loadMessages(
   columns: { fromNs: number; toNs: number; buckets: number },
 ): Promise<Traffic> {
   const { plotPx, heartbeats, filter } = request;
-  const limit = 3 * messageLimit(plotPx);
+  const limit = 3 * getMaxMessageArrows(plotPx);
   if (filter)
     return {
       crowded: [],

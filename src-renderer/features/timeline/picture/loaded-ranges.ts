@@ -5,7 +5,7 @@
  */
 import { TICK_INTERVALS_NS } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import { viewportSpan } from '../../../drawing/viewport.ts';
+import { getViewportDurationNs } from '../../../drawing/viewport.ts';
 
 /** The time range and resolution of one load. */
 export interface LoadedRange {
@@ -35,19 +35,19 @@ const COLUMNS_MAX = 1_990;
 const MARGIN = 0.35;
 
 /** Returns the duration of one time bucket at the current zoom level, rounded up to a round number. */
-export function columnDurationFor(view: Viewport, plotPx: number): number {
-  const span = viewportSpan(view);
+export function getBucketDurationNs(view: Viewport, plotPx: number): number {
+  const span = getViewportDurationNs(view);
   const least = Math.max((span / Math.max(plotPx, 1)) * COLUMN_PX_MIN, (span * 3.1) / COLUMNS_MAX, 1);
   return TICK_INTERVALS_NS.find((step) => step >= least) ?? Math.ceil(least / 86_400e9) * 86_400e9;
 }
 
 /** Returns the time range to load around a view, aligned to time buckets and clipped to the recording. */
-export function rangeToLoad(
+export function getTimeRangeToLoad(
   view: Viewport,
   columnNs: number,
   edgeNs: number,
 ): { fromNs: number; toNs: number; buckets: number } {
-  const span = viewportSpan(view);
+  const span = getViewportDurationNs(view);
   const edge = Math.max(Math.ceil(edgeNs) + 1, 2);
   const fromNs = Math.floor(Math.max(Math.min(view.fromNs, edge) - span, 0) / columnNs) * columnNs;
   const wanted = Math.max(Math.min(view.toNs + span, edge), fromNs + 1);
@@ -56,15 +56,20 @@ export function rangeToLoad(
 }
 
 /** Returns true if the loaded range contains the entire recorded part of the view. */
-export function coversView(loaded: LoadedRange, view: Viewport, edgeNs: number): boolean {
+export function containsVisibleRange(loaded: LoadedRange, view: Viewport, edgeNs: number): boolean {
   const toNs = Math.min(view.toNs, edgeNs);
   if (Math.max(view.fromNs, 0) < loaded.window.fromNs) return false;
   return toNs <= loaded.window.toNs && toNs <= Math.max(loaded.edgeNs, loaded.window.fromNs);
 }
 
 /** Returns true if the loaded range covers the view and has the right resolution for it. */
-export function matchesView(loaded: LoadedRange, view: Viewport, plotPx: number, edgeNs: number): boolean {
-  return loaded.columnNs === columnDurationFor(view, plotPx) && coversView(loaded, view, edgeNs);
+export function isLoadedAtCurrentZoom(
+  loaded: LoadedRange,
+  view: Viewport,
+  plotPx: number,
+  edgeNs: number,
+): boolean {
+  return loaded.columnNs === getBucketDurationNs(view, plotPx) && containsVisibleRange(loaded, view, edgeNs);
 }
 
 /** Returns true if a new load is needed, because the loaded range does not fit the view or soon will not. */
@@ -74,23 +79,23 @@ export function needsReload(
   plotPx: number,
   edgeNs: number,
 ): boolean {
-  if (!loaded || !matchesView(loaded, view, plotPx, edgeNs)) return true;
-  const margin = viewportSpan(view) * MARGIN;
+  if (!loaded || !isLoadedAtCurrentZoom(loaded, view, plotPx, edgeNs)) return true;
+  const margin = getViewportDurationNs(view) * MARGIN;
   const wider = { fromNs: Math.max(view.fromNs - margin, 0), toNs: view.toNs + margin };
-  return !coversView(loaded, wider, edgeNs) && edgeNs <= loaded.edgeNs;
+  return !containsVisibleRange(loaded, wider, edgeNs) && edgeNs <= loaded.edgeNs;
 }
 
 /** Scores how well a loaded range can be used to draw a view. Higher is better. */
 function fitness(loaded: LoadedRange, view: Viewport, plotPx: number, edgeNs: number): number {
-  const zoom = Math.abs(Math.log(loaded.columnNs / columnDurationFor(view, plotPx)));
+  const zoom = Math.abs(Math.log(loaded.columnNs / getBucketDurationNs(view, plotPx)));
   const fromNs = Math.max(view.fromNs, loaded.window.fromNs);
   const toNs = Math.min(view.toNs, loaded.window.toNs);
-  const share = Math.max(toNs - fromNs, 0) / viewportSpan(view);
-  return (coversView(loaded, view, edgeNs) ? 1 : share * 0.8) - zoom * 0.1;
+  const share = Math.max(toNs - fromNs, 0) / getViewportDurationNs(view);
+  return (containsVisibleRange(loaded, view, edgeNs) ? 1 : share * 0.8) - zoom * 0.1;
 }
 
 /** Returns the cached entry that best fits the view, or null if the cache is empty. */
-export function findBestCached<T extends { readonly loaded: LoadedRange }>(
+export function findBestCachedRange<T extends { readonly loaded: LoadedRange }>(
   held: readonly T[],
   view: Viewport,
   plotPx: number,
@@ -106,6 +111,6 @@ export function findBestCached<T extends { readonly loaded: LoadedRange }>(
 }
 
 /** Returns the maximum number of arrows that remain distinguishable in a plot of this width. */
-export function messageLimit(plotPx: number): number {
+export function getMaxMessageArrows(plotPx: number): number {
   return Math.min(Math.max(Math.round(plotPx * 0.4), 200), 1_200);
 }

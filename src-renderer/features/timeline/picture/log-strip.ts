@@ -4,7 +4,7 @@
  */
 import type { LogIndex, NodeId, QueryResult } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
-import { viewportSpan } from '../../../drawing/viewport.ts';
+import { getViewportDurationNs } from '../../../drawing/viewport.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 
 /** The time ranges in which each node appended and committed entries. */
@@ -19,13 +19,13 @@ export function buildLogActivity({ nodes, appended }: QueryResult<'commits'>, wi
   return {
     appended: new Map(appended.map(({ node, buckets }) => [node, toTimeRanges(buckets, window)])),
     committed: new Map(
-      nodes.map(({ node, indexes }) => [node, toTimeRanges(encodeCommitRuns(indexes), window)]),
+      nodes.map(({ node, indexes }) => [node, toTimeRanges(runLengthEncodeCommits(indexes), window)]),
     ),
   };
 }
 
 /** Run-length encodes the buckets that contain a commit, as a flat list of (first bucket, count) pairs. */
-export function encodeCommitRuns(indexes: readonly (LogIndex | null)[]): number[] {
+export function runLengthEncodeCommits(indexes: readonly (LogIndex | null)[]): number[] {
   const runs: number[] = [];
   for (const [at, index] of indexes.entries()) {
     if (index === null) continue;
@@ -37,7 +37,7 @@ export function encodeCommitRuns(indexes: readonly (LogIndex | null)[]): number[
 }
 
 function toTimeRanges(runs: readonly number[], window: Buckets): Viewport[] {
-  const widthNs = viewportSpan(window) / window.buckets;
+  const widthNs = getViewportDurationNs(window) / window.buckets;
   const found: Viewport[] = [];
   for (let at = 0; at + 1 < runs.length; at += 2) {
     const fromNs = window.fromNs + (runs[at] ?? 0) * widthNs;
@@ -47,7 +47,7 @@ function toTimeRanges(runs: readonly number[], window: Buckets): Viewport[] {
 }
 
 /** Converts a node's time ranges to pixel ranges, clipped to the plot. */
-export function stripRects(
+export function toPixelRanges(
   found: readonly Viewport[],
   node: NodeId,
   axis: TimelineAxis,

@@ -14,31 +14,31 @@ import type { FollowedItem } from '../../following/followed-story.ts';
 import type { MessageArrow } from './arrows.ts';
 import { layOutMessageArrows } from './arrows.ts';
 import type { LogicalClocks } from './causal.ts';
-import { createCausalAxis, causalStepTicks } from './causal.ts';
-import { NO_BALLOTS, placeBallots } from './ballots.ts';
-import type { PlacedBallots } from './ballots.ts';
+import { createCausalAxis, computeCausalAxisTicks } from './causal.ts';
+import { EMPTY_BALLOT_LAYOUT, layoutBallots } from './ballots.ts';
+import type { BallotLayout } from './ballots.ts';
 import { drawBallotLabels, drawBallots, drawPreemptions } from './draw-ballots.ts';
 import { drawClients } from './draw-clients.ts';
-import { drawSlotContests } from './draw-contests.ts';
-import { drawElections, drawInterruptions } from './draw-elections.ts';
-import { drawFollowed } from './draw-followed.ts';
+import { drawPaxosSlotsRow } from './draw-contests.ts';
+import { drawElections, drawQuorumLossPeriods } from './draw-elections.ts';
+import { drawFollowedItem } from './draw-followed.ts';
 import { drawLaneBars, drawLaneLabels } from './draw-lanes.ts';
 import { drawArrows } from './draw-messages.ts';
-import type { PlacedTick } from './draw-ruler.ts';
-import { drawRuler, placeTicks } from './draw-ruler.ts';
-import { drawFaultShade, drawFaults, drawFindings, drawRejectedRequests } from './draw-spans.ts';
-import type { PlacedLabel } from './draw-spans.ts';
-import { drawLeases, drawLogStrips } from './draw-strips.ts';
+import type { PositionedTick } from './draw-ruler.ts';
+import { drawRuler, layoutTicks } from './draw-ruler.ts';
+import { drawFaultShading, drawFaults, drawFindings, drawRejectedRequests } from './draw-spans.ts';
+import type { PositionedLabel } from './draw-spans.ts';
+import { drawLeases, drawLogActivity } from './draw-strips.ts';
 import { drawMessageHeatMap } from './message-heat-map.ts';
-import type { PlacedMark } from './lane-marks.ts';
-import { drawMarks, placeMarks } from './lane-marks.ts';
+import type { PositionedMarker } from './lane-marks.ts';
+import { drawLaneMarkers, layoutLaneMarkers } from './lane-marks.ts';
 import type { TimelineLayout } from './layout.ts';
 import type { TimelineData } from './load-timeline.ts';
 import type { LaneRect } from './segments.ts';
-import { laneRects } from './segments.ts';
+import { layoutLaneSegments } from './segments.ts';
 
 /** The Timeline's data laid out in pixels, for painting and hit testing. */
-export interface TimelinePicture {
+export interface TimelineDrawing {
   readonly layout: TimelineLayout;
   readonly view: Viewport;
   readonly axis: TimelineAxis;
@@ -48,16 +48,16 @@ export interface TimelinePicture {
    * lag behind a live recording.
    */
   readonly edgeNs: number;
-  readonly ticks: readonly PlacedTick[];
+  readonly ticks: readonly PositionedTick[];
   readonly bars: readonly LaneRect[];
   readonly arrows: readonly MessageArrow[];
-  readonly marks: readonly PlacedMark[];
-  readonly ballots: PlacedBallots;
+  readonly marks: readonly PositionedMarker[];
+  readonly ballots: BallotLayout;
   readonly faults: readonly StackedFault[];
   /** The followed entry or operation, which is highlighted. */
   readonly followed?: FollowedItem | null;
   /** The positions of the election and fault labels. Only known after painting. */
-  readonly names?: readonly PlacedLabel[];
+  readonly names?: readonly PositionedLabel[];
 }
 
 /**
@@ -74,10 +74,10 @@ export interface PaintResult {
   readonly lanes: number;
   /** The number of shapes and labels drawn. */
   readonly primitives: number;
-  readonly names: readonly PlacedLabel[];
+  readonly names: readonly PositionedLabel[];
 }
 
-export interface PictureInput {
+export interface TimelineDrawingInput {
   readonly layout: TimelineLayout;
   readonly view: Viewport;
   readonly data: TimelineData | null;
@@ -92,7 +92,7 @@ export interface PictureInput {
   readonly faults: readonly StackedFault[];
 }
 
-export function layOutPicture(given: PictureInput): TimelinePicture {
+export function layoutTimelineDrawing(given: TimelineDrawingInput): TimelineDrawing {
   const { layout, view, data, edgeNs, scale, clocks, faults } = given;
   const axis = clocks ? createCausalAxis(clocks, view, layout.plotPx) : createTimeAxis(view, layout.plotPx);
   const stepZeroNs = scale.mode === 'relative' ? scale.zeroNs : given.cursorNs;
@@ -103,12 +103,12 @@ export function layOutPicture(given: PictureInput): TimelinePicture {
     data,
     edgeNs,
     ticks: clocks
-      ? causalStepTicks(clocks, view, layout.plotPx, stepZeroNs)
-      : placeTicks(chooseTicks(view, layout.plotPx, scale), axis),
-    bars: laneRects(clocks ? unclipped(data) : (data?.segments ?? []), layout, axis, edgeNs),
+      ? computeCausalAxisTicks(clocks, view, layout.plotPx, stepZeroNs)
+      : layoutTicks(chooseTicks(view, layout.plotPx, scale), axis),
+    bars: layoutLaneSegments(clocks ? unclipped(data) : (data?.segments ?? []), layout, axis, edgeNs),
     arrows: data ? layOutMessageArrows(data.messages, layout, axis, data.flightNs) : [],
-    marks: placeMarks(data?.marks ?? [], layout, axis),
-    ballots: data ? placeBallots(data, layout, axis, edgeNs) : NO_BALLOTS,
+    marks: layoutLaneMarkers(data?.marks ?? [], layout, axis),
+    ballots: data ? layoutBallots(data, layout, axis, edgeNs) : EMPTY_BALLOT_LAYOUT,
     faults,
   };
 }
@@ -134,7 +134,7 @@ function unclipped(data: TimelineData | null): LaneSegment[] {
  */
 export function paintTimeline(
   context: CanvasRenderingContext2D,
-  picture: TimelinePicture,
+  picture: TimelineDrawing,
   palette: Palette,
 ): PaintResult {
   const { layout, axis, data, edgeNs, bars } = picture;
@@ -143,14 +143,14 @@ export function paintTimeline(
   context.beginPath();
   context.rect(0, 0, layout.plotPx, layout.heightPx);
   context.clip();
-  const names: PlacedLabel[] = [];
+  const names: PositionedLabel[] = [];
   let primitives = drawRuler(context, layout, picture.ticks, palette);
-  const isContended = picture.ballots !== NO_BALLOTS;
+  const isContended = picture.ballots !== EMPTY_BALLOT_LAYOUT;
   if (data) {
-    primitives += drawFaultShade(context, data.faults, layout, axis, edgeNs, palette);
+    primitives += drawFaultShading(context, data.faults, layout, axis, edgeNs, palette);
     if (data.haze && axis.arrangement === 'time')
       primitives += drawMessageHeatMap(context, data.haze, layout, axis, palette);
-    primitives += drawLogStrips(context, data.logs, layout, axis, palette);
+    primitives += drawLogActivity(context, data.logs, layout, axis, palette);
     primitives += drawLaneBars(context, bars, palette);
     primitives += drawLeases(context, data.leases, layout, axis, edgeNs, palette);
     primitives += drawArrows(context, picture.arrows, palette, isContended ? BEHIND_BALLOTS : 1);
@@ -158,16 +158,16 @@ export function paintTimeline(
     primitives += drawLaneLabels(context, bars, palette);
     primitives += drawPreemptions(context, picture.ballots, palette);
     primitives += drawBallotLabels(context, picture.ballots, layout.plotPx, palette);
-    primitives += drawMarks(context, picture.marks, palette);
+    primitives += drawLaneMarkers(context, picture.marks, palette);
     primitives += drawElections(context, data, layout, axis, palette, names);
-    primitives += drawInterruptions(context, data, layout, axis, palette, names);
-    primitives += drawSlotContests(context, data.contests, layout, axis, edgeNs, palette, names);
+    primitives += drawQuorumLossPeriods(context, data, layout, axis, palette, names);
+    primitives += drawPaxosSlotsRow(context, data.contests, layout, axis, edgeNs, palette, names);
     primitives += drawFaults(context, picture.faults, layout, axis, palette, names);
     primitives += drawRejectedRequests(context, data.refused, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);
     primitives += drawClients(context, data, layout, axis, palette);
   }
-  if (picture.followed) drawFollowed(context, picture.followed, layout, axis, palette);
+  if (picture.followed) drawFollowedItem(context, picture.followed, layout, axis, palette);
   context.restore();
   return { lanes: new Set(bars.map(({ segment }) => segment.node)).size, primitives, names };
 }

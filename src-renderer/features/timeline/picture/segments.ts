@@ -4,13 +4,13 @@
 import { RAFT_VOCABULARY } from '../../../../src-main/api/index.ts';
 import type { LaneSegment, ProtocolVocabulary, Role } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
-import type { LaneRow, TimelineLayout } from './layout.ts';
+import type { NodeLaneLayout, TimelineLayout } from './layout.ts';
 
-export type LaneShape = Role | 'paused' | 'dead' | 'absent';
+export type LaneSegmentStyle = Role | 'paused' | 'dead' | 'absent';
 
 export interface LaneRect {
   readonly segment: LaneSegment;
-  readonly form: LaneShape;
+  readonly form: LaneSegmentStyle;
   /** The position in pixels from the left edge of the plot, clipped to the plot. */
   readonly x: number;
   readonly width: number;
@@ -20,7 +20,7 @@ export interface LaneRect {
   readonly startsHere: boolean;
 }
 
-export function getLaneShape(segment: LaneSegment): LaneShape {
+export function getLaneSegmentStyle(segment: LaneSegment): LaneSegmentStyle {
   switch (segment.status) {
     case 'absent':
     case 'starting':
@@ -37,8 +37,11 @@ export function getLaneShape(segment: LaneSegment): LaneShape {
 }
 
 /** Returns the label of a bar: its term, preceded by the role or status unless the node is a follower. */
-export function segmentLabel(segment: LaneSegment, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
-  const form = getLaneShape(segment);
+export function formatSegmentLabel(
+  segment: LaneSegment,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): string {
+  const form = getLaneSegmentStyle(segment);
   const term = `${words.named(segment.term)}`;
   if (form === 'absent') return '';
   if (form === 'dead') return segment.status;
@@ -50,7 +53,7 @@ export function segmentLabel(segment: LaneSegment, words: ProtocolVocabulary = R
 /** Describes a node's role and status during one segment of its lane, for the tooltip. */
 export function describeSegment(segment: LaneSegment, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
   const term = `${words.named(segment.term)}`;
-  const form = getLaneShape(segment);
+  const form = getLaneSegmentStyle(segment);
   if (form === 'absent') return `${segment.node} is starting`;
   if (!words.isLed) return `${segment.node} ${form === 'dead' ? segment.status : form}`;
   if (form === 'dead') return `${segment.node} ${segment.status}, last in ${term}`;
@@ -59,7 +62,7 @@ export function describeSegment(segment: LaneSegment, words: ProtocolVocabulary 
 }
 
 /** The priority of each shape when several bars fall on the same pixel. The higher one is drawn. */
-const SHAPE_PRIORITY: Record<LaneShape, number> = {
+const SHAPE_PRIORITY: Record<LaneSegmentStyle, number> = {
   absent: 0,
   follower: 1,
   learner: 1,
@@ -76,7 +79,7 @@ const SHAPE_PRIORITY: Record<LaneShape, number> = {
  * wide. If several fall on one pixel, only the most important is kept, so there are never more rectangles
  * than pixels.
  */
-export function laneRects(
+export function layoutLaneSegments(
   segments: readonly LaneSegment[],
   layout: TimelineLayout,
   axis: TimelineAxis,
@@ -105,9 +108,15 @@ export function laneRects(
   return rects;
 }
 
-function rectOf(segment: LaneSegment, lane: LaneRow, left: number, right: number, plotPx: number): LaneRect {
+function rectOf(
+  segment: LaneSegment,
+  lane: NodeLaneLayout,
+  left: number,
+  right: number,
+  plotPx: number,
+): LaneRect {
   const x = Math.max(left, 0);
-  const form = getLaneShape(segment);
+  const form = getLaneSegmentStyle(segment);
   const height = form === 'leader' ? lane.leaderPx : lane.followerPx;
   return {
     segment,
@@ -121,9 +130,9 @@ function rectOf(segment: LaneSegment, lane: LaneRow, left: number, right: number
 }
 
 /** Returns the segment of a lane that contains `atNs`. */
-export function segmentAt(
+export function findSegmentAtTime(
   segments: readonly LaneSegment[],
-  lane: LaneRow,
+  lane: NodeLaneLayout,
   atNs: number,
 ): LaneSegment | undefined {
   return segments.find(

@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openHistory, readHistory } from '../../../../src-main/checks/histories/read-history.ts';
-import { Folder, reading } from '../../trace/exchange/exchanged.ts';
-import { judgedTwice } from './judged-twice.ts';
+import { ExchangeFolder, withTrace } from '../../trace/exchange/exchanged.ts';
+import { checkFileAndTrace } from './judged-twice.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 interface Done {
@@ -56,7 +56,7 @@ function text(operations: readonly Done[]): string {
 }
 
 const judged = (...operations: readonly Done[]) =>
-  judgedTwice(folder, folder.write('json', text(operations)));
+  checkFileAndTrace(folder, folder.write('json', text(operations)));
 
 describe('operations from etcd’s robustness tests', () => {
   const write = { at: [10, 20], input: txn(put('a', '5')), output: done(2) } as const;
@@ -175,7 +175,7 @@ describe('operations from etcd’s robustness tests', () => {
 
   it('are imported with the keys that they read and write', async () => {
     const { out } = await folder.imported(folder.write('json', text([write])));
-    const { operations } = reading(out, (trace) =>
+    const { operations } = withTrace(out, (trace) =>
       trace.query('operations', { fromNs: 0, toNs: 1e12, limit: 9 }),
     );
     expect(operations).toMatchObject([{ call: 'put', key: 'a', value: '5', outcome: 'ok' }]);

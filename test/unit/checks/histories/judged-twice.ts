@@ -1,13 +1,13 @@
 /** Checks a history file both directly and as an imported trace. */
 import { expect } from 'vitest';
 import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
-import { checkHistoryCalls } from '../../../../src-main/checks/histories/judge-history.ts';
+import { checkHistoryLinearizability } from '../../../../src-main/checks/histories/judge-history.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import type { Folder } from '../../trace/exchange/exchanged.ts';
+import type { ExchangeFolder } from '../../trace/exchange/exchanged.ts';
 
-export interface Told {
+export interface HistoryResult {
   readonly verdict: string;
   readonly model: string | null;
   readonly reason: string | null;
@@ -19,12 +19,16 @@ export interface Told {
 /**
  * Checks a history file or folder and the trace imported from it, and asserts that both give the same result.
  */
-export async function judgedTwice(folder: Folder, file: string, asked: ModelOptions = {}): Promise<Told> {
+export async function checkFileAndTrace(
+  folder: ExchangeFolder,
+  file: string,
+  asked: ModelOptions = {},
+): Promise<HistoryResult> {
   const judging = { limits: DEFAULT_SEARCH_LIMITS, moment: String };
-  const ofFile = await checkHistoryCalls(readHistory(file), asked, judging);
+  const ofFile = await checkHistoryLinearizability(readHistory(file), asked, judging);
   const { out } = await folder.imported(file);
   const { linearizability: ofTrace } = await checkTrace(out, { asked });
-  const told = ({ verdict, model, reason, explanation }: typeof ofFile | typeof ofTrace): Told => ({
+  const told = ({ verdict, model, reason, explanation }: typeof ofFile | typeof ofTrace): HistoryResult => ({
     verdict,
     model,
     reason: reason?.replace(/^(?:line \d+|c\d+\/\d+) /, '') ?? null,

@@ -1,19 +1,19 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
-import { checkHistoryCalls } from '../../../../src-main/checks/histories/judge-history.ts';
+import { checkHistoryLinearizability } from '../../../../src-main/checks/histories/judge-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import type { LinearizabilityVerdict } from '../../../../src-main/checks/model/verdict.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { Folder } from '../../trace/exchange/exchanged.ts';
-import { judgedTwice, type Told } from './judged-twice.ts';
+import { ExchangeFolder } from '../../trace/exchange/exchanged.ts';
+import { checkFileAndTrace, type HistoryResult } from './judged-twice.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
-function judged(text: string, asked: ModelOptions = {}): Promise<Told> {
-  return judgedTwice(folder, folder.write(text.startsWith('{') ? 'edn' : 'txt', text), asked);
+function judged(text: string, asked: ModelOptions = {}): Promise<HistoryResult> {
+  return checkFileAndTrace(folder, folder.write(text.startsWith('{') ? 'edn' : 'txt', text), asked);
 }
 
 /**
@@ -139,11 +139,11 @@ describe('a history and its imported trace', () => {
     ['txn [[:w :a 7]]', 'txn [[:r :a nil]] -> [[:r :a 7]]'],
   ])('name the failed %s whose value was read, and suggest no initial value', async (write, read) => {
     const file = folder.write('edn', edn(write, read).replace(':ok', ':fail'));
-    expect(await judgedTwice(folder, file)).toMatchObject({
+    expect(await checkFileAndTrace(folder, file)).toMatchObject({
       verdict: 'not-linearizable',
       missingInitial: undefined,
     });
-    const { explanation } = await checkHistoryCalls(
+    const { explanation } = await checkHistoryLinearizability(
       readHistory(file),
       {},
       { limits: DEFAULT_SEARCH_LIMITS, moment: String },

@@ -3,10 +3,10 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openHistory, readHistory } from '../../../../src-main/checks/histories/read-history.ts';
-import { Folder, reading } from '../../trace/exchange/exchanged.ts';
-import { judgedTwice } from './judged-twice.ts';
+import { ExchangeFolder, withTrace } from '../../trace/exchange/exchanged.ts';
+import { checkFileAndTrace } from './judged-twice.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 interface Op {
@@ -78,12 +78,15 @@ const ENCODINGS: Readonly<Record<string, (text: string) => Uint8Array>> = {
 describe.each(Object.entries(SPELLINGS))('a history as %s', (_spelling, write) => {
   it('is detected automatically and gets the same verdict as its trace', async () => {
     const sound = folder.write('history', write(OPS.slice(0, -2)));
-    expect(await judgedTwice(folder, sound)).toMatchObject({
+    expect(await checkFileAndTrace(folder, sound)).toMatchObject({
       verdict: 'linearizable',
       model: 'cas-register',
     });
     const wrong = folder.write('history', write(OPS));
-    expect(await judgedTwice(folder, wrong)).toMatchObject({ verdict: 'not-linearizable', few: ['read 8'] });
+    expect(await checkFileAndTrace(folder, wrong)).toMatchObject({
+      verdict: 'not-linearizable',
+      few: ['read 8'],
+    });
   });
 
   it.each(Object.entries(ENCODINGS))('is read identically with %s', (_encoding, encode) => {
@@ -115,7 +118,7 @@ describe('a history in JSON', () => {
       { process: 1, type: 'ok', value: [['r', 'x', []]] },
     ];
     const file = folder.write('json', JSON.stringify(ops));
-    expect(await judgedTwice(folder, file)).toMatchObject({
+    expect(await checkFileAndTrace(folder, file)).toMatchObject({
       verdict: 'not-linearizable',
       model: 'list-append',
     });
@@ -126,7 +129,7 @@ describe('a history in JSON', () => {
       `[{"process":0,"type":"invoke","f":"write","value":9007199254740993},{"process":0,"type":"ok","f":"write","value":9007199254740993},
         {"process":1,"type":"invoke","f":"read","value":null},{"process":1,"type":"ok","f":"read","value":${value}}]`;
     const verdict = async (value: string) =>
-      (await judgedTwice(folder, folder.write('json', text(value)))).verdict;
+      (await checkFileAndTrace(folder, folder.write('json', text(value)))).verdict;
     expect(await verdict('9007199254740993')).toBe('linearizable');
     expect(await verdict('9007199254740992')).toBe('not-linearizable');
   });
@@ -153,7 +156,7 @@ describe('the timestamps of a log', () => {
       '2026-04-02 08:30:00,250{GMT}\tINFO\t[jepsen worker 0] jepsen.util: [ 250007300 ] 0\t:ok\t:write\t3',
     ];
     const { out } = await folder.imported(folder.write('log', text.join('\n')));
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const [write] = trace.query('operations', { fromNs: 0, toNs: 1e12, limit: 9 }).operations;
       expect(write).toMatchObject({ invokedNs: 250_000_100, completedNs: 250_007_300 });
       expect(trace.query('info', {}).startedAt).toMatch(/^2026-04-02T08:(?:29:59\.999|30:00\.000)Z$/);
@@ -193,7 +196,7 @@ describe('a test tool’s results folder', () => {
     expect(readHistory(store)).toEqual(readHistory(path.join(newest, 'history.edn')));
     const { out, notes } = await folder.imported(store);
     expect(notes).toEqual([expect.stringMatching(/^Using .*history\.edn/)]);
-    expect(reading(out, (trace) => trace.query('info', {}).title)).toBe(
+    expect(withTrace(out, (trace) => trace.query('info', {}).title)).toBe(
       'register/20260402T083000.000Z/history.edn (imported)',
     );
   });

@@ -5,13 +5,19 @@ import {
 } from '../../../../src-main/checks/model/linearizability/contradiction.ts';
 import {
   explainViolation,
-  type Explanation,
+  type ViolationExplanation,
 } from '../../../../src-main/checks/model/linearizability/explain.ts';
 import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
 import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
-import { randomOf, soundHistory, spoiled, textHistory, type HistoryShape } from './generated.ts';
+import {
+  seededRandom,
+  linearizableHistory,
+  corruptHistory,
+  textHistory,
+  type HistoryShape,
+} from './generated.ts';
 
 const patient = { isOver: () => false, cacheBytesMax: 256 * 1024 * 1024 };
 
@@ -32,7 +38,7 @@ function op(process: string, call: string, times: string, fields: Partial<Operat
   return { id, process, call, result, ...fields, invoked: invoked ?? 0, completed: completed ?? null };
 }
 
-function explained(name: string, history: readonly Operation[]): Explanation {
+function explained(name: string, history: readonly Operation[]): ViolationExplanation {
   const found = findLinearization(model(name), history, patient);
   expect(found.verdict).toBe('not-linearizable');
   return explainViolation(
@@ -196,7 +202,7 @@ describe('the explanation of a non-linearizable history', () => {
   });
 
   it('omits the irrelevant parts of a long string', () => {
-    const history = textHistory(150, 3, randomOf(3));
+    const history = textHistory(150, 3, seededRandom(3));
     const late = history.findLast(({ call, result }) => call === 'read' && String(result).length > 200);
     const cut = String(late?.result).split('x').slice(0, -10).join('x');
     const spoilt = history.map((one) => (one === late ? { ...one, result: cut } : one));
@@ -207,11 +213,11 @@ describe('the explanation of a non-linearizable history', () => {
   });
 
   it('stays small for long histories with repeated values', () => {
-    const random = randomOf(5);
+    const random = seededRandom(5);
     const shape: HistoryShape = { operations: 150, clients: 5, keys: 1, values: 5, open: 0.02 };
     const sizes: number[] = [];
     while (sizes.length < 40) {
-      const history = spoiled(soundHistory(shape, random), random);
+      const history = corruptHistory(linearizableHistory(shape, random), random);
       const found = findLinearization(model('cas-register'), history, patient);
       if (found.verdict !== 'not-linearizable') continue;
       const few = findMinimalContradiction(model('cas-register'), history, found);
@@ -228,18 +234,20 @@ describe('a minimal contradiction', () => {
   const cas = model('cas-register');
 
   it('is never found in any self-contained subset of a linearizable history', () => {
-    const random = randomOf(7);
+    const random = seededRandom(7);
     for (let round = 0; round < 40; round++) {
-      const history = soundHistory(shape, random).sort((a, b) => a.invoked - b.invoked);
+      const history = linearizableHistory(shape, random).sort((a, b) => a.invoked - b.invoked);
       for (const set of subsets(cas, history, 7))
         if (isSelfContained(cas, history, set)) expect(hasNoOrder(cas, set)).toBe(false);
     }
   });
 
   it('is as small as exhaustive search finds, at the time when the last order fails', () => {
-    const random = randomOf(11);
+    const random = seededRandom(11);
     for (let round = 0; round < 80;) {
-      const history = spoiled(soundHistory(shape, random), random).sort((a, b) => a.invoked - b.invoked);
+      const history = corruptHistory(linearizableHistory(shape, random), random).sort(
+        (a, b) => a.invoked - b.invoked,
+      );
       const found = findLinearization(cas, history, patient);
       if (found.verdict !== 'not-linearizable') continue;
       round++;

@@ -12,7 +12,7 @@ export interface HistoryShape {
 }
 
 /** Returns a seeded generator that is uniform on [0, 1) (mulberry32). */
-export function randomOf(seed: number): () => number {
+export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -22,7 +22,7 @@ export function randomOf(seed: number): () => number {
   };
 }
 
-export interface Draft {
+export interface TimedOperation {
   operation: Operation;
   takesEffect: number;
 }
@@ -31,14 +31,14 @@ export interface Draft {
  * Generates a linearizable history: each operation takes effect at one instant between its invocation and its
  * return.
  */
-export function soundHistory(shape: HistoryShape, random: () => number): Operation[] {
-  return soundCourse(shape, random).map(({ operation }) => operation);
+export function linearizableHistory(shape: HistoryShape, random: () => number): Operation[] {
+  return linearizableHistoryWithTimes(shape, random).map(({ operation }) => operation);
 }
 
 /** Generates a linearizable history, with the time at which each operation took effect. */
-export function soundCourse(shape: HistoryShape, random: () => number): Draft[] {
+export function linearizableHistoryWithTimes(shape: HistoryShape, random: () => number): TimedOperation[] {
   const freeAt = Array.from({ length: shape.clients }, () => random() * 10);
-  const drafts: Draft[] = Array.from({ length: shape.operations }, (_, number) => {
+  const drafts: TimedOperation[] = Array.from({ length: shape.operations }, (_, number) => {
     const client = freeAt.indexOf(Math.min(...freeAt));
     const invoked = freeAt[client] ?? 0;
     const takesEffect = invoked + random() * 5;
@@ -63,7 +63,7 @@ export function soundCourse(shape: HistoryShape, random: () => number): Draft[] 
   return drafts.filter(({ operation }) => operation.call !== 'read' || operation.completed !== null);
 }
 
-function run(drafts: Draft[]): void {
+function run(drafts: TimedOperation[]): void {
   const values = new Map<string, Value>();
   for (const draft of drafts.toSorted((a, b) => a.takesEffect - b.takesEffect)) {
     const { call, key = '', value = null, expected, completed } = draft.operation;
@@ -79,7 +79,7 @@ function run(drafts: Draft[]): void {
  * Swaps the results of two reads, removes a write, or moves an operation earlier. The history may remain
  * linearizable.
  */
-export function spoiled(history: readonly Operation[], random: () => number): Operation[] {
+export function corruptHistory(history: readonly Operation[], random: () => number): Operation[] {
   const pick = (of: readonly Operation[]): Operation | undefined => of[Math.floor(random() * of.length)];
   const reads = history.filter(({ call }) => call === 'read');
   const writes = history.filter(({ call, completed }) => call === 'write' && completed !== null);
@@ -195,10 +195,10 @@ export const useQueue: Act<Value[]> = (items, random) => {
  * Removes an operation, gives it another operation's result, or moves it earlier. The history may remain
  * linearizable.
  */
-export function spoiledSmall(history: readonly Operation[], random: () => number): Operation[] {
+export function corruptSmallHistory(history: readonly Operation[], random: () => number): Operation[] {
   const one = history[Math.floor(random() * history.length)];
   const other = history[Math.floor(random() * history.length)];
-  if (one === undefined || other === undefined || random() < 0.3) return spoiled(history, random);
+  if (one === undefined || other === undefined || random() < 0.3) return corruptHistory(history, random);
   if (random() < 0.5) return history.filter((operation) => operation !== one);
   if (one.call !== other.call || one.completed === null || other.completed === null) return [...history];
   return history.map((operation) => (operation === one ? { ...one, result: other.result } : operation));

@@ -1,8 +1,8 @@
 import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
-import { inheritedOperations } from '../../../../src-main/checks/trace/inherited-operations.ts';
+import { readInheritedOperations } from '../../../../src-main/checks/trace/inherited-operations.ts';
 import { encodeCommand } from '../../../../src-main/consensus/kv/command.ts';
-import { chainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/chain-hash.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/chain-hash.ts';
 
 const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value });
 
@@ -20,7 +20,9 @@ function forked(
   );
   database.prepare('INSERT INTO run VALUES (?)').run(JSON.stringify(options));
   let hash = EMPTY_LOG_HASH;
-  const hashes = entries.map((entry) => (hash = chainHash(hash, { term: 1, kind: 'command', ...entry })));
+  const hashes = entries.map(
+    (entry) => (hash = extendChainHash(hash, { term: 1, kind: 'command', ...entry })),
+  );
   const insert = database.prepare('INSERT INTO event VALUES (0, ?, 1, ?, 0, NULL, ?, ?)');
   const command = { kind: 'fork', committed: { index: committed, hash: hashes[committed - 1] } };
   insert.run('lab', 1, 'operator', JSON.stringify({ command }));
@@ -38,7 +40,7 @@ describe('the operations that a forked run inherits', () => {
   ];
 
   it('are the committed state, plus each later entry as an operation that may still take effect', () => {
-    const operations = inheritedOperations(forked(entries, 2, { clientSessions: true }));
+    const operations = readInheritedOperations(forked(entries, 2, { clientSessions: true }));
     expect(operations).toMatchObject([
       { call: 'write', key: 'k', value: 'b', completed: -1 },
       { call: 'write', key: 'k', value: 'a', completed: null },
@@ -49,7 +51,7 @@ describe('the operations that a forked run inherits', () => {
     [true, 'b'],
     [false, 'a'],
   ])('apply a retry once or twice, as the run’s state machine did (sessions: %s)', (sessions, value) => {
-    const operations = inheritedOperations(forked(entries, 3, { clientSessions: sessions }));
+    const operations = readInheritedOperations(forked(entries, 3, { clientSessions: sessions }));
     expect(operations).toMatchObject([{ key: 'k', value, completed: -1 }]);
   });
 });

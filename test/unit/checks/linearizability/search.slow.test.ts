@@ -3,13 +3,13 @@ import type { Model } from '../../../../src-main/checks/model/linearizability/mo
 import { MODEL_NAMES, findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
-import { replayWitness } from '../../../../src-main/checks/model/linearizability/witness.ts';
+import { verifyWitnessOrder } from '../../../../src-main/checks/model/linearizability/witness.ts';
 import {
-  randomOf,
+  seededRandom,
   smallHistory,
-  soundHistory,
-  spoiled,
-  spoiledSmall,
+  linearizableHistory,
+  corruptHistory,
+  corruptSmallHistory,
   textHistory,
   useLock,
   useQueue,
@@ -112,7 +112,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
   });
 
   it('agrees with exhaustive search on thousands of small valid and corrupted histories', () => {
-    const random = randomOf(11);
+    const random = seededRandom(11);
     let wrong = 0;
     for (let round = 0; round < 4_000; round++) {
       const shape = {
@@ -122,8 +122,8 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
         values: round % 5 === 0 ? 50 : 2,
         open: round % 3 === 0 ? 0.2 : 0,
       };
-      const sound = soundHistory(shape, random);
-      const history = round % 2 === 0 ? sound : spoiled(sound, random);
+      const sound = linearizableHistory(shape, random);
+      const history = round % 2 === 0 ? sound : corruptHistory(sound, random);
       const expected = hasOrder(cas, history);
       if (!expected) wrong++;
       if (round % 2 === 0) expect(expected).toBe(true);
@@ -140,12 +140,12 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
     ['append-kv', (random: () => number) => smallHistory({ text: '' }, useText, random)],
     ['queue', (random: () => number) => smallHistory([], useQueue, random)],
   ])('agrees with exhaustive search on thousands of small histories: %s', (name, draw) => {
-    const random = randomOf(17);
+    const random = seededRandom(17);
     const of = model(name);
     let wrong = 0;
     for (let round = 0; round < 4_000; round++) {
       const sound = draw(random);
-      const history = round % 2 === 0 ? sound : spoiledSmall(sound, random);
+      const history = round % 2 === 0 ? sound : corruptSmallHistory(sound, random);
       const expected = hasOrder(of, history);
       if (!expected) wrong++;
       if (round % 2 === 0) expect(expected).toBe(true);
@@ -159,7 +159,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
 
   it.each([3, 20, 1e9])('checks 10,000 operations from 64 clients with %i distinct values', (values) => {
     const shape: HistoryShape = { operations: 10_000, clients: 64, keys: 1, values, open: 0.01 };
-    const sound = soundHistory(shape, randomOf(5));
+    const sound = linearizableHistory(shape, seededRandom(5));
     const { verdict: found, order } = findLinearization(cas, sound, patient);
     expect(found).toBe('linearizable');
     expectProof(cas, sound, order);
@@ -172,7 +172,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
   });
 
   it('uses little memory for strings with many appends', () => {
-    const texts = textHistory(1_500, 50, randomOf(3));
+    const texts = textHistory(1_500, 50, seededRandom(3));
     const tight = { ...patient, cacheBytesMax: 16 * 1024 * 1024 };
     expect(findLinearization(model('append-kv'), texts, tight).verdict).toBe('linearizable');
     const read = texts.findLast(({ result }) => typeof result === 'string');
@@ -201,7 +201,7 @@ function expectProof(of: Model, history: readonly Operation[], order: readonly n
     const operation = history[at];
     return operation === undefined ? [] : [{ operation, at: place }];
   });
-  expect(replayWitness(of, placed)).toMatchObject({ verdict: 'linearizable' });
+  expect(verifyWitnessOrder(of, placed)).toMatchObject({ verdict: 'linearizable' });
 }
 
 describe('the models', () => {

@@ -3,17 +3,22 @@ import { keyValueModel } from '../../../../src-main/checks/model/linearizability
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 import {
-  WindowedHistory,
+  IncrementalHistoryChecker,
   type HistoryFinding,
 } from '../../../../src-main/checks/model/linearizability/windowed-history.ts';
 import type { EventOf } from '../../../../src-main/checks/model/rule.ts';
-import { randomOf, soundCourse, spoiled, type Draft } from './generated.ts';
+import {
+  seededRandom,
+  linearizableHistoryWithTimes,
+  corruptHistory,
+  type TimedOperation,
+} from './generated.ts';
 
 const patient = () => ({ isOver: () => false, cacheBytesMax: 2 ** 28 });
 const LIMITS = { callsAtOnce: 100, callsMax: 1_000, openMax: 100, budget: patient };
 
 interface Judged {
-  readonly history: WindowedHistory;
+  readonly history: IncrementalHistoryChecker;
   readonly findings: readonly HistoryFinding[];
 }
 
@@ -25,7 +30,7 @@ const CALLS: Readonly<Record<string, 'get' | 'put' | 'cas'>> = { read: 'get', wr
  */
 function judged(operations: readonly Operation[], places = new Map<string, number>()): Judged {
   const findings: HistoryFinding[] = [];
-  const history = new WindowedHistory(LIMITS, (finding) => findings.push(finding));
+  const history = new IncrementalHistoryChecker(LIMITS, (finding) => findings.push(finding));
   const moments = operations.flatMap((operation) => [
     { at: operation.invoked, operation, isCall: true },
     ...(operation.completed === null ? [] : [{ at: operation.completed, operation, isCall: false }]),
@@ -68,7 +73,7 @@ function text(value: Value): string {
  * Returns the log index of each operation. A read has no entry of its own, so it gets the index of the
  * preceding entry.
  */
-function placesOf(course: readonly Draft[]): Map<string, number> {
+function placesOf(course: readonly TimedOperation[]): Map<string, number> {
   let index = 0;
   return new Map(
     course
@@ -91,7 +96,7 @@ const SHAPE = { operations: 80, clients: 4, keys: 4, values: 1_000, open: 0.05 }
 describe('A history checked in windows', () => {
   it('has no findings if it is linearizable, both with the applied order and with a search', () => {
     for (let seed = 1; seed <= 200; seed++) {
-      const course = soundCourse(SHAPE, randomOf(seed));
+      const course = linearizableHistoryWithTimes(SHAPE, seededRandom(seed));
       const operations = course.map(({ operation }) => operation);
       const places = placesOf(course);
       for (const { history, findings } of [judged(operations, places), judged(operations)])
@@ -103,9 +108,9 @@ describe('A history checked in windows', () => {
     let wrong = 0;
     let found = 0;
     for (let seed = 1; seed <= 600; seed++) {
-      const random = randomOf(seed);
-      const operations = spoiled(
-        soundCourse(SHAPE, random).map(({ operation }) => operation),
+      const random = seededRandom(seed);
+      const operations = corruptHistory(
+        linearizableHistoryWithTimes(SHAPE, random).map(({ operation }) => operation),
         random,
       );
       const isFound = judged(operations).findings.length > 0;
@@ -122,7 +127,7 @@ describe('A history checked in windows', () => {
 
   it('stays within its limits for a key that is never idle, by using the applied order', () => {
     const shape = { operations: 20_000, clients: 12, keys: 1, values: 1e9, open: 0 };
-    const course = soundCourse(shape, randomOf(5));
+    const course = linearizableHistoryWithTimes(shape, seededRandom(5));
     const places = placesOf(course);
     const { history, findings } = judged(
       course.map(({ operation }) => operation),
@@ -162,7 +167,7 @@ describe('A history checked in windows', () => {
   });
 
   it('is no longer checked once client events are missing', () => {
-    const history = new WindowedHistory(LIMITS, () => expect.unreachable());
+    const history = new IncrementalHistoryChecker(LIMITS, () => expect.unreachable());
     history.miss('7 events from the clients are missing');
     const head = { source: 'load', incarnation: 1, seq: 10, atNs: 5, step: 0, operation: 'c1/1' };
     history.invoke({ ...head, kind: 'invoke', client: 'c1', call: 'get', key: 'k' });

@@ -3,16 +3,16 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CheckerSupervisor } from '../../../../src-main/cluster/checker-supervisor.ts';
-import { Reaper } from '../../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../../src-main/cluster/reaper.ts';
 import type { NewFinding } from '../../../../src-main/trace/model/rows.ts';
 import { elect, SampleRun, startNode } from '../../trace/sample-run.ts';
 
 let folder: string;
-let reaper: Reaper;
+let reaper: ChildProcessReaper;
 let checking: CheckerSupervisor | undefined;
 beforeEach(() => {
   folder = mkdtempSync(`${tmpdir()}/live-checking-`);
-  reaper = new Reaper();
+  reaper = new ChildProcessReaper();
 });
 afterEach(async () => {
   await checking?.abandon();

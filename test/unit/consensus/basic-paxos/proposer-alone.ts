@@ -3,19 +3,19 @@ import type { BasicPaxosOptions } from '../../../../src-main/consensus/basic-pax
 import type { BasicPaxosBug } from '../../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { createBasicPaxos } from '../../../../src-main/consensus/basic-paxos/replica.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
-import type { Effects, Row } from '../../../../src-main/consensus/replica.ts';
-import { ReplicaAlone } from '../replica-alone.ts';
+import type { ReplicaEffects, StorageRow } from '../../../../src-main/consensus/replica.ts';
+import { ReplicaDriver } from '../replica-alone.ts';
 
 export interface Setup {
   readonly options?: Partial<BasicPaxosOptions>;
-  readonly rows?: readonly Row[];
+  readonly rows?: readonly StorageRow[];
   readonly applied?: number;
   readonly bug?: BasicPaxosBug;
   /** The id of the replica's disk. The configuration expects d1. */
   readonly disk?: string;
 }
 
-export class BasicPaxosAlone extends ReplicaAlone {
+export class BasicPaxosDriver extends ReplicaDriver {
   constructor({ options, rows = [], applied = 0, bug, disk = 'd1' }: Setup = {}) {
     super(
       createBasicPaxos({
@@ -32,7 +32,7 @@ export class BasicPaxosAlone extends ReplicaAlone {
     );
   }
 
-  propose(...ids: string[]): Effects {
+  propose(...ids: string[]): ReplicaEffects {
     return this.step({ kind: 'propose', proposals: ids.map((id) => ({ id, data: id })) });
   }
 }

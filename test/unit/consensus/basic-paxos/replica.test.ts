@@ -1,17 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import type { Effects, Row, Transition } from '../../../../src-main/consensus/replica.ts';
+import type {
+  ReplicaEffects,
+  StorageRow,
+  ReplicaTransition,
+} from '../../../../src-main/consensus/replica.ts';
 import { sentBy, value } from '../replica-alone.ts';
-import { BasicPaxosAlone } from './proposer-alone.ts';
+import { BasicPaxosDriver } from './proposer-alone.ts';
 
 const NOTHING = { entries: [], chosenTo: 0 };
 
-function ballots({ transitions }: Effects): Transition[] {
+function ballots({ transitions }: ReplicaEffects): ReplicaTransition[] {
   return transitions.filter(({ kind }) => kind === 'ballot');
 }
 
 describe('a proposer', () => {
   it('sends Prepare for a single slot, and only after its ballot is on disk', () => {
-    const { persist, send, sendAfterPersist } = new BasicPaxosAlone().propose('x');
+    const { persist, send, sendAfterPersist } = new BasicPaxosDriver().propose('x');
     expect(send).toEqual([]);
     expect(persist?.puts).toContainEqual({ space: 'promise', key: 1, value: { ballot: 101 } });
     expect(sendAfterPersist).toMatchObject([
@@ -21,7 +25,7 @@ describe('a proposer', () => {
   });
 
   it('proposes commands one at a time', () => {
-    const proposer = new BasicPaxosAlone();
+    const proposer = new BasicPaxosDriver();
     proposer.propose('x', 'y');
     proposer.persist();
     const accept = sentBy(proposer.receive('n2', 'Promise', 101, { from: 1, ...NOTHING }));
@@ -39,7 +43,7 @@ describe('a proposer', () => {
 
   it('backs off exponentially when preempted, unless backoff is disabled', () => {
     const pauses = (backOffMs: number): unknown[] => {
-      const proposer = new BasicPaxosAlone({ options: { backOffMs } });
+      const proposer = new BasicPaxosDriver({ options: { backOffMs } });
       proposer.propose('x');
       return Array.from({ length: 8 }, () => {
         const ballot = proposer.status.term;
@@ -60,7 +64,7 @@ describe('a proposer', () => {
   });
 
   it('resends Prepare in the same ballot to nodes that have not replied within a heartbeat interval', () => {
-    const proposer = new BasicPaxosAlone();
+    const proposer = new BasicPaxosDriver();
     proposer.propose('x');
     proposer.receive('n2', 'Promise', 101, { from: 1, ...NOTHING });
     expect(proposer.replica.timer).toBe('heartbeat');
@@ -71,7 +75,7 @@ describe('a proposer', () => {
   });
 
   it('reports a command as uncertain if a snapshot covers its slot', () => {
-    const proposer = new BasicPaxosAlone();
+    const proposer = new BasicPaxosDriver();
     proposer.propose('x', 'y');
     proposer.persist();
     proposer.receive('n2', 'Promise', 101, { from: 1, ...NOTHING });
@@ -94,14 +98,14 @@ describe('a proposer', () => {
       'pending commands would exceed the limit of 40 characters',
     ],
   ])('rejects commands %s', (_when, setup, why) => {
-    const { replies } = new BasicPaxosAlone(setup).propose('x', 'y'.repeat(40));
+    const { replies } = new BasicPaxosDriver(setup).propose('x', 'y'.repeat(40));
     expect(replies.at(-1)).toMatchObject({ kind: 'refused', reason: expect.stringContaining(why) as string });
   });
 });
 
 describe('an acceptor', () => {
   it('keeps a separate promise for each slot', () => {
-    const acceptor = new BasicPaxosAlone();
+    const acceptor = new BasicPaxosDriver();
     acceptor.receive('n3', 'Prepare', 503, { from: 1, to: 1 });
     expect(sentBy(acceptor.accept('n2', 102, [value(1, 102)]))).toMatchObject([
       { type: 'Reject', body: { promised: 503 } },
@@ -110,7 +114,7 @@ describe('an acceptor', () => {
   });
 
   it('answers a Prepare for a chosen slot with the chosen value', () => {
-    const acceptor = new BasicPaxosAlone();
+    const acceptor = new BasicPaxosDriver();
     acceptor.receive('n2', 'Chosen', 102, { entries: [{ ...value(1, 102), ballot: 102 }], chosenTo: 1 });
     expect(sentBy(acceptor.receive('n3', 'Prepare', 203, { from: 1, to: 1 }))).toMatchObject([
       { type: 'Chosen', to: 'n3', body: { entries: [{ index: 1 }] } },
@@ -118,7 +122,7 @@ describe('an acceptor', () => {
   });
 
   it('deletes the promise for a slot in the same write that marks the slot as chosen', () => {
-    const acceptor = new BasicPaxosAlone();
+    const acceptor = new BasicPaxosDriver();
     acceptor.receive('n2', 'Prepare', 102, { from: 1, to: 1 });
     const { persist } = acceptor.receive('n2', 'Chosen', 102, {
       entries: [{ ...value(1, 102), ballot: 102 }],
@@ -130,24 +134,24 @@ describe('an acceptor', () => {
 });
 
 describe('a restarted replica', () => {
-  const rows: readonly Row[] = [
+  const rows: readonly StorageRow[] = [
     { space: 'meta', key: 0, value: { term: 503, votedFor: 'n3' } },
     { space: 'promise', key: 1, value: { ballot: 503 } },
   ];
 
   it('keeps its promises and never reuses a ballot', () => {
-    const replica = new BasicPaxosAlone({ rows });
+    const replica = new BasicPaxosDriver({ rows });
     expect(sentBy(replica.accept('n2', 102, [value(1, 102)]))).toMatchObject([{ type: 'Reject' }]);
     expect(sentBy(replica.propose('x'))[0]).toMatchObject({ type: 'Prepare', term: 601 });
   });
 
   it('rejects a malformed promise row', () => {
     const damaged = [{ space: 'promise', key: 1, value: { ballot: 'x' } }];
-    expect(() => new BasicPaxosAlone({ rows: damaged })).toThrow('Row promise/1 is malformed');
+    expect(() => new BasicPaxosDriver({ rows: damaged })).toThrow('Row promise/1 is malformed');
   });
 
   it('rejects requests that need a leader', () => {
-    const replica = new BasicPaxosAlone();
+    const replica = new BasicPaxosDriver();
     const { transitions } = replica.step({ kind: 'operator', command: { kind: 'campaign' } });
     expect(transitions.at(-1)).toMatchObject({ kind: 'refuse', what: 'campaign' });
     const { replies } = replica.step({ kind: 'read', reads: [{ id: 'r1', mode: 'read-index' }] });

@@ -8,11 +8,11 @@ import {
   isBadCommand,
   KEY_LENGTH_MAX,
   VALUE_LENGTH_MAX,
-  type KeyCommand,
+  type KeyValueCommand,
 } from '../../../../src-main/consensus/kv/command.ts';
 
 const key = fc.string({ minLength: 1, maxLength: 8 });
-const anyCommand: fc.Arbitrary<KeyCommand> = fc.oneof(
+const anyCommand: fc.Arbitrary<KeyValueCommand> = fc.oneof(
   fc.record({ op: fc.constant('put' as const), key, value: fc.string() }),
   fc.record({ op: fc.constant('get' as const), key }),
   fc.record({ op: fc.constant('delete' as const), key }),
@@ -78,7 +78,7 @@ describe('an encoded command', () => {
 
 describe('applying a command', () => {
   /** Applies the commands in order to an empty store. */
-  function run(...commands: KeyCommand[]): { results: unknown[]; store: Map<string, string> } {
+  function run(...commands: KeyValueCommand[]): { results: unknown[]; store: Map<string, string> } {
     const store = new Map<string, string>();
     const results = commands.map((command) => {
       const { result, writes } = applyCommand((at) => store.get(at), command);

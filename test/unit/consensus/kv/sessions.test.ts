@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  SESSION_OPERATIONS_MAX,
+  MAX_OPERATIONS_PER_SESSION,
   SessionTable,
   type SessionRecord,
 } from '../../../../src-main/consensus/kv/sessions.ts';
@@ -18,7 +18,7 @@ function remembered(
 ): SessionRecord[] {
   const before = all.find((session) => session.client === client);
   const numbers = [...(before?.numbers ?? []), number].sort((left, right) => left - right);
-  const forgotten = numbers.length > SESSION_OPERATIONS_MAX ? numbers.shift() : before?.forgotten;
+  const forgotten = numbers.length > MAX_OPERATIONS_PER_SESSION ? numbers.shift() : before?.forgotten;
   const session = { client, usedAt, forgotten: forgotten ?? -1, numbers, results: numbers.map(resultOf) };
   return [...all.filter((other) => other !== before), session].slice(-CLIENTS_MAX);
 }

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { encodeCommand } from '../../../../src-main/consensus/kv/command.ts';
-import type { KeyCommand } from '../../../../src-main/consensus/kv/command.ts';
+import type { KeyValueCommand } from '../../../../src-main/consensus/kv/command.ts';
 import {
   parseOperationId,
-  SESSION_OPERATIONS_MAX,
+  MAX_OPERATIONS_PER_SESSION,
   SessionTable,
 } from '../../../../src-main/consensus/kv/sessions.ts';
 import { KeyValueStore } from '../../../../src-main/consensus/kv/store.ts';
 import type { Entry } from '../../../../src-main/consensus/replica.ts';
 
-function entry(index: number, command: KeyCommand, id?: string): Entry {
+function entry(index: number, command: KeyValueCommand, id?: string): Entry {
   const data = encodeCommand(command);
   return id === undefined
     ? { index, term: 1, kind: 'command', data }
     : { index, term: 1, kind: 'command', data, id };
 }
 
-const put = (key: string, value: string): KeyCommand => ({ op: 'put', key, value });
-const cas = (key: string, expected: string, value: string): KeyCommand => ({
+const put = (key: string, value: string): KeyValueCommand => ({ op: 'put', key, value });
+const cas = (key: string, expected: string, value: string): KeyValueCommand => ({
   op: 'cas',
   key,
   expected,
@@ -73,12 +73,12 @@ describe('the key-value store', () => {
 
   it('remembers only the latest operations of a client and does not apply older ones', () => {
     const store = new KeyValueStore();
-    for (let number = 1; number <= SESSION_OPERATIONS_MAX + 2; number++)
+    for (let number = 1; number <= MAX_OPERATIONS_PER_SESSION + 2; number++)
       store.apply(entry(number, put('k', String(number)), `c1/${number}`));
-    const old = store.apply(entry(SESSION_OPERATIONS_MAX + 3, put('k', '2'), 'c1/2'));
+    const old = store.apply(entry(MAX_OPERATIONS_PER_SESSION + 3, put('k', '2'), 'c1/2'));
     expect(old.repeated).toBe(true);
     expect(old.result.reason).toContain('remembers no operation up to 2');
-    expect(store.pairs.get('k')).toBe(String(SESSION_OPERATIONS_MAX + 2));
+    expect(store.pairs.get('k')).toBe(String(MAX_OPERATIONS_PER_SESSION + 2));
   });
 
   it('reaches a byte-identical state after restoring a snapshot', () => {

@@ -3,20 +3,20 @@ import { createVoterConfiguration } from '../../../../src-main/consensus/configu
 import type { PaxosOptions } from '../../../../src-main/consensus/paxos/options.ts';
 import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs.ts';
 import { createPaxos } from '../../../../src-main/consensus/paxos/replica.ts';
-import type { Row } from '../../../../src-main/consensus/replica.ts';
-import { ReplicaAlone } from '../replica-alone.ts';
+import type { StorageRow } from '../../../../src-main/consensus/replica.ts';
+import { ReplicaDriver } from '../replica-alone.ts';
 
 export interface Setup {
   readonly voters?: number;
   readonly options?: Partial<PaxosOptions>;
-  readonly rows?: readonly Row[];
+  readonly rows?: readonly StorageRow[];
   readonly applied?: number;
   readonly bug?: PaxosBug;
   /** The id of the replica's disk. The configuration expects d1. */
   readonly disk?: string;
 }
 
-export class PaxosAlone extends ReplicaAlone {
+export class PaxosDriver extends ReplicaDriver {
   constructor({ voters = 3, options, rows = [], applied = 0, bug, disk = 'd1' }: Setup = {}) {
     const names = Array.from({ length: voters }, (_, at) => `n${at + 1}`);
     super(

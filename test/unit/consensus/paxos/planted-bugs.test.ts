@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs.ts';
 import { sentBy, value } from '../replica-alone.ts';
-import { PaxosAlone, type Setup } from './acceptor-alone.ts';
+import { PaxosDriver, type Setup } from './acceptor-alone.ts';
 
 /**
  * A situation in which a rule matters, with the expected observation without the bug (`sound`) and with it
@@ -22,7 +22,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 0,
     broken: 1,
     see(setup) {
-      const acceptor = new PaxosAlone(setup);
+      const acceptor = new PaxosDriver(setup);
       acceptor.receive('n3', 'Prepare', 203, { from: 1 });
       acceptor.accept('n2', 102, [value(1, 102)]);
       return acceptor.status.lastIndex;
@@ -34,7 +34,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 203,
     broken: 0,
     see(setup) {
-      const acceptor = new PaxosAlone(setup);
+      const acceptor = new PaxosDriver(setup);
       acceptor.accept('n3', 203, [value(1, 203)]);
       return acceptor.status.term;
     },
@@ -44,7 +44,7 @@ const SYMPTOMS: readonly Symptom[] = [
     rule: '§2.5 a promise is on disk before it is sent',
     sound: 0,
     broken: 1,
-    see: (setup) => new PaxosAlone(setup).receive('n3', 'Prepare', 103, { from: 1 }).send.length,
+    see: (setup) => new PaxosDriver(setup).receive('n3', 'Prepare', 103, { from: 1 }).send.length,
   },
   {
     bug: 'ballot-reused',
@@ -52,7 +52,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: ['meta'],
     broken: undefined,
     see: (setup) =>
-      new PaxosAlone(setup)
+      new PaxosDriver(setup)
         .step({ kind: 'operator', command: { kind: 'campaign' } })
         .persist?.puts.map(({ space }) => space),
   },
@@ -62,7 +62,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 203,
     broken: 102,
     see(setup) {
-      const candidate = new PaxosAlone({ ...setup, voters: 5 });
+      const candidate = new PaxosDriver({ ...setup, voters: 5 });
       const ballot = candidate.stand();
       candidate.receive('n3', 'Reject', ballot, { what: 'Prepare', promised: 203, reason: 'lower' });
       const next = candidate.stand();
@@ -85,7 +85,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 'candidate',
     broken: 'leader',
     see(setup) {
-      const candidate = new PaxosAlone(setup);
+      const candidate = new PaxosDriver(setup);
       const before = candidate.stand();
       candidate.stand();
       candidate.receive('n2', 'Promise', before, { from: 1, entries: [], chosenTo: 0 });
@@ -117,7 +117,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 0,
     broken: 1,
     see(setup) {
-      const learner = new PaxosAlone(setup);
+      const learner = new PaxosDriver(setup);
       learner.accept('n2', 102, [value(1, 102)]);
       learner.receive('n3', 'Heartbeat', 203, { chosenTo: 1, round: 1 });
       return learner.status.commitIndex;
@@ -129,7 +129,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 0,
     broken: 1,
     see(setup) {
-      const learner = new PaxosAlone(setup);
+      const learner = new PaxosDriver(setup);
       learner.receive('n3', 'Heartbeat', 203, { chosenTo: 1, round: 1 });
       return learner.status.commitIndex;
     },
@@ -153,7 +153,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: 0,
     broken: 1,
     see(setup) {
-      const leader = new PaxosAlone(setup);
+      const leader = new PaxosDriver(setup);
       const ballot = leader.lead('n2');
       leader.receive('n2', 'HeartbeatReply', ballot, { round: 1 });
       return leader.step({ kind: 'read', reads: [{ id: 'r1', mode: 'read-index' }] }).reads.length;
@@ -164,7 +164,7 @@ const SYMPTOMS: readonly Symptom[] = [
     rule: '§2.5 an accepted value is on disk before it is acknowledged',
     sound: 0,
     broken: 1,
-    see: (setup) => new PaxosAlone(setup).accept('n2', 102, [value(1, 102)]).send.length,
+    see: (setup) => new PaxosDriver(setup).accept('n2', 102, [value(1, 102)]).send.length,
   },
   {
     bug: 'wiped-node-rejoins',
@@ -172,15 +172,15 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: ['Reject'],
     broken: ['Promise'],
     see: (setup) =>
-      sentBy(new PaxosAlone({ ...setup, disk: 'd9' }).receive('n2', 'Prepare', 102, { from: 1 })).map(
+      sentBy(new PaxosDriver({ ...setup, disk: 'd9' }).receive('n2', 'Prepare', 102, { from: 1 })).map(
         ({ type }) => type,
       ),
   },
 ];
 
 /** Returns an acceptor that has accepted slot 1 in ballot 102 and applied it. */
-function withChosen(setup: Setup): PaxosAlone {
-  const acceptor = new PaxosAlone({ ...setup, options: { snapshotKeepEntries: 0 } });
+function withChosen(setup: Setup): PaxosDriver {
+  const acceptor = new PaxosDriver({ ...setup, options: { snapshotKeepEntries: 0 } });
   acceptor.accept('n2', 102, [value(1, 102)]);
   acceptor.persist();
   acceptor.receive('n2', 'Heartbeat', 102, { chosenTo: 1, round: 2 });
@@ -188,7 +188,7 @@ function withChosen(setup: Setup): PaxosAlone {
   return acceptor;
 }
 
-function reportOf(acceptor: PaxosAlone): unknown {
+function reportOf(acceptor: PaxosDriver): unknown {
   const [promise] = sentBy(acceptor.receive('n3', 'Prepare', 303, { from: 1 }));
   const { entries, chosenTo } = promise?.body as { entries: { index: number }[]; chosenTo: number };
   return { entries: entries.map(({ index }) => index), chosenTo };

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { nextBallot, proposerOf } from '../../../../src-main/consensus/paxos/ballots.ts';
-import type { Input, Row } from '../../../../src-main/consensus/replica.ts';
+import { getNextBallot, getBallotProposer } from '../../../../src-main/consensus/paxos/ballots.ts';
+import type { ReplicaInput, StorageRow } from '../../../../src-main/consensus/replica.ts';
 import { kindsOf, sentBy, value } from '../replica-alone.ts';
-import { PaxosAlone } from './acceptor-alone.ts';
+import { PaxosDriver } from './acceptor-alone.ts';
 
-const row = (space: string, key: number, of: unknown): Row => ({ space, key, value: of });
-const slot = (key: number, ballot: number, term = ballot): Row =>
+const row = (space: string, key: number, of: unknown): StorageRow => ({ space, key, value: of });
+const slot = (key: number, ballot: number, term = ballot): StorageRow =>
   row('log', key, { ballot, term, kind: 'command', data: `v${key}` });
-const promised = (term: number): Row => row('meta', 0, { term, votedFor: proposerOf(term) });
+const promised = (term: number): StorageRow => row('meta', 0, { term, votedFor: getBallotProposer(term) });
 
 describe('ballots', () => {
   it('identify their proposer, which picks its lowest ballot above all that it has seen', () => {
-    expect([0, 101, 103, 502].map((seen) => nextBallot(seen, 'n2'))).toEqual([102, 102, 202, 602]);
-    expect([0, 101, 909].map(proposerOf)).toEqual([null, 'n1', 'n9']);
-    expect(() => nextBallot(0, 'leader')).toThrow('node names must be n1 to n99');
+    expect([0, 101, 103, 502].map((seen) => getNextBallot(seen, 'n2'))).toEqual([102, 102, 202, 602]);
+    expect([0, 101, 909].map(getBallotProposer)).toEqual([null, 'n1', 'n9']);
+    expect(() => getNextBallot(0, 'leader')).toThrow('node names must be n1 to n99');
   });
 });
 
 describe('a restarted replica', () => {
   it('applies and reports the slots known to be chosen in its first step', () => {
-    const replica = new PaxosAlone({
+    const replica = new PaxosDriver({
       rows: [promised(102), slot(1, 102), slot(2, 102), row('chosen', 0, 2)],
       applied: 1,
     });
@@ -29,7 +29,7 @@ describe('a restarted replica', () => {
   });
 
   it('keeps gaps in its log and reports the slots on both sides of a gap', () => {
-    const replica = new PaxosAlone({ rows: [promised(102), slot(1, 102), slot(3, 102, 101)] });
+    const replica = new PaxosDriver({ rows: [promised(102), slot(1, 102), slot(3, 102, 101)] });
     expect(replica.status.runs).toEqual([
       { first: 1, last: 1, term: 102, ballot: 102 },
       { first: 3, last: 3, term: 101, ballot: 102 },
@@ -38,7 +38,7 @@ describe('a restarted replica', () => {
     expect(promise?.body).toMatchObject({ entries: [{ index: 1 }, { index: 3 }] });
   });
 
-  it.each<[string, readonly Row[], number, string]>([
+  it.each<[string, readonly StorageRow[], number, string]>([
     [
       'whose promise was lost',
       [slot(1, 102)],
@@ -60,7 +60,7 @@ describe('a restarted replica', () => {
     ['written by another protocol', [row('votes', 0, {})], 0, 'Row votes/0 is not a Paxos row'],
     ['whose log is behind the state machine', [], 3, 'Row log/1 is missing, although every slot up to 3'],
   ])('rejects a disk %s', (_what, rows, applied, why) => {
-    expect(() => new PaxosAlone({ rows, applied })).toThrow(why);
+    expect(() => new PaxosDriver({ rows, applied })).toThrow(why);
   });
 
   it.each([
@@ -69,13 +69,13 @@ describe('a restarted replica', () => {
     [{ windowSlots: 0 }, 'windowSlots must be at least 1'],
     [{ reads: 'lease' }, 'reads is set to lease, but checkQuorum is off'],
   ] as const)('rejects the options %j', (options, why) => {
-    expect(() => new PaxosAlone({ voters: 4, options })).toThrow(why);
+    expect(() => new PaxosDriver({ voters: 4, options })).toThrow(why);
   });
 });
 
 describe('a leader', () => {
   it('keeps at most windowSlots slots in flight, and proposes more as they are chosen', () => {
-    const leader = new PaxosAlone({ options: { windowSlots: 2 } });
+    const leader = new PaxosDriver({ options: { windowSlots: 2 } });
     const ballot = leader.lead('n2');
     const proposals = ['a', 'b', 'c'].map((data) => ({ id: data, data }));
     expect(sentBy(leader.step({ kind: 'propose', proposals }))).toMatchObject([
@@ -91,7 +91,7 @@ describe('a leader', () => {
   });
 
   it('reports proposed commands as uncertain and redirects queued ones when preempted', () => {
-    const leader = new PaxosAlone({ options: { windowSlots: 1 } });
+    const leader = new PaxosDriver({ options: { windowSlots: 1 } });
     leader.lead('n2');
     leader.step({ kind: 'propose', proposals: ['a', 'b'].map((data) => ({ id: data, data })) });
     const { replies } = leader.receive('n3', 'Heartbeat', 203, { chosenTo: 0, round: 1 });
@@ -102,7 +102,7 @@ describe('a leader', () => {
   });
 
   it('accepts commands again after learning its own proposal from a snapshot', () => {
-    const leader = new PaxosAlone({ options: { maxUncommittedBytes: 50 } });
+    const leader = new PaxosDriver({ options: { maxUncommittedBytes: 50 } });
     const ballot = leader.lead('n2');
     leader.step({ kind: 'propose', proposals: [{ id: 'a', data: 'a' }] });
     leader.persist();
@@ -131,7 +131,7 @@ describe('a leader', () => {
   });
 
   it('delays reads until the slots inherited from the previous leader are chosen', () => {
-    const leader = new PaxosAlone({ rows: [promised(102), slot(1, 102)] });
+    const leader = new PaxosDriver({ rows: [promised(102), slot(1, 102)] });
     const ballot = leader.lead('n2');
     leader.receive('n2', 'HeartbeatReply', ballot, { round: 1 });
     leader.persist();
@@ -147,7 +147,7 @@ describe('a leader', () => {
 
 describe('a replica that installs a snapshot', () => {
   it('keeps later accepted slots and applies them only after the state is restored', () => {
-    const learner = new PaxosAlone();
+    const learner = new PaxosDriver();
     learner.accept('n2', 102, [value(2, 102)]);
     learner.persist();
     const mark = {
@@ -179,7 +179,7 @@ describe('a command that Paxos does not support', () => {
       'quorums cannot be changed while the cluster is running',
     ],
   ] as const)('is rejected with a reason: %j', (command, why) => {
-    const { transitions } = new PaxosAlone().step({ kind: 'operator', command } as Input);
+    const { transitions } = new PaxosDriver().step({ kind: 'operator', command } as ReplicaInput);
     expect(transitions).toMatchObject([{ kind: 'refuse', reason: expect.stringContaining(why) as string }]);
   });
 });
@@ -217,7 +217,7 @@ describe('an invalid message', () => {
     ['Accepted', 102, { slots: [[2, 1]], round: 1 }, 'malformed Accepted'],
     ['InstallSnapshot', 102, { lastIndex: 1 }, 'malformed InstallSnapshot'],
   ])('is rejected and changes nothing: %s for ballot %i, %j', (type, term, body, why) => {
-    const replica = new PaxosAlone();
+    const replica = new PaxosDriver();
     const effects = replica.step({ kind: 'receive', message: { type, from: 'n2', to: 'n1', term, body } });
     expect(effects.transitions).toMatchObject([
       { kind: 'refuse', reason: expect.stringContaining(why) as string },
@@ -229,7 +229,7 @@ describe('an invalid message', () => {
 
 describe('huge slot numbers', () => {
   it('take no longer to process than small ones', () => {
-    const replica = new PaxosAlone({ options: { learning: 'everybody' } });
+    const replica = new PaxosDriver({ options: { learning: 'everybody' } });
     replica.accept('n2', 102, [value(1, 102)], 2 ** 50);
     replica.receive('n3', 'Accepted', 102, { slots: [[1, 2 ** 50]], round: 1 });
     expect(replica.status).toMatchObject({ commitIndex: 1, lastIndex: 1 });

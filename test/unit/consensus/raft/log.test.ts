@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chainHash } from '../../../../src-main/consensus/chain-hash.ts';
+import { extendChainHash } from '../../../../src-main/consensus/chain-hash.ts';
 import { RaftLog } from '../../../../src-main/consensus/raft/log.ts';
 import { entriesAfter, entryOf } from './single-replica.ts';
 
@@ -110,7 +110,7 @@ function take(log: RaftLog, model: Model, step: Step): void {
 }
 
 function hashOf({ terms }: Model, index: number): number {
-  return entriesAfter(0, ...terms.slice(0, index)).reduce((hash, entry) => chainHash(hash, entry), 0);
+  return entriesAfter(0, ...terms.slice(0, index)).reduce((hash, entry) => extendChainHash(hash, entry), 0);
 }
 
 function expectAlike(log: RaftLog, model: Model): void {
@@ -184,9 +184,9 @@ describe('the chain hash', () => {
   it('is an integer below 2^53 and differs for different entries', () => {
     fc.assert(
       fc.property(anyEntry, anyEntry, (one, other) => {
-        const hash = chainHash(0, one);
+        const hash = extendChainHash(0, one);
         expect(Number.isSafeInteger(hash) && hash >= 0).toBe(true);
-        expect(hash === chainHash(0, other)).toBe(JSON.stringify(one) === JSON.stringify(other));
+        expect(hash === extendChainHash(0, other)).toBe(JSON.stringify(one) === JSON.stringify(other));
       }),
     );
   });
@@ -195,7 +195,9 @@ describe('the chain hash', () => {
     fc.assert(
       fc.property(anyEntry, anyEntry, anyEntry, (one, other, last) => {
         fc.pre(JSON.stringify(one) !== JSON.stringify(other));
-        expect(chainHash(chainHash(0, one), last)).not.toBe(chainHash(chainHash(0, other), last));
+        expect(extendChainHash(extendChainHash(0, one), last)).not.toBe(
+          extendChainHash(extendChainHash(0, other), last),
+        );
       }),
     );
   });

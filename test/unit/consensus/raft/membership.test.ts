@@ -3,7 +3,11 @@ import {
   EMPTY_CONFIGURATION,
   createVoterConfiguration,
 } from '../../../../src-main/consensus/configuration.ts';
-import type { Configuration, Effects, MembershipChange } from '../../../../src-main/consensus/replica.ts';
+import type {
+  Configuration,
+  ReplicaEffects,
+  MembershipChange,
+} from '../../../../src-main/consensus/replica.ts';
 import {
   appendReplyIn,
   appendsIn,
@@ -24,7 +28,7 @@ function change(
   replica: SingleReplica,
   changes: readonly MembershipChange[],
   transition: Transition = 'auto',
-): Effects {
+): ReplicaEffects {
   return replica.operator({ kind: 'change-membership', changes, transition });
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readRaftMessage } from '../../../../src-main/consensus/raft/messages.ts';
+import { parseRaftMessage } from '../../../../src-main/consensus/raft/messages.ts';
 import type { Message } from '../../../../src-main/consensus/replica.ts';
 import { entryOf } from './single-replica.ts';
 
@@ -92,7 +92,7 @@ describe('an incoming message', () => {
     let sound = 0;
     fc.assert(
       fc.property(anyMessage, (message) => {
-        const read = readRaftMessage(message);
+        const read = parseRaftMessage(message);
         if (typeof read === 'string') expect(read.length).toBeGreaterThan(0);
         else {
           sound += 1;
@@ -133,6 +133,6 @@ describe('an incoming message', () => {
   ])('is rejected with a reason if its entries contain $what', ({ entries, reason }) => {
     const append = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0, round: 1, entries };
     const message = { type: 'AppendEntries', from: 'n2', to: 'n1', term: 1, body: append };
-    expect(readRaftMessage(message)).toBe(reason);
+    expect(parseRaftMessage(message)).toBe(reason);
   });
 });

@@ -13,9 +13,9 @@ import { createRaft } from '../../../../src-main/consensus/raft/replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../../src-main/consensus/status.ts';
 import type {
   ChainHash,
-  Effects,
+  ReplicaEffects,
   Entry,
-  Input,
+  ReplicaInput,
   LogIndex,
   Message,
   NodeId,
@@ -25,7 +25,7 @@ import type {
   ReadMode,
   Term,
 } from '../../../../src-main/consensus/replica.ts';
-import { Server, type World } from '../server.ts';
+import { Server, type ServerEnvironment } from '../server.ts';
 
 /** An entry that some server knows to be committed. */
 interface Committed {
@@ -34,7 +34,7 @@ interface Committed {
   inTerm: Term;
 }
 
-export class Network implements World {
+export class Network implements ServerEnvironment {
   readonly servers: readonly Server[];
   now = 0;
   /** Messages that have been sent but not yet delivered or dropped. */
@@ -194,7 +194,7 @@ export class Network implements World {
     this.inFlight.push(message);
   }
 
-  stepped(server: Server, _input: Input, before: ReplicaStatus, effects: Effects): void {
+  stepped(server: Server, _input: ReplicaInput, before: ReplicaStatus, effects: ReplicaEffects): void {
     const { replica } = server;
     if (replica !== undefined) this.#checkStep(server, replica, before, effects);
   }
@@ -253,7 +253,7 @@ export class Network implements World {
     this.#votes.set(voter, to);
   }
 
-  #checkStep(server: Server, raft: InspectableReplica, before: ReplicaStatus, effects: Effects): void {
+  #checkStep(server: Server, raft: InspectableReplica, before: ReplicaStatus, effects: ReplicaEffects): void {
     const { status, log } = raft;
     require(status.term >= before.term, `the term of ${server.id} decreased`);
     require(status.commitIndex >= before.commitIndex, `the commit index of ${server.id} decreased`);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Effects, LogIndex, NodeId } from '../../../../src-main/consensus/replica.ts';
+import type { ReplicaEffects, LogIndex, NodeId } from '../../../../src-main/consensus/replica.ts';
 import { appendsIn, sentIn, SingleReplica, transitionsOf, type Setup } from './single-replica.ts';
 
 /** Returns a leader that pipelines entries to n2, whose first reply has ended the probe state. */
@@ -11,7 +11,7 @@ function streaming(options: Setup['options'] = {}): SingleReplica {
 }
 
 /** `[prevLogIndex, entries]` of each AppendEntries to `peer`. */
-function sentTo(effects: Effects, peer: NodeId): [LogIndex, string[]][] {
+function sentTo(effects: ReplicaEffects, peer: NodeId): [LogIndex, string[]][] {
   return appendsIn(effects)
     .filter(({ to }) => to === peer)
     .map(({ body }) => [body.prevLogIndex, body.entries.map(({ data }) => data)]);

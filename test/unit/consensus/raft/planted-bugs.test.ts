@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InvariantBroken } from '../../../../src-main/consensus/invariant.ts';
+import { InvariantViolationError } from '../../../../src-main/consensus/invariant.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { RaftBug } from '../../../../src-main/consensus/raft/planted-bugs.ts';
 import { Network, SafetyViolated } from './network.ts';
-import { carryOut, complete, WITH_WIPES } from './schedule.ts';
+import { performAction, extendedSetup, ACTIONS_WITH_WIPES } from './schedule.ts';
 import {
   entriesAfter,
   FIVE,
@@ -185,16 +185,16 @@ describe('the randomised safety test', () => {
 
   /** Runs the same schedules for every bug. They are generated lazily, up to the first violation. */
   function findsViolation(bug: RaftBug): boolean {
-    const shapes = fc.sample(complete, { numRuns: SCHEDULES, seed: 7 });
-    const actions = fc.array(fc.oneof(...WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' });
+    const shapes = fc.sample(extendedSetup, { numRuns: SCHEDULES, seed: 7 });
+    const actions = fc.array(fc.oneof(...ACTIONS_WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' });
     for (let at = 0; at < SCHEDULES; at++) {
       const { size, seed, ...options } = shapes[at]!;
       const network = new Network(size, { ...options, heartbeatMs: 50 }, seed, 2, bug);
       const [schedule = []] = fc.sample(actions, { numRuns: 1, seed: at });
       try {
-        for (const step of schedule) carryOut(network, step);
+        for (const step of schedule) performAction(network, step);
       } catch (error) {
-        if (error instanceof SafetyViolated || error instanceof InvariantBroken) return true;
+        if (error instanceof SafetyViolated || error instanceof InvariantViolationError) return true;
         throw error;
       }
     }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestVoteReplyBody } from '../../../../src-main/consensus/raft/messages.ts';
-import type { Effects, Term } from '../../../../src-main/consensus/replica.ts';
+import type { ReplicaEffects, Term } from '../../../../src-main/consensus/replica.ts';
 import { FIVE, sentIn, sentOfType, SingleReplica, transitionsOf } from './single-replica.ts';
 
 const PRE_VOTE = { preVote: true };
 
-function answerIn(effects: Effects): RequestVoteReplyBody & { term: Term } {
+function answerIn(effects: ReplicaEffects): RequestVoteReplyBody & { term: Term } {
   const [reply] = sentOfType(effects, 'PreVoteReply');
   if (reply === undefined) throw new Error('the PreVote was not answered');
   return { term: reply.term, ...(reply.body as RequestVoteReplyBody) };

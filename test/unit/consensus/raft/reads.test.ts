@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ReadIndexBody, ReadIndexReplyBody } from '../../../../src-main/consensus/raft/messages.ts';
-import type { Effects } from '../../../../src-main/consensus/replica.ts';
+import type { ReplicaEffects } from '../../../../src-main/consensus/replica.ts';
 import { FIVE, sentOfType, SingleReplica, transitionsOf, type Setup } from './single-replica.ts';
 
 const LEASE = { reads: 'lease', checkQuorum: true, clockDriftBound: 0.05 } as const;
@@ -19,13 +19,13 @@ function leaderOf(setup: Setup = {}): SingleReplica {
   return replica;
 }
 
-function questionIn(effects: Effects): number {
+function questionIn(effects: ReplicaEffects): number {
   const [message] = sentOfType(effects, 'ReadIndex');
   if (message === undefined) throw new Error('no ReadIndex was sent to the leader');
   return (message.body as ReadIndexBody).context;
 }
 
-function answersIn(effects: Effects): ReadIndexReplyBody[] {
+function answersIn(effects: ReplicaEffects): ReadIndexReplyBody[] {
   return sentOfType(effects, 'ReadIndexReply').map(({ body }) => body as ReadIndexReplyBody);
 }
 

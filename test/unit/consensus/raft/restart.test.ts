@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import { createRaft } from '../../../../src-main/consensus/raft/replica.ts';
-import type { Row } from '../../../../src-main/consensus/replica.ts';
+import type { StorageRow } from '../../../../src-main/consensus/replica.ts';
 import { entriesAfter, rowsOf, SingleReplica, THREE, voteReplyIn } from './single-replica.ts';
 
-function createFrom(rows: readonly Row[], applied = 0): ReturnType<typeof createRaft> {
+function createFrom(rows: readonly StorageRow[], applied = 0): ReturnType<typeof createRaft> {
   const options = { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50 };
   return createRaft({
     id: 'n1',
@@ -58,7 +58,7 @@ describe('§5.1 restart from persistent state', () => {
 
   it('the persisted rows restore an identical log', () => {
     const replica = new SingleReplica();
-    const disk = new Map<string, Row>();
+    const disk = new Map<string, StorageRow>();
     const steps = [
       replica.append('n2', 1, { entries: entriesAfter(0, 1, 1, 1) }),
       replica.append('n3', 3, { prevLogIndex: 1, prevLogTerm: 1, entries: entriesAfter(1, 2, 3) }),
@@ -84,12 +84,12 @@ describe('§5.1 restart from persistent state', () => {
   it.each([
     {
       damage: 'a missing row',
-      change: (rows: Row[]) => rows.filter(({ key }) => key !== 2),
+      change: (rows: StorageRow[]) => rows.filter(({ key }) => key !== 2),
       error: 'Row log/2 is missing: the next row is log/3',
     },
     {
       damage: 'a changed command',
-      change: (rows: Row[]) =>
+      change: (rows: StorageRow[]) =>
         rows.map((row) =>
           row.key === 2 ? { ...row, value: { ...(row.value as object), data: 'something else' } } : row,
         ),
@@ -97,23 +97,25 @@ describe('§5.1 restart from persistent state', () => {
     },
     {
       damage: 'a current term older than the log',
-      change: (rows: Row[]) =>
+      change: (rows: StorageRow[]) =>
         rows.map((row) => (row.space === 'meta' ? { ...row, value: { term: 1, votedFor: null } } : row)),
       error: 'Row meta/0 holds term 1, but the log has an entry from term 3',
     },
     {
       damage: 'a malformed entry',
-      change: (rows: Row[]) => rows.map((row) => (row.key === 2 ? { ...row, value: { term: 'x' } } : row)),
+      change: (rows: StorageRow[]) =>
+        rows.map((row) => (row.key === 2 ? { ...row, value: { term: 'x' } } : row)),
       error: 'Row log/2 is malformed',
     },
     {
       damage: 'a malformed vote',
-      change: (rows: Row[]) => rows.map((row) => (row.space === 'meta' ? { ...row, value: null } : row)),
+      change: (rows: StorageRow[]) =>
+        rows.map((row) => (row.space === 'meta' ? { ...row, value: null } : row)),
       error: 'Row meta/0 is malformed',
     },
     {
       damage: 'an unknown row',
-      change: (rows: Row[]) => [...rows, { space: 'snapshot', key: 1, value: {} }],
+      change: (rows: StorageRow[]) => [...rows, { space: 'snapshot', key: 1, value: {} }],
       error: 'Row snapshot/1 is not a Raft row',
     },
   ])('throws an error that names the row if it finds $damage', ({ change, error }) => {

@@ -1,8 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { membersOf } from '../../../../src-main/consensus/members.ts';
+import { listMembers } from '../../../../src-main/consensus/members.ts';
 import { Network } from './network.ts';
-import { carryOut, COMPLETE, complete, PLAIN, plain, WITH_WIPES } from './schedule.ts';
+import {
+  performAction,
+  EXTENDED_ACTIONS,
+  extendedSetup,
+  BASIC_ACTIONS,
+  basicSetup,
+  ACTIONS_WITH_WIPES,
+} from './schedule.ts';
 
 /** Restarts and reconnects every server, then runs until all members have converged. */
 function recover(network: Network): void {
@@ -26,7 +33,7 @@ function haveConverged(network: Network): boolean {
   const leader = leaders.sort((left, right) => right.term - left.term)[0];
   // A leader rejects proposals during a leadership transfer.
   if (leader === undefined || leader.transferTo !== null) return false;
-  const members = membersOf(leader.configuration.configuration);
+  const members = listMembers(leader.configuration.configuration);
   return network.servers.every(({ id, replica, machine }) => {
     if (!members.includes(id)) return true;
     if (replica === undefined) return false;
@@ -47,11 +54,11 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
     let truncations = 0;
     fc.assert(
       fc.property(
-        plain,
-        fc.array(fc.oneof(...PLAIN), { minLength: 60, maxLength: 400, size: 'max' }),
+        basicSetup,
+        fc.array(fc.oneof(...BASIC_ACTIONS), { minLength: 60, maxLength: 400, size: 'max' }),
         ({ size, seed, ...options }, schedule) => {
           const network = new Network(size, { ...options, heartbeatMs: 50 }, seed);
-          for (const step of schedule) carryOut(network, step);
+          for (const step of schedule) performAction(network, step);
           runs += 1;
           elections += network.elections;
           committed += network.committedCount;
@@ -73,11 +80,11 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
     let reads = 0;
     fc.assert(
       fc.property(
-        complete,
-        fc.array(fc.oneof(...WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' }),
+        extendedSetup,
+        fc.array(fc.oneof(...ACTIONS_WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' }),
         ({ size, seed, ...options }, schedule) => {
           const network = new Network(size, { ...options, heartbeatMs: 50 }, seed, SPARE);
-          for (const step of schedule) carryOut(network, step);
+          for (const step of schedule) performAction(network, step);
           runs += 1;
           installs += network.installs;
           changes += network.changes;
@@ -94,12 +101,12 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
   it('after all faults are healed, every member applies the same log and a new command commits', () => {
     fc.assert(
       fc.property(
-        complete,
-        fc.array(fc.oneof(...COMPLETE), { maxLength: 150, size: 'max' }),
+        extendedSetup,
+        fc.array(fc.oneof(...EXTENDED_ACTIONS), { maxLength: 150, size: 'max' }),
         ({ size, seed, ...options }, schedule) => {
           const usable = { ...options, termStartNoOp: true, electionTimeoutMs: { min: 150, max: 300 } };
           const network = new Network(size, { ...usable, heartbeatMs: 50 }, seed, SPARE);
-          for (const step of schedule) carryOut(network, step);
+          for (const step of schedule) performAction(network, step);
           recover(network);
           const { leader } = network;
           if (leader === undefined) throw new Error('no leader');
@@ -119,7 +126,7 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
       fc.property(
         fc.integer({ min: 1, max: 5 }),
         fc.nat(),
-        fc.array(fc.oneof(...PLAIN), { maxLength: 120, size: 'max' }),
+        fc.array(fc.oneof(...BASIC_ACTIONS), { maxLength: 120, size: 'max' }),
         (size, seed, schedule) => {
           const network = new Network(
             size,
@@ -130,7 +137,7 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
           for (const step of schedule.filter(
             (step) => step.kind !== 'crash' && !(step.kind === 'stir' && step.crashes),
           ))
-            carryOut(network, step);
+            performAction(network, step);
           recover(network);
           const ids = network.applied.flatMap(({ id }) => (id === undefined ? [] : [id]));
           expect(new Set(ids).size).toBe(ids.length);

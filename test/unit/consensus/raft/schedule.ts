@@ -31,7 +31,7 @@ function only<Kind extends string>(kind: Kind): fc.Arbitrary<Kind> {
   return fc.constant(kind);
 }
 
-export const PLAIN: fc.WeightedArbitrary<Action>[] = [
+export const BASIC_ACTIONS: fc.WeightedArbitrary<Action>[] = [
   { weight: 3, arbitrary: fc.record({ kind: only('timer'), at }) },
   { weight: 6, arbitrary: fc.record({ kind: only('next-timer') }) },
   {
@@ -69,8 +69,8 @@ export const PLAIN: fc.WeightedArbitrary<Action>[] = [
 /**
  * Adds the actions beyond basic Raft: reads, manual snapshots, leadership transfers and membership changes.
  */
-export const COMPLETE: fc.WeightedArbitrary<Action>[] = [
-  ...PLAIN,
+export const EXTENDED_ACTIONS: fc.WeightedArbitrary<Action>[] = [
+  ...BASIC_ACTIONS,
   {
     weight: 6,
     arbitrary: fc.record({
@@ -104,12 +104,12 @@ export const COMPLETE: fc.WeightedArbitrary<Action>[] = [
 ];
 
 /** Adds disk wipes. They are rare, because a node with a wiped disk cannot vote until it is added again. */
-export const WITH_WIPES: fc.WeightedArbitrary<Action>[] = [
-  ...COMPLETE,
+export const ACTIONS_WITH_WIPES: fc.WeightedArbitrary<Action>[] = [
+  ...EXTENDED_ACTIONS,
   { weight: 1, arbitrary: fc.record({ kind: only('wipe'), at }) },
 ];
 
-export function carryOut(network: Network, step: Action): void {
+export function performAction(network: Network, step: Action): void {
   const { servers } = network;
   const server = servers['at' in step ? step.at % servers.length : 0]!;
   const leader = network.leader ?? server;
@@ -178,10 +178,10 @@ const basic = {
   electionTimeoutMs: fc.constantFrom({ min: 150, max: 300 }, { min: 40, max: 60 }),
 };
 /** Random cluster sizes and options for basic Raft, as described in the paper. */
-export const plain = fc.record({ size: fc.integer({ min: 1, max: 7 }), ...basic });
+export const basicSetup = fc.record({ size: fc.integer({ min: 1, max: 7 }), ...basic });
 
 /** Random cluster sizes and options, including the extensions that a profile can enable. */
-export const complete = fc
+export const extendedSetup = fc
   .record({
     size: fc.integer({ min: 1, max: 5 }),
     ...basic,

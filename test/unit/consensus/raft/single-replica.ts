@@ -1,6 +1,6 @@
 /** Drives a single Raft replica with a fake clock and disk, and inspects its effects. */
-import { votersOf } from '../../../../src-main/consensus/members.ts';
-import { chainHash } from '../../../../src-main/consensus/chain-hash.ts';
+import { listVoters } from '../../../../src-main/consensus/members.ts';
+import { extendChainHash } from '../../../../src-main/consensus/chain-hash.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type {
   AppendEntriesBody,
@@ -15,20 +15,20 @@ import { createRaft, type RaftReplica } from '../../../../src-main/consensus/raf
 import type { RaftBug } from '../../../../src-main/consensus/raft/planted-bugs.ts';
 import type {
   Configuration,
-  Effects,
+  ReplicaEffects,
   Entry,
-  Input,
+  ReplicaInput,
   LogIndex,
   StateMachineResponse,
   Message,
   NodeId,
   OperatorInput,
-  PersistId,
+  PersistRequestId,
   ReadMode,
-  Row,
+  StorageRow,
   StorageId,
   Term,
-  Transition,
+  ReplicaTransition,
 } from '../../../../src-main/consensus/replica.ts';
 
 export const FIVE: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -50,7 +50,7 @@ export interface Setup {
   readonly random?: () => number;
   readonly bug?: RaftBug;
   /** Overrides `terms`, `term` and `votedFor`. */
-  readonly rows?: readonly Row[];
+  readonly rows?: readonly StorageRow[];
 }
 
 /** Returns the entry that the leader of `term` would create at `index`. */
@@ -63,11 +63,11 @@ export function entriesAfter(prevLogIndex: LogIndex, ...terms: Term[]): Entry[] 
   return terms.map((term, offset) => entryOf(prevLogIndex + 1 + offset, term));
 }
 
-export function rowsOf(terms: readonly Term[], term: Term, votedFor: NodeId | null): Row[] {
-  const rows: Row[] = [{ space: 'meta', key: 0, value: { term, votedFor } }];
+export function rowsOf(terms: readonly Term[], term: Term, votedFor: NodeId | null): StorageRow[] {
+  const rows: StorageRow[] = [{ space: 'meta', key: 0, value: { term, votedFor } }];
   let hash = 0;
   for (const { index, ...entry } of entriesAfter(0, ...terms)) {
-    hash = chainHash(hash, entry);
+    hash = extendChainHash(hash, entry);
     rows.push({ space: 'log', key: index, value: { ...entry, hash } });
   }
   return rows;
@@ -79,11 +79,12 @@ export class SingleReplica {
   readonly raft: RaftReplica;
   now = 0;
   /** Writes that the replica has requested and that have not been reported as durable. */
-  readonly outstanding: PersistId[] = [];
+  readonly outstanding: PersistRequestId[] = [];
 
   constructor(setup: Setup = {}) {
     this.id = setup.id ?? 'n1';
-    this.voters = setup.configuration === undefined ? (setup.voters ?? THREE) : votersOf(setup.configuration);
+    this.voters =
+      setup.configuration === undefined ? (setup.voters ?? THREE) : listVoters(setup.configuration);
     const terms = setup.terms ?? [];
     const term = setup.term ?? terms.at(-1) ?? 0;
     this.raft = createRaft({
@@ -116,56 +117,56 @@ export class SingleReplica {
     return deadline;
   }
 
-  step(input: Input): Effects {
+  step(input: ReplicaInput): ReplicaEffects {
     const effects = this.raft.step(input, this.now);
     if (effects.persist !== undefined) this.outstanding.push(effects.persist.id);
     return effects;
   }
 
   /** Advances the clock to the deadline and fires the timer. */
-  timeout(): Effects {
+  timeout(): ReplicaEffects {
     this.now = Math.max(this.now, this.deadline);
     return this.step({ kind: 'timeout' });
   }
 
-  receive(message: Message): Effects {
+  receive(message: Message): ReplicaEffects {
     return this.step({ kind: 'receive', message });
   }
 
-  operator(command: OperatorInput): Effects {
+  operator(command: OperatorInput): ReplicaEffects {
     return this.step({ kind: 'operator', command });
   }
 
   /** Delivers a response from the state machine. */
-  machine(answer: StateMachineResponse): Effects {
+  machine(answer: StateMachineResponse): ReplicaEffects {
     return this.step({ kind: 'machine', answer });
   }
 
-  read(mode: ReadMode, ...ids: string[]): Effects {
+  read(mode: ReadMode, ...ids: string[]): ReplicaEffects {
     return this.step({ kind: 'read', reads: ids.map((id) => ({ id, mode })) });
   }
 
   /** Reports every entry in `effects.apply` as applied. */
-  applied(effects: Effects): Effects {
+  applied(effects: ReplicaEffects): ReplicaEffects {
     const last = effects.apply.at(-1);
     if (last === undefined) throw new Error('the effects contain no entries to apply');
     return this.step({ kind: 'applied', index: last.index });
   }
 
-  preVote(from: NodeId, term: Term, body: Partial<RequestVoteBody> = {}): Effects {
+  preVote(from: NodeId, term: Term, body: Partial<RequestVoteBody> = {}): ReplicaEffects {
     const whole: RequestVoteBody = { lastLogIndex: 0, lastLogTerm: 0, ...body };
     return this.receive({ type: 'PreVote', from, to: this.id, term, body: whole });
   }
 
-  preVoteReply(from: NodeId, term: Term, granted = true): Effects {
+  preVoteReply(from: NodeId, term: Term, granted = true): ReplicaEffects {
     return this.receive({ type: 'PreVoteReply', from, to: this.id, term, body: { granted } });
   }
 
-  installSnapshot(from: NodeId, term: Term, body: InstallSnapshotBody): Effects {
+  installSnapshot(from: NodeId, term: Term, body: InstallSnapshotBody): ReplicaEffects {
     return this.receive({ type: 'InstallSnapshot', from, to: this.id, term, body });
   }
 
-  snapshotReply(from: NodeId, term: Term, body: InstallSnapshotReplyBody): Effects {
+  snapshotReply(from: NodeId, term: Term, body: InstallSnapshotReplyBody): ReplicaEffects {
     return this.receive({ type: 'InstallSnapshotReply', from, to: this.id, term, body });
   }
 
@@ -175,7 +176,7 @@ export class SingleReplica {
     lastLogIndex: LogIndex,
     lastLogTerm: Term,
     body: Partial<RequestVoteBody> = {},
-  ): Effects {
+  ): ReplicaEffects {
     return this.receive({
       type: 'RequestVote',
       from,
@@ -185,11 +186,11 @@ export class SingleReplica {
     });
   }
 
-  voteReply(from: NodeId, term: Term, granted = true): Effects {
+  voteReply(from: NodeId, term: Term, granted = true): ReplicaEffects {
     return this.receive({ type: 'RequestVoteReply', from, to: this.id, term, body: { granted } });
   }
 
-  append(from: NodeId, term: Term, body: Partial<AppendEntriesBody> = {}): Effects {
+  append(from: NodeId, term: Term, body: Partial<AppendEntriesBody> = {}): ReplicaEffects {
     const whole: AppendEntriesBody = {
       prevLogIndex: 0,
       prevLogTerm: 0,
@@ -201,7 +202,7 @@ export class SingleReplica {
     return this.receive({ type: 'AppendEntries', from, to: this.id, term, body: whole });
   }
 
-  appendReply(from: NodeId, term: Term, body: Partial<AppendEntriesReplyBody>): Effects {
+  appendReply(from: NodeId, term: Term, body: Partial<AppendEntriesReplyBody>): ReplicaEffects {
     const whole: AppendEntriesReplyBody = {
       success: true,
       prevLogIndex: 0,
@@ -213,16 +214,16 @@ export class SingleReplica {
   }
 
   /** Delivers a successful reply from `from` that acknowledges the entries up to `matchIndex`. */
-  acknowledge(from: NodeId, matchIndex: LogIndex, round = 1): Effects {
+  acknowledge(from: NodeId, matchIndex: LogIndex, round = 1): ReplicaEffects {
     return this.appendReply(from, this.status.term, { matchIndex, round });
   }
 
-  propose(...datas: string[]): Effects {
+  propose(...datas: string[]): ReplicaEffects {
     return this.step({ kind: 'propose', proposals: datas.map((data) => ({ id: `c1/${data}`, data })) });
   }
 
   /** Reports the oldest pending write as durable. */
-  persistOne(): Effects {
+  persistOne(): ReplicaEffects {
     const id = this.outstanding.shift();
     if (id === undefined) throw new Error('no write is outstanding');
     return this.step({ kind: 'persisted', id });
@@ -237,7 +238,7 @@ export class SingleReplica {
    * Wins an election: fires the timer, collects pre-votes if necessary, persists the replica's own vote, and
    * collects just enough votes.
    */
-  becomeLeader(): Effects {
+  becomeLeader(): ReplicaEffects {
     this.timeout();
     for (const voter of this.voters) {
       if (this.status.role === 'pre-candidate' && voter !== this.id)
@@ -253,40 +254,40 @@ export class SingleReplica {
   }
 }
 
-export function transitionsOf<Kind extends Transition['kind']>(
-  effects: Effects,
+export function transitionsOf<Kind extends ReplicaTransition['kind']>(
+  effects: ReplicaEffects,
   kind: Kind,
-): Extract<Transition, { kind: Kind }>[] {
+): Extract<ReplicaTransition, { kind: Kind }>[] {
   return effects.transitions.filter(
-    (each): each is Extract<Transition, { kind: Kind }> => each.kind === kind,
+    (each): each is Extract<ReplicaTransition, { kind: Kind }> => each.kind === kind,
   );
 }
 
 /** Returns the messages of one type that a step sent. */
-export function sentOfType(effects: Effects, type: string): Message[] {
+export function sentOfType(effects: ReplicaEffects, type: string): Message[] {
   return sentIn(effects).filter((message) => message.type === type);
 }
 
 /** Returns all messages that a step sent, including those that wait for a write. */
-export function sentIn(effects: Effects): Message[] {
+export function sentIn(effects: ReplicaEffects): Message[] {
   return [...effects.send, ...effects.sendAfterPersist];
 }
 
-export function appendsIn(effects: Effects): { to: NodeId; body: AppendEntriesBody }[] {
+export function appendsIn(effects: ReplicaEffects): { to: NodeId; body: AppendEntriesBody }[] {
   return sentIn(effects)
     .filter((message) => message.type === 'AppendEntries')
     .map(({ to, body }) => ({ to, body: body as AppendEntriesBody }));
 }
 
-export function appendReplyIn(effects: Effects): AppendEntriesReplyBody {
+export function appendReplyIn(effects: ReplicaEffects): AppendEntriesReplyBody {
   return onlyBody(effects, 'AppendEntriesReply') as AppendEntriesReplyBody;
 }
 
-export function voteReplyIn(effects: Effects): RequestVoteReplyBody {
+export function voteReplyIn(effects: ReplicaEffects): RequestVoteReplyBody {
   return onlyBody(effects, 'RequestVoteReply') as RequestVoteReplyBody;
 }
 
-function onlyBody(effects: Effects, type: string): object {
+function onlyBody(effects: ReplicaEffects, type: string): object {
   const [message, ...rest] = sentIn(effects);
   if (message?.type !== type || rest.length > 0)
     throw new Error(`expected one ${type}, found ${JSON.stringify(sentIn(effects))}`);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { chainHash } from '../../../../src-main/consensus/chain-hash.ts';
+import { extendChainHash } from '../../../../src-main/consensus/chain-hash.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type {
   InstallSnapshotBody,
   InstallSnapshotReplyBody,
 } from '../../../../src-main/consensus/raft/messages.ts';
-import type { Effects, Row } from '../../../../src-main/consensus/replica.ts';
+import type { ReplicaEffects, StorageRow } from '../../../../src-main/consensus/replica.ts';
 import {
   entriesAfter,
   rowsOf,
@@ -21,7 +21,7 @@ const configuration = createVoterConfiguration(THREE);
 
 /** Returns the chain hash of a log whose entries have these terms. */
 function hashOf(...terms: number[]): number {
-  return entriesAfter(0, ...terms).reduce((hash, entry) => chainHash(hash, entry), 0);
+  return entriesAfter(0, ...terms).reduce((hash, entry) => extendChainHash(hash, entry), 0);
 }
 
 function chunk(from: number, to: number, body: Partial<InstallSnapshotBody> = {}): InstallSnapshotBody {
@@ -38,11 +38,11 @@ function chunk(from: number, to: number, body: Partial<InstallSnapshotBody> = {}
   };
 }
 
-function answersIn(effects: Effects): InstallSnapshotReplyBody[] {
+function answersIn(effects: ReplicaEffects): InstallSnapshotReplyBody[] {
   return sentOfType(effects, 'InstallSnapshotReply').map(({ body }) => body as InstallSnapshotReplyBody);
 }
 
-function chunksIn(effects: Effects): [number, number][] {
+function chunksIn(effects: ReplicaEffects): [number, number][] {
   return sentOfType(effects, 'InstallSnapshot').map(({ body }) => {
     const { offset, data } = body as InstallSnapshotBody;
     return [offset, offset + data.length];
@@ -117,7 +117,7 @@ describe('§7 taking a snapshot', () => {
     replica.operator({ kind: 'snapshot' });
     const { persist } = replica.machine({ kind: 'snapshot-saved', index: 5, bytes: 10 });
     const kept = rowsOf([1, 1, 1, 2, 2], 2, null).filter(({ space, key }) => space !== 'log' || key > 3);
-    const rows: Row[] = [...kept, ...(persist?.puts ?? [])];
+    const rows: StorageRow[] = [...kept, ...(persist?.puts ?? [])];
     const again = new SingleReplica({ rows, applied: 5 });
     expect(again.status).toMatchObject({ lastIndex: 5, commitIndex: 5, snapshot: { index: 5 } });
     expect(again.raft.log.start.index).toBe(3);
@@ -182,7 +182,7 @@ describe('Figure 13 receiving a snapshot', () => {
   });
 
   /** Returns a follower that has received the whole snapshot and made it durable. */
-  function installed(setup: Setup = {}): { replica: SingleReplica; effects: Effects } {
+  function installed(setup: Setup = {}): { replica: SingleReplica; effects: ReplicaEffects } {
     const replica = new SingleReplica({ term: 2, ...setup });
     replica.installSnapshot('n2', 2, chunk(0, 10));
     replica.persistAll();
@@ -266,7 +266,7 @@ describe('Figure 13 receiving a snapshot', () => {
 
 describe('Figure 13 sending a snapshot', () => {
   /** Returns a leader whose log is compacted up to entry 5, and whose follower n2 has an empty log. */
-  function sending(options: Setup['options'] = {}): { leader: SingleReplica; effects: Effects } {
+  function sending(options: Setup['options'] = {}): { leader: SingleReplica; effects: ReplicaEffects } {
     const leader = new SingleReplica({
       terms: [1, 1, 1, 2, 2],
       applied: 5,
@@ -284,12 +284,12 @@ describe('Figure 13 sending a snapshot', () => {
     };
   }
 
-  function read(leader: SingleReplica, offset: number): Effects {
+  function read(leader: SingleReplica, offset: number): ReplicaEffects {
     const data = IMAGE.slice(offset, offset + 4);
     return leader.machine({ kind: 'chunk', index: 5, offset, peer: 'n2', data, total: IMAGE.length });
   }
 
-  function answer(leader: SingleReplica, next: number, installed = false): Effects {
+  function answer(leader: SingleReplica, next: number, installed = false): ReplicaEffects {
     return leader.snapshotReply('n2', 3, { lastIndex: 5, next, installed, round: 1 });
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
-import type { Effects } from '../../../../src-main/consensus/replica.ts';
+import type { ReplicaEffects } from '../../../../src-main/consensus/replica.ts';
 import { sentOfType, SingleReplica, THREE, transitionsOf, type Setup } from './single-replica.ts';
 
 function leaderOf(setup: Setup = {}): SingleReplica {
@@ -11,11 +11,11 @@ function leaderOf(setup: Setup = {}): SingleReplica {
   return replica;
 }
 
-function transferTo(replica: SingleReplica, to: string): Effects {
+function transferTo(replica: SingleReplica, to: string): ReplicaEffects {
   return replica.operator({ kind: 'transfer-leadership', to });
 }
 
-function timeoutNowTargets(effects: Effects): string[] {
+function timeoutNowTargets(effects: ReplicaEffects): string[] {
   return sentOfType(effects, 'TimeoutNow').map(({ to }) => to);
 }
 

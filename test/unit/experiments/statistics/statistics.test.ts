@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import {
-  binomialAtLeast,
-  binomialInterval,
+  computeBinomialUpperTail,
+  computeClopperPearsonInterval,
   incompleteBeta,
   logGamma,
 } from '../../../../src-main/experiments/statistics/binomial.ts';
-import { bootstrapInterval } from '../../../../src-main/experiments/statistics/bootstrap.ts';
+import { computeBootstrapInterval } from '../../../../src-main/experiments/statistics/bootstrap.ts';
 import {
-  distanceToQuantiles,
-  distributionCurve,
-  kolmogorovSmirnov,
-  kolmogorovTail,
-  mannWhitney,
+  computeDistanceToQuantiles,
+  sampleEmpiricalCdf,
+  runKolmogorovSmirnovTest,
+  computeKolmogorovTailProbability,
+  runMannWhitneyTest,
   empiricalCdf,
 } from '../../../../src-main/experiments/statistics/distributions.ts';
 import {
   sortAscending,
-  outlierThreshold,
+  computeOutlierThreshold,
   mean,
   quantile,
-  quantileInterval,
-  minSampleSize,
+  computeQuantileInterval,
+  getMinSampleSize,
 } from '../../../../src-main/experiments/statistics/quantiles.ts';
-import { randomStream } from '../../../../src-main/node/random.ts';
+import { createSeededRandom } from '../../../../src-main/node/random.ts';
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 const drawn = (seed: number, count: number, shift = 0) => {
-  const random = randomStream(seed);
+  const random = createSeededRandom(seed);
   return sortAscending(Array.from({ length: count }, () => shift - Math.log(1 - random())));
 };
 
@@ -46,13 +46,17 @@ describe('a quantile', () => {
   });
 
   it('needs enough values for one to lie beyond it', () => {
-    expect([0.1, 0.5, 0.9, 0.99, 0.999].map(minSampleSize)).toEqual([10, 2, 10, 100, 1_000]);
+    expect([0.1, 0.5, 0.9, 0.99, 0.999].map(getMinSampleSize)).toEqual([10, 2, 10, 100, 1_000]);
   });
 
   it('has an exact interval close to the bootstrap interval', () => {
     const values = drawn(1, 201);
-    const exact = quantileInterval(values, 0.5);
-    const sampled = bootstrapInterval(values, (some) => quantile(sortAscending(some), 0.5), randomStream(5));
+    const exact = computeQuantileInterval(values, 0.5);
+    const sampled = computeBootstrapInterval(
+      values,
+      (some) => quantile(sortAscending(some), 0.5),
+      createSeededRandom(5),
+    );
     const rank = (value: number) => empiricalCdf(values, value) * values.length;
     expect(Math.abs(rank(exact.low) - rank(sampled.low))).toBeLessThanOrEqual(2);
     expect(Math.abs(rank(exact.high) - rank(sampled.high))).toBeLessThanOrEqual(2);
@@ -62,23 +66,23 @@ describe('a quantile', () => {
     const truth = Math.log(2);
     const samples = 400;
     const held = upTo(samples).filter((seed) => {
-      const { low, high } = quantileInterval(drawn(seed, 100), 0.5);
+      const { low, high } = computeQuantileInterval(drawn(seed, 100), 0.5);
       return low <= truth && truth <= high;
     }).length;
-    const { low, high } = binomialInterval(held, samples, 0.999);
+    const { low, high } = computeClopperPearsonInterval(held, samples, 0.999);
     expect(low).toBeLessThan(0.95);
     expect(high).toBeGreaterThan(0.93);
   });
 
   it('sets the outlier threshold from the interquartile range', () => {
-    expect(outlierThreshold(upTo(100))).toBe(75 + 3 * 50);
+    expect(computeOutlierThreshold(upTo(100))).toBe(75 + 3 * 50);
   });
 });
 
 describe('a bootstrap interval', () => {
   it('is the same for the same seed, and as wide as the standard error predicts', () => {
     const values = drawn(3, 400);
-    const interval = () => bootstrapInterval(values, mean, randomStream(9));
+    const interval = () => computeBootstrapInterval(values, mean, createSeededRandom(9));
     expect(interval()).toEqual(interval());
     const deviation = Math.sqrt(mean(values.map((value) => (value - mean(values)) ** 2)));
     const { low, high } = interval();
@@ -92,8 +96,8 @@ describe('the binomial distribution', () => {
     expect(logGamma(0.5)).toBeCloseTo(Math.log(Math.sqrt(Math.PI)), 13);
     expect(incompleteBeta(0.3, 1, 1)).toBeCloseTo(0.3, 14);
     // 1 - (0.7^5 + 5 * 0.3 * 0.7^4)
-    expect(binomialAtLeast(5, 0.3, 2)).toBeCloseTo(0.47178, 12);
-    expect([binomialAtLeast(5, 0.3, 0), binomialAtLeast(5, 0.3, 6)]).toEqual([1, 0]);
+    expect(computeBinomialUpperTail(5, 0.3, 2)).toBeCloseTo(0.47178, 12);
+    expect([computeBinomialUpperTail(5, 0.3, 0), computeBinomialUpperTail(5, 0.3, 6)]).toEqual([1, 0]);
   });
 
   it.each([
@@ -102,13 +106,13 @@ describe('the binomial distribution', () => {
     [1, 100, 0.0003, 0.0545],
     [100, 100, 0.9638, 1],
   ])('%i of %i has the Clopper-Pearson interval', (successes, trials, low, high) => {
-    const interval = binomialInterval(successes, trials);
+    const interval = computeClopperPearsonInterval(successes, trials);
     expect(interval.low).toBeCloseTo(low, 4);
     expect(interval.high).toBeCloseTo(high, 4);
   });
 
   it('matches the normal approximation for 100,000 trials', () => {
-    const { low, high } = binomialInterval(5_230, 100_000, 0.999);
+    const { low, high } = computeClopperPearsonInterval(5_230, 100_000, 0.999);
     const normal = 3.2905 * Math.sqrt((0.0523 * 0.9477) / 100_000);
     expect(0.0523 - low).toBeCloseTo(normal, 4);
     expect(high - 0.0523).toBeCloseTo(normal, 4);
@@ -117,56 +121,56 @@ describe('the binomial distribution', () => {
 
 describe('two distributions', () => {
   it('have a KS distance equal to the largest gap between their CDFs', () => {
-    const difference = kolmogorovSmirnov(upTo(10), [6, 7, 8, 9, 10, 11, 12, 13, 14, 15]);
+    const difference = runKolmogorovSmirnovTest(upTo(10), [6, 7, 8, 9, 10, 11, 12, 13, 14, 15]);
     expect(difference.distance).toBeCloseTo(0.5, 12);
-    expect(kolmogorovSmirnov(upTo(10), upTo(10))).toEqual({ distance: 0, chance: 1 });
+    expect(runKolmogorovSmirnovTest(upTo(10), upTo(10))).toEqual({ distance: 0, chance: 1 });
   });
 
   it('use the tail probabilities that Kolmogorov tabulated', () => {
-    expect(kolmogorovTail(1.3581)).toBeCloseTo(0.05, 4);
-    expect(kolmogorovTail(1.6276)).toBeCloseTo(0.01, 4);
-    expect(kolmogorovTail(0.2)).toBeCloseTo(1, 6);
+    expect(computeKolmogorovTailProbability(1.3581)).toBeCloseTo(0.05, 4);
+    expect(computeKolmogorovTailProbability(1.6276)).toBeCloseTo(0.01, 4);
+    expect(computeKolmogorovTailProbability(0.2)).toBeCloseTo(1, 6);
   });
 
   it('that are identical are reported as different at about the significance level', () => {
     const pairs = upTo(400).map((seed) => [drawn(seed, 60), drawn(seed + 10_000, 80)] as const);
-    const told = (test: typeof kolmogorovSmirnov | typeof mannWhitney) =>
+    const told = (test: typeof runKolmogorovSmirnovTest | typeof runMannWhitneyTest) =>
       pairs.filter(([one, other]) => test(one, other).chance < 0.05).length;
-    for (const count of [told(kolmogorovSmirnov), told(mannWhitney)]) {
-      expect(binomialInterval(count, pairs.length, 0.999).low).toBeLessThan(0.05);
-      expect(binomialInterval(count, pairs.length, 0.999).high).toBeGreaterThan(0.035);
+    for (const count of [told(runKolmogorovSmirnovTest), told(runMannWhitneyTest)]) {
+      expect(computeClopperPearsonInterval(count, pairs.length, 0.999).low).toBeLessThan(0.05);
+      expect(computeClopperPearsonInterval(count, pairs.length, 0.999).high).toBeGreaterThan(0.035);
     }
   });
 
   it('that are shifted are detected, with the size and direction of the shift', () => {
-    const { larger, chance } = mannWhitney(drawn(1, 200, 0.5), drawn(2, 200));
+    const { larger, chance } = runMannWhitneyTest(drawn(1, 200, 0.5), drawn(2, 200));
     // An exponential variable exceeds another one plus 0.5 with probability e^-0.5 / 2.
     expect(larger).toBeCloseTo(1 - Math.exp(-0.5) / 2, 1);
     expect(chance).toBeLessThan(1e-6);
-    expect(mannWhitney([1, 1, 2], [1, 2, 2]).larger).toBeCloseTo(1 / 3, 12);
+    expect(runMannWhitneyTest([1, 1, 2], [1, 2, 2]).larger).toBeCloseTo(1 / 3, 12);
   });
 
   it('have a Mann-Whitney p-value close to that of the exact permutation test', () => {
     const values = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
     const one = [1, 2, 3, 5, 6, 9];
     const rest = (some: readonly number[]) => values.filter((value) => !some.includes(value));
-    const seen = Math.abs(mannWhitney(one, rest(one)).larger - 0.5);
+    const seen = Math.abs(runMannWhitneyTest(one, rest(one)).larger - 0.5);
     let as = 0;
     let all = 0;
     for (let mask = 0; mask < 2 ** 12; mask++) {
       const some = values.filter((_, at) => (mask >> at) & 1);
       if (some.length !== 6) continue;
       all++;
-      if (Math.abs(mannWhitney(some, rest(some)).larger - 0.5) >= seen - 1e-9) as++;
+      if (Math.abs(runMannWhitneyTest(some, rest(some)).larger - 0.5) >= seen - 1e-9) as++;
     }
     expect(all).toBe(924);
-    expect(mannWhitney(one, rest(one)).chance).toBeCloseTo(as / all, 1);
+    expect(runMannWhitneyTest(one, rest(one)).chance).toBeCloseTo(as / all, 1);
   });
 });
 
 describe('an empirical CDF', () => {
   it('is sampled from the first value to the last', () => {
-    const curve = distributionCurve(upTo(1_000), 5);
+    const curve = sampleEmpiricalCdf(upTo(1_000), 5);
     expect(curve).toHaveLength(5);
     expect([curve[0], curve[4]]).toEqual([
       { value: 1, share: 0.001 },
@@ -179,6 +183,6 @@ describe('an empirical CDF', () => {
       { share: 0.1, value: 10 },
       { share: 0.5, value: 70 },
     ];
-    expect(distanceToQuantiles(upTo(100), known)).toBeCloseTo(0.2, 12);
+    expect(computeDistanceToQuantiles(upTo(100), known)).toBeCloseTo(0.2, 12);
   });
 });

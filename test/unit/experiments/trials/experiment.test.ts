@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import {
   parseExperiment,
   readExperiment,
-  shippedExperimentFile,
-  shippedExperiments,
-  trialsMin,
+  getBuiltInExperimentPath,
+  listBuiltInExperiments,
+  getMinTrialCount,
 } from '../../../../src-main/experiments/trials/experiment.ts';
 import { schemaInFile, schemaText } from '../../../golden/schemas.ts';
 
@@ -67,8 +67,8 @@ describe('an experiment', () => {
   it('with a stopping rule runs at least as many trials as its quantiles need', () => {
     const rule = (...more: string[]) => parse(crash.replace('<nodes>', '3'), 'measures: [election]', ...more);
     const documented = rule('trials: { atLeast: 30, atMost: 1000, medianWithin: 0.05 }');
-    expect(trialsMin(documented)).toBe(100);
-    expect(trialsMin({ ...documented, quantiles: [50, 90] })).toBe(30);
+    expect(getMinTrialCount(documented)).toBe(100);
+    expect(getMinTrialCount({ ...documented, quantiles: [50, 90] })).toBe(30);
     expect(() => rule('trials: { atMost: 60, medianWithin: 0.05 }')).toThrow(
       '60 trials are too few for the quantile p99',
     );
@@ -207,8 +207,8 @@ describe('an experiment', () => {
 
 describe('shipped experiments', () => {
   it('can be parsed, name the schema in their first line, and have a description', () => {
-    for (const name of shippedExperiments()) {
-      const { experiment, text } = readExperiment(shippedExperimentFile(name));
+    for (const name of listBuiltInExperiments()) {
+      const { experiment, text } = readExperiment(getBuiltInExperimentPath(name));
       expect(text.split('\n')[0]).toBe('# yaml-language-server: $schema=../schemas/experiment.schema.json');
       expect(experiment.description.length).toBeGreaterThan(40);
     }

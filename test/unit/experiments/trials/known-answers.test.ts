@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { MeasureReading } from '../../../../src-main/experiments/measures/gauge.ts';
+import type { MeasuredValue } from '../../../../src-main/experiments/measures/gauge.ts';
 import { MeasureCollector } from '../../../../src-main/experiments/measures/measures.ts';
 import { readEventsOfKinds } from '../../../../src-main/trace/reader/rows.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
@@ -21,7 +21,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Ends the trial at `endMs`, and reads the measures from its trace as an experiment does. */
-async function measure(endMs: number, ...ids: string[]): Promise<Record<string, MeasureReading>> {
+async function measure(endMs: number, ...ids: string[]): Promise<Record<string, MeasuredValue>> {
   run.at(endMs).record('lab', { kind: 'operator', command: { kind: 'end' }, origin: 'scenario' });
   // The shutdown at the end of the run must not affect the measures.
   for (const node of ['n1', 'n2', 'n3'])

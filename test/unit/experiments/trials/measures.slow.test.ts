@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { MEASURES } from '../../../../src-main/experiments/measures/measures.ts';
+import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
@@ -44,7 +44,7 @@ grid:
   delay: [0.1ms, 6ms]
   pause: [1s]
 trials: 100
-measures: [${[...MEASURES.keys()].join(', ')}]
+measures: [${[...MEASURES_BY_ID.keys()].join(', ')}]
 `,
 );
 
@@ -69,9 +69,9 @@ describe('the manual page on measures', () => {
       for (const query of queries) {
         const row = database.prepare(query).get() as Record<string, number | null>;
         for (const [measure, value] of Object.entries(row)) {
-          if (MEASURES.has(measure)) told.add(measure);
+          if (MEASURES_BY_ID.has(measure)) told.add(measure);
           // Measures without a gauge are computed by this same SQL, and `known-answers.test.ts` tests them.
-          if (MEASURES.get(measure)?.gauge === undefined) continue;
+          if (MEASURES_BY_ID.get(measure)?.gauge === undefined) continue;
           const reading = result.readings[measure];
           if (value === null) expect(reading, measure).toBeNull();
           else expect(reading, `${measure} of trial ${result.point}`).toBeCloseTo(value, 6);
@@ -79,7 +79,7 @@ describe('the manual page on measures', () => {
       }
       database.close();
     }
-    expect([...told].sort()).toEqual([...MEASURES.keys()].sort());
+    expect([...told].sort()).toEqual([...MEASURES_BY_ID.keys()].sort());
   });
 
   it('has SQL that reads each event only a few times', () => {
@@ -101,7 +101,7 @@ describe('the manual page on measures', () => {
   it('is checked against trials in which each measure is positive at least once', () => {
     // These stay at zero in a correct Raft run. `costs.test.ts` and `new-leader.test.ts` use Paxos traces.
     const never = ['lostWrites', 'logGaps', 'slotsRecovered', 'electedBehind'];
-    for (const id of MEASURES.keys())
+    for (const id of MEASURES_BY_ID.keys())
       if (!never.includes(id))
         expect(
           trials.some(({ result }) => typeof result.readings[id] === 'number' && result.readings[id] > 0),

@@ -3,12 +3,15 @@
  * theoretical counts.
  */
 import { expect, it, vi } from 'vitest';
-import { readExperiment, shippedExperimentFile } from '../../../../src-main/experiments/trials/experiment.ts';
+import {
+  readExperiment,
+  getBuiltInExperimentPath,
+} from '../../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const { experiment } = readExperiment(shippedExperimentFile('raft-and-paxos'));
+const { experiment } = readExperiment(getBuiltInExperimentPath('raft-and-paxos'));
 
 /** The messages between servers, round trips and fsyncs per command, with one client and no message loss. */
 const COSTS: Readonly<Record<string, (nodes: number) => readonly [number, number, number]>> = {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runTrialPool } from '../../../../src-main/experiments/trials/worker-pool.ts';
 import { parseExperiment, readExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
-import { experimentFingerprint } from '../../../../src-main/experiments/trials/fingerprint.ts';
+import { hashExperimentInputs } from '../../../../src-main/experiments/trials/fingerprint.ts';
 import { chooseResultsFolder } from '../../../../src-main/experiments/trials/results-location.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../../../src-main/experiments/trials/run-experiment.ts';
@@ -129,7 +129,7 @@ describe('running an experiment', () => {
 
 it('does not mix trials on in-memory disks with trials on real disks', () => {
   const by = (engine: string, disks: string) =>
-    experimentFingerprint(parseExperiment(file(), `${text}engine: ${engine}\ndisks: ${disks}\n`));
+    hashExperimentInputs(parseExperiment(file(), `${text}engine: ${engine}\ndisks: ${disks}\n`));
   expect(by('process', 'memory')).not.toBe(by('process', 'real'));
   expect(by('simulation', 'memory')).toBe(by('simulation', 'real'));
 });

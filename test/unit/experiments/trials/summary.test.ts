@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { MeasureReading } from '../../../../src-main/experiments/measures/gauge.ts';
+import type { MeasuredValue } from '../../../../src-main/experiments/measures/gauge.ts';
 import { ReferenceSample } from '../../../../src-main/experiments/trials/comparison.ts';
-import { summarizePoint } from '../../../../src-main/experiments/trials/summary.ts';
+import { summarizeGridPoint } from '../../../../src-main/experiments/trials/summary.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 
 const upTo = (count: number, from = 1) => Array.from({ length: count }, (_, at) => from + at);
-function trialsOf(values: readonly MeasureReading[]): TrialResult[] {
+function trialsOf(values: readonly MeasuredValue[]): TrialResult[] {
   const nothing = { failure: null, unmet: [], noise: null, trace: null };
   return values.map((election, at) => ({
     ...{ point: 0, number: at + 1, seed: at, readings: { election, splitVotes: 0 }, ...nothing },
@@ -13,22 +13,22 @@ function trialsOf(values: readonly MeasureReading[]): TrialResult[] {
 }
 const asked = { measures: ['election' as const, 'splitVotes' as const], quantiles: [50, 90], trials: 100 };
 const point = { labels: {}, values: {}, published: undefined };
-const against = (values: readonly MeasureReading[]) => new ReferenceSample(trialsOf(values), asked.measures);
+const against = (values: readonly MeasuredValue[]) => new ReferenceSample(trialsOf(values), asked.measures);
 
 describe('the metrics of a configuration', () => {
   it('give a confidence interval for each quantile, with no bound that falls on timed-out trials', () => {
-    const { figures } = summarizePoint(asked, point, trialsOf(upTo(100)), null);
+    const { figures } = summarizeGridPoint(asked, point, trialsOf(upTo(100)), null);
     const { p50, p90 } = figures['election']?.intervals ?? {};
     expect([p50?.from, p50?.to]).toEqual([40, 60]);
     expect([p90?.from, p90?.to]).toEqual([83, 95]);
     const given = trialsOf([...upTo(92), ...upTo(8).map(() => ({ atLeast: 200 }))]);
-    expect(summarizePoint(asked, point, given, null).figures['election']).toMatchObject({
+    expect(summarizeGridPoint(asked, point, given, null).figures['election']).toMatchObject({
       ...{ quantiles: { p90: 90 }, intervals: { p90: { from: 83, to: null } }, comparison: null },
     });
   });
 
   it('are compared with a reference by the probability that a trial takes longer, with p-values', () => {
-    const { figures } = summarizePoint(asked, point, trialsOf(upTo(100, 26)), against(upTo(100)));
+    const { figures } = summarizeGridPoint(asked, point, trialsOf(upTo(100, 26)), against(upTo(100)));
     const { larger = 0, largerP = 1, distance, distanceP = 1 } = figures['election']?.comparison ?? {};
     expect(larger).toBeCloseTo(1 - (75 * 75) / (2 * 100 * 100), 2);
     expect(distance).toBeCloseTo(0.25, 12);
@@ -45,18 +45,23 @@ describe('the metrics of a configuration', () => {
 
   it('are compared only up to the time at which trials timed out', () => {
     const given = upTo(50).map(() => ({ atLeast: 60 }));
-    const { figures } = summarizePoint(asked, point, trialsOf([...upTo(50), ...given]), against(upTo(100)));
+    const { figures } = summarizeGridPoint(
+      asked,
+      point,
+      trialsOf([...upTo(50), ...given]),
+      against(upTo(100)),
+    );
     // Up to 60, the reference has ten more values. The order of the values beyond 60 is unknown.
     expect(figures['election']?.comparison?.distance).toBeCloseTo(0.1, 12);
     expect(figures['election']?.comparison?.larger).toBeCloseTo(0.525, 12);
     expect(
-      summarizePoint(asked, point, trialsOf([null]), against([1])).figures['election']?.comparison,
+      summarizeGridPoint(asked, point, trialsOf([null]), against([1])).figures['election']?.comparison,
     ).toBeNull();
   });
 
   it('report if the maximum number of trials did not make the median precise enough', () => {
     const ruled = (medianWithin: number, count = 100) =>
-      summarizePoint(
+      summarizeGridPoint(
         { ...asked, trials: { atLeast: 30, atMost: 100, medianWithin } },
         point,
         trialsOf(upTo(count)),
@@ -70,7 +75,7 @@ describe('the metrics of a configuration', () => {
   it('include the split vote rate that the closed form predicts next to the measured one', () => {
     const closedForm = { servers: 5, alive: 4, latencyMs: 15, timeoutMs: '<range.timeouts>' };
     const at = (min: number, max: number) =>
-      summarizePoint(
+      summarizeGridPoint(
         { ...asked, closedForm },
         { ...point, values: { range: { timeouts: { min, max } } } },
         trialsOf([1]),

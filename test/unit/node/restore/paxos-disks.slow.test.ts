@@ -1,38 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import type { Row } from '../../../../src-main/consensus/replica.ts';
-import { inheritedEntries } from '../../../../src-main/node/restore/inherited.ts';
+import type { StorageRow } from '../../../../src-main/consensus/replica.ts';
+import { createInheritedEntryEvents } from '../../../../src-main/node/restore/inherited.ts';
 import type { ReconstructedNode } from '../../../../src-main/node/restore/reconstructed-node.ts';
-import { PaxosDisks } from '../../../../src-main/node/restore/paxos-disks.ts';
+import { PaxosDiskReconstruction } from '../../../../src-main/node/restore/paxos-disks.ts';
 import type { RestoredNode } from '../../../../src-main/node/restore/restore-messages.ts';
 import { toJournalListener } from '../../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../../src-main/simulation/engine/simulation.ts';
 import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
-import { initialState, reduce } from '../../../../src-main/trace/model/reducer.ts';
+import { createInitialClusterState, reduceClusterState } from '../../../../src-main/trace/model/reducer.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, at) => at + 1);
 const MOMENTS = 20;
 
 interface Moment {
-  readonly disks: PaxosDisks;
+  readonly disks: PaxosDiskReconstruction;
   /** The running nodes, each with its reconstructed disk and the rows on its virtual disk. */
-  readonly nodes: readonly { readonly restored: ReconstructedNode; readonly real: readonly Row[] }[];
+  readonly nodes: readonly { readonly restored: ReconstructedNode; readonly real: readonly StorageRow[] }[];
 }
 
 type Kind = 'paxos' | 'basic-paxos';
 
-function disksOf(protocol: Kind, written = new Map<string, RestoredNode>()): PaxosDisks {
-  return new PaxosDisks(written, protocol === 'basic-paxos');
+function disksOf(protocol: Kind, written = new Map<string, RestoredNode>()): PaxosDiskReconstruction {
+  return new PaxosDiskReconstruction(written, protocol === 'basic-paxos');
 }
 
 /** Yields the state at evenly spaced times in random simulated runs with faults. */
 function* moments(protocol: Kind): Generator<Moment> {
   for (const seed of SEEDS) {
     const disks = disksOf(protocol);
-    const state = initialState([]);
+    const state = createInitialClusterState([]);
     const schedule = generateSchedule(seed, { protocol });
     const recorded = toJournalListener((event) => {
       disks.feed(event);
-      reduce(state, event);
+      reduceClusterState(state, event);
     });
     const simulation = new Simulation(schedule, recorded, (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
@@ -55,7 +55,7 @@ function* moments(protocol: Kind): Generator<Moment> {
   }
 }
 
-function inOrder(rows: readonly Row[]): Row[] {
+function inOrder(rows: readonly StorageRow[]): StorageRow[] {
   return [...rows].sort((left, right) => left.space.localeCompare(right.space) || left.key - right.key);
 }
 
@@ -83,7 +83,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('%s disks reconstructed from a 
     for (const { disks, nodes } of moments(protocol)) {
       const all = nodes.map(({ restored }) => restored);
       const committed = Math.max(0, ...all.map(({ log }) => log.length));
-      const events = inheritedEntries(all, disks.committedTo({ index: committed }));
+      const events = createInheritedEntryEvents(all, disks.committedTo({ index: committed }));
       const again = disksOf(protocol, new Map(all.map(({ facts }) => [facts.id, facts])));
       for (const [at, payload] of events.entries())
         again.feed({ ...payload, source: 'lab', incarnation: 1, seq: at + 1, atNs: 0, step: 0 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatCarriedEntries } from '../../../../src-main/trace/exchange/carried-entries.ts';
+import { formatMessageLogIndexes } from '../../../../src-main/trace/exchange/carried-entries.ts';
 
 it.each([
   [
@@ -28,5 +28,5 @@ it.each([
   [{ round: 3 }, undefined],
   [{ entries: null }, undefined],
 ])('formats the log positions that a message carries, skipping gaps: %j', (body, said) => {
-  expect(formatCarriedEntries(body)).toBe(said);
+  expect(formatMessageLogIndexes(body)).toBe(said);
 });

@@ -1,13 +1,13 @@
 import { afterAll, expect, it } from 'vitest';
 import { resolveClusterSetup } from '../../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../../src-main/scenarios/header.ts';
-import { recordSimulated } from '../../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { sized } from '../../../full-size.ts';
 import { expectCausalOrder } from '../causal-order.ts';
-import { Folder } from './exchanged.ts';
+import { ExchangeFolder } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const TEXT = `format: quorum-lab/scenario
@@ -31,7 +31,7 @@ it.each(Array.from({ length: sized(3, 50) }, (_, at) => at + 1))(
     const { options } = resolveClusterSetup(scenario);
     const header = createRunHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed });
     const traceFile = folder.file('qlab');
-    await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
+    await recordSimulatedScenario({ scenario, header, options, folder: folder.file('run'), traceFile });
     const ids = expectCausalOrder(traceFile);
 
     const lines = folder.exported(traceFile, 'ndjson').trimEnd().split('\n');

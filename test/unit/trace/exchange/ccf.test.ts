@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 interface Seen {
@@ -138,7 +138,7 @@ describe('a CCF consensus trace', () => {
   it('is imported with its nodes, roles, terms, logs, members, messages and elections', async () => {
     const { out, format } = await folder.imported(folder.write('ndjson', story().lines.join('\n')));
     expect(format).toBe('ccf-ndjson');
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const { nodes: names, durationNs, protocol } = trace.query('info', {});
       expect([names, protocol]).toEqual([['n0', 'n1', 'n2'], 'raft']);
       const { nodes: states } = trace.query('stateAt', { atNs: durationNs });
@@ -163,7 +163,7 @@ describe('a CCF consensus trace', () => {
   it('treats a node as running once others mention it, so that no leader appears lost', async () => {
     const told = story();
     const { out } = await folder.imported(folder.write('ndjson', told.lines.join('\n')));
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const lost = trace.query('leaderless', {}).leaderless.filter(({ leader }) => leader === 'n0');
       // The leader is lost only when node 1 is elected.
       expect(lost.map(({ election }) => election)).toEqual([2]);
@@ -209,7 +209,7 @@ describe('a CCF consensus trace', () => {
       });
     const text = [line(one, 'Leader', 8), line(other, 'Follower', 6)].join('\n');
     const { out } = await folder.imported(folder.write('ndjson', text));
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const { nodes: states } = trace.query('stateAt', { atNs: 1e12 });
       expect(states).toMatchObject([
         { id: 'n9f86d081', role: 'leader', term: 7, lastIndex: 9, commit: 4 },

@@ -2,18 +2,18 @@
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { schemaForVersion } from '../../../../src-main/trace/migrate/migrate.ts';
+import { getSchemaForVersion } from '../../../../src-main/trace/migrate/migrate.ts';
 import { FULL_COVERAGE, type Coverage } from '../../../../src-main/trace/model/coverage.ts';
-import { deriveCoverage, formatCoverage } from '../../../../src-main/trace/model/format-coverage.ts';
+import { deriveCoverage, getImportFormatCoverage } from '../../../../src-main/trace/model/format-coverage.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 import { etcdLog } from './server-logs/written-logs.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
-const LOGS = formatCoverage('server-logs', true);
-const coverageIn = (file: string): Coverage => reading(file, (trace) => trace.query('info', {}).coverage);
+const LOGS = getImportFormatCoverage('server-logs', true);
+const coverageIn = (file: string): Coverage => withTrace(file, (trace) => trace.query('info', {}).coverage);
 
 let logs = '';
 beforeAll(async () => {
@@ -51,7 +51,7 @@ describe('coverage', () => {
     copyFileSync(logs, file);
     const database = openDatabase(file);
     database.exec('DROP TABLE coverage; DROP TABLE fault; PRAGMA user_version = 5');
-    database.exec(schemaForVersion(5)?.get('fault') ?? '');
+    database.exec(getSchemaForVersion(5)?.get('fault') ?? '');
     database.close();
     expect(coverageIn(file)).toEqual(LOGS);
   });
@@ -105,7 +105,7 @@ describe('a trace of server logs', () => {
   });
 
   it('has no costs', () => {
-    expect(new Set(Object.values(reading(logs, (trace) => trace.query('costs', {}))))).toEqual(
+    expect(new Set(Object.values(withTrace(logs, (trace) => trace.query('costs', {}))))).toEqual(
       new Set([null]),
     );
   });

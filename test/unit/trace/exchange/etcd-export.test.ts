@@ -10,9 +10,9 @@ import { generateSchedule } from '../../../../src-main/simulation/schedule/gener
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { History } from '../../checks/history.ts';
 import { sampleHeader } from '../sample-run.ts';
-import { Folder } from './exchanged.ts';
+import { ExchangeFolder } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 function linesOf(run: History): EtcdLine[] {

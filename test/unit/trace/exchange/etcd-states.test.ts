@@ -4,9 +4,9 @@ import { getAppliedIndex } from '../../../../src-main/trace/model/state.ts';
 import type { NodeState } from '../../../../src-main/trace/model/state.ts';
 import { line, message } from './etcd-lines.ts';
 import type { Line } from './etcd-lines.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 async function imported(story: readonly Line[]): Promise<string> {
@@ -15,13 +15,13 @@ async function imported(story: readonly Line[]): Promise<string> {
 }
 
 const nodeAtEnd = (file: string, id: string): NodeState | undefined =>
-  reading(file, (trace) => trace.query('stateAt', { atNs: 1e12 }).nodes.find((node) => node.id === id));
+  withTrace(file, (trace) => trace.query('stateAt', { atNs: 1e12 }).nodes.find((node) => node.id === id));
 
 const verdicts = async (file: string): Promise<Record<string, string>> =>
   Object.fromEntries((await checkTrace(file)).rules.map(({ id, verdict }) => [id, verdict]));
 
 const textsOf = (file: string, kind: 'node-started' | 'persist-completed'): string[] =>
-  reading(file, (trace) =>
+  withTrace(file, (trace) =>
     trace
       .query('events', { fromNs: 0, toNs: 1e12, limit: 100, filter: { kinds: [kind] } })
       .events.map(({ text }) => text),

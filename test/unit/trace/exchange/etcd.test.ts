@@ -1,13 +1,13 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { createChecks } from '../../../../src-main/checks/model/checks.ts';
+import { createInvariantChecker } from '../../../../src-main/checks/model/checks.ts';
 import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { sampleHeader } from '../sample-run.ts';
 import { MEMBERS, line, message } from './etcd-lines.ts';
 import type { Line } from './etcd-lines.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const VOTE = message('MsgVote', '2', '10');
@@ -41,7 +41,7 @@ describe('an etcd-io/raft trace', () => {
   it('is imported with its leader, term, votes, logs, membership and messages', async () => {
     const { out, format } = await folder.imported(folder.write('ndjson', timed()));
     expect(format).toBe('etcd-ndjson');
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const info = trace.query('info', {});
       expect(info).toMatchObject({
         nodes: ['n1', 'n2', 'n10'],
@@ -83,7 +83,7 @@ describe('an etcd-io/raft trace', () => {
 
   it('keeps the order of lines without timestamps, and notes that they had none', async () => {
     const { out } = await folder.imported(folder.write('ndjson', STORY.map((said) => line(said)).join('\n')));
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const { options, durationNs } = trace.query('info', {});
       expect(JSON.stringify(options)).toContain('they are placed 1 ms apart');
       expect(durationNs).toBeGreaterThanOrEqual((STORY.length - 1) * 1e6);
@@ -94,7 +94,7 @@ describe('an etcd-io/raft trace', () => {
   it('restarts a node at its second InitState', async () => {
     const again = [...STORY, { name: 'InitState', nid: '10', term: 2, vote: '2', log: 1 }];
     const { out } = await folder.imported(folder.write('ndjson', again.map((said) => line(said)).join('\n')));
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       const { nodes } = trace.query('stateAt', { atNs: 1e12 });
       expect(nodes.at(-1)).toMatchObject({
         id: 'n10',
@@ -139,7 +139,7 @@ describe('a trace exported in the etcd-io/raft format', () => {
     await writeSimulatedTrace(generateSchedule(7), file, sampleHeader());
     const { out } = await folder.imported(folder.exportedFile(file, 'etcd-ndjson'));
     const elections = [file, out].map((trace) =>
-      reading(trace, (open) =>
+      withTrace(trace, (open) =>
         open.query('elections', {}).elections.map(({ term, leader, voters }) => ({ term, leader, voters })),
       ),
     );
@@ -149,8 +149,8 @@ describe('a trace exported in the etcd-io/raft format', () => {
 
   it('has no violations that the original did not have', async () => {
     const { out } = await folder.imported(folder.write('ndjson', timed()));
-    const checks = createChecks({ facts: { clientSessions: false } });
-    reading(out, (trace) => {
+    const checks = createInvariantChecker({ facts: { clientSessions: false } });
+    withTrace(out, (trace) => {
       for (const { event } of trace.query('events', { fromNs: 0, toNs: 1e12, limit: 1_000 }).events)
         checks.feed(event);
     });

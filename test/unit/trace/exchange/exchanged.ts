@@ -12,7 +12,7 @@ import type { OpenTrace } from '../../../../src-main/trace/reader/open.ts';
 
 export const FRESH_ID = '01890a5d-ac96-774b-bcce-b302099a8059';
 
-export class Folder {
+export class ExchangeFolder {
   readonly path = mkdtempSync(join(tmpdir(), 'exchange-'));
   #files = 0;
 
@@ -67,7 +67,7 @@ export class Folder {
 }
 
 /** Opens a trace, calls `use`, and closes the trace again. */
-export function reading<T>(file: string, use: (trace: OpenTrace) => T): T {
+export function withTrace<T>(file: string, use: (trace: OpenTrace) => T): T {
   const trace = openTrace(file);
   try {
     return use(trace);
@@ -77,8 +77,8 @@ export function reading<T>(file: string, use: (trace: OpenTrace) => T): T {
 }
 
 /** Returns the cluster's state at 101 evenly spaced times from start to end. */
-export function statesOf(file: string): ClusterState[] {
-  return reading(file, (trace) => {
+export function sampleStates(file: string): ClusterState[] {
+  return withTrace(file, (trace) => {
     const { durationNs } = trace.query('info', {});
     return Array.from({ length: 101 }, (_, moment) =>
       trace.query('stateAt', { atNs: Math.round((durationNs * moment) / 100) }),

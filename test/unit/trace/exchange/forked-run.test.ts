@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { chainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/chain-hash.ts';
+import { extendChainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/chain-hash.ts';
 import { encodeCommand } from '../../../../src-main/consensus/kv/command.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, SampleRun } from '../sample-run.ts';
-import { Folder } from './exchanged.ts';
+import { ExchangeFolder } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value });
@@ -20,7 +20,7 @@ beforeAll(async () => {
   forked = folder.file('qlab');
   const run = new SampleRun(folder.path);
   const entries = [{ id: 'c1/1', data: put('found') }];
-  const hash = chainHash(EMPTY_LOG_HASH, { term: 101, kind: 'command', ...entries[0]! });
+  const hash = extendChainHash(EMPTY_LOG_HASH, { term: 101, kind: 'command', ...entries[0]! });
   const from = { runId: 'first', title: 'first', atNs: 1 };
   const command = { kind: 'fork', from, committed: { index: 1, hash } };
   run.record('lab', { kind: 'operator', command, origin: 'fork' });

@@ -3,16 +3,16 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
-import { tableNames } from '../../../../src-main/trace/exchange/csv-format.ts';
+import { listExportableTables } from '../../../../src-main/trace/exchange/csv-format.ts';
 import { EXPORT_FORMATS } from '../../../../src-main/trace/model/exchange-formats.ts';
 import type { TextFormat } from '../../../../src-main/trace/model/exchange-formats.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
 import type { SampleRun } from '../sample-run.ts';
-import { Folder, reading, statesOf } from './exchanged.ts';
+import { ExchangeFolder, withTrace, sampleStates } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 /** Values that a redacted export must not contain. */
 const SECRETS = {
   key: 'patient-4711',
@@ -173,7 +173,7 @@ describe('a Perfetto export', () => {
     const { traceEvents } = read();
     const sent = new Set(traceEvents.filter(({ flow_out }) => flow_out).map(({ bind_id }) => bind_id));
     const taken = traceEvents.filter(({ flow_in }) => flow_in);
-    const sendings = reading(sample, (trace) => trace.query('totals', {}).messages.sent);
+    const sendings = withTrace(sample, (trace) => trace.query('totals', {}).messages.sent);
     expect(sent.size).toBe(sendings);
     expect(taken.length).toBeGreaterThan(20);
     for (const { bind_id } of taken) expect(sent).toContain(bind_id);
@@ -215,7 +215,7 @@ function parseCsv(text: string): string[][] {
 describe('CSV', () => {
   it('contains every row of each table, quoted where necessary', () => {
     const database = openDatabase(sample, { readonly: true });
-    for (const table of tableNames()) {
+    for (const table of listExportableTables()) {
       const [heading = [], ...rows] = parseCsv(folder.exported(sample, 'csv', { table }));
       expect(rows.length).toBe(database.prepare(`SELECT count(*) FROM ${table}`).pluck().get());
       for (const row of rows) expect(row.length).toBe(heading.length);
@@ -245,7 +245,7 @@ describe('CSV', () => {
 describe('a redacted export', () => {
   const all: { format: TextFormat; table?: string }[] = [
     ...EXPORT_FORMATS.filter((format) => format !== 'csv' && format !== 'qlab').map((format) => ({ format })),
-    ...tableNames().map((table) => ({ format: 'csv' as const, table })),
+    ...listExportableTables().map((table) => ({ format: 'csv' as const, table })),
   ];
 
   it.each(all)('contains no user data: %o', (asked) => {
@@ -262,15 +262,15 @@ describe('a redacted export', () => {
     const { out, runId } = await folder.imported(first);
     expect(runId).not.toBe(sampleHeader().runId);
     const logs = (file: string) =>
-      statesOf(file).map(({ nodes }) =>
+      sampleStates(file).map(({ nodes }) =>
         nodes.map(({ role, term, log, commit, progress }) => ({ role, term, log, commit, progress })),
       );
     expect(logs(out)).toEqual(logs(sample));
-    const keys = reading(out, (trace) =>
+    const keys = withTrace(out, (trace) =>
       trace.query('operations', { fromNs: 0, toNs: 1e12, limit: 50 }).operations.map(({ key }) => key),
     );
     expect(new Set(keys).size).toBe(2);
-    const commands = reading(out, (trace) => trace.query('logs', { atNs: 790e6, count: 3 }).commands);
+    const commands = withTrace(out, (trace) => trace.query('logs', { atNs: 790e6, count: 3 }).commands);
     expect(commands[0]).toMatch(/^put #[0-9a-f]{16} #[0-9a-f]{16}$/);
   });
 

@@ -8,9 +8,9 @@ import { generateSchedule } from '../../../../src-main/simulation/schedule/gener
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from '../sample-run.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 let simulated: string;
 beforeAll(async () => {
   simulated = folder.file('qlab');
@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => folder.remove());
 
 function operationsOf(file: string): OperationRow[] {
-  return reading(
+  return withTrace(
     file,
     (trace) => trace.query('operations', { fromNs: 0, toNs: 1e15, limit: 5_000 }).operations,
   );
@@ -79,7 +79,7 @@ describe('a Jepsen or Maelstrom history', () => {
       ['cas', '5', '2', 'fail', null],
       ['put', 'txn', '[[:append 1 2]]', 'open', null],
     ]);
-    reading(out, (trace) => {
+    withTrace(out, (trace) => {
       expect(trace.query('info', {})).toMatchObject({ nodes: [], operations: 4, status: 'complete' });
       expect(trace.query('faults', {}).faults).toMatchObject([
         { type: 'partition', parameters: { value: 'majority' } },
@@ -107,7 +107,7 @@ describe('a Jepsen or Maelstrom history', () => {
     const { out } = await folder.imported(dated);
     const [write] = operationsOf(out);
     expect((write?.completedNs ?? 0) - (write?.invokedNs ?? 0)).toBeCloseTo(250e6, -5);
-    expect(reading(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T10:00:00.500Z');
+    expect(withTrace(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T10:00:00.500Z');
   });
 
   it('treats a cas that failed with no error as a failed comparison', async () => {
@@ -142,7 +142,7 @@ describe('a Jepsen or Maelstrom history', () => {
     const text = `${op('invoke', '1767225600000000001')}\n${op('ok', '1767225600250000001')}`;
     const { out } = await folder.imported(folder.write('edn', text));
     expect(operationsOf(out)).toMatchObject([{ invokedNs: 0, completedNs: 250_000_000 }]);
-    expect(reading(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T00:00:00.000Z');
+    expect(withTrace(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T00:00:00.000Z');
   });
 
   it('of a single register may have pairs as values, which are not read as keys', async () => {
@@ -224,7 +224,7 @@ describe('an exported client history', () => {
 
   it('is imported again with the faults of the run, as far as the format can express them', async () => {
     const faultsOf = (file: string) =>
-      reading(file, (trace) => trace.query('faults', {}).faults.map(({ event: _, ...fault }) => fault));
+      withTrace(file, (trace) => trace.query('faults', {}).faults.map(({ event: _, ...fault }) => fault));
     const faults = faultsOf(simulated);
     expect(new Set(faults.map(({ type }) => type)).size).toBeGreaterThan(2);
     const { out } = await folder.imported(folder.exportedFile(simulated, 'jepsen'));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseLogTimestamp } from '../../../../src-main/trace/exchange/logged-time.ts';
 import { line } from './etcd-lines.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 
 /** 2023-11-14 22:13:20.250 UTC. */
 const MOMENT = 1_700_000_000_250_000_000n;
@@ -37,13 +37,13 @@ describe('the timestamp of a log line', () => {
   );
 
   it('sets the event times of an imported trace whose lines have dates', async () => {
-    const folder = new Folder();
+    const folder = new ExchangeFolder();
     try {
       const lines = ['2023-11-14T22:13:20.250Z', '2023-11-14T22:13:21.750Z'].map((ts, at) =>
         line({ name: 'InitState', nid: String(at + 1) }, ts),
       );
       const { out } = await folder.imported(folder.write('ndjson', lines.join('\n')));
-      const { startedAt, durationNs } = reading(out, (trace) => trace.query('info', {}));
+      const { startedAt, durationNs } = withTrace(out, (trace) => trace.query('info', {}));
       expect(startedAt).toBe('2023-11-14T22:13:20.250Z');
       expect(durationNs).toBeGreaterThanOrEqual(1_500_000_000);
     } finally {

@@ -5,12 +5,12 @@ import { generateSchedule } from '../../../../src-main/simulation/schedule/gener
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../../src-main/trace/exchange/export.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
-import { expectedSchemaObjects } from '../../../../src-main/trace/schema.ts';
+import { getExpectedSchemaObjects } from '../../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
-import { Folder, reading, statesOf } from './exchanged.ts';
+import { ExchangeFolder, withTrace, sampleStates } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 let simulated: string;
 let exported: string;
 beforeAll(async () => {
@@ -47,7 +47,7 @@ function note(file: string): void {
 /** Returns all tables of a trace, except for the spool read positions. */
 function contents(file: string): Record<string, unknown[]> {
   const database = openDatabase(file, { readonly: true });
-  const tables = [...expectedSchemaObjects()].filter(
+  const tables = [...getExpectedSchemaObjects()].filter(
     ([name, sql]) => sql.startsWith('CREATE TABLE') && name !== 'spool',
   );
   const rows = tables.map(([name]) => [name, database.prepare(`SELECT * FROM ${name}`).all()] as const);
@@ -64,9 +64,9 @@ describe('the lab’s own ndjson format', () => {
 
   it('round-trips to the same states at 101 points in time', async () => {
     const { out } = await folder.imported(exported);
-    const states = statesOf(simulated);
+    const states = sampleStates(simulated);
     expect(states.some(({ nodes }) => nodes.some(({ role }) => role === 'leader'))).toBe(true);
-    expect(statesOf(out)).toEqual(states);
+    expect(sampleStates(out)).toEqual(states);
   });
 
   it('gives the same text when an import is exported again', async () => {
@@ -75,7 +75,7 @@ describe('the lab’s own ndjson format', () => {
   });
 
   it('preserves the truncated status, its reason, and the gaps', async () => {
-    const runFolder = new Folder();
+    const runFolder = new ExchangeFolder();
     const run = writeSampleRun(runFolder.path);
     run.close();
     damageMiddle(join(run.spoolFolder, 'n2-1.spool'));
@@ -84,14 +84,14 @@ describe('the lab’s own ndjson format', () => {
     const { out, status, gaps } = await folder.imported(runFolder.exportedFile(file, 'ndjson'));
     expect(status).toBe('truncated');
     expect(gaps).toBeGreaterThan(0);
-    const [first, second] = [file, out].map((trace) => reading(trace, (open) => open.query('info', {})));
+    const [first, second] = [file, out].map((trace) => withTrace(trace, (open) => open.query('info', {})));
     expect(second).toMatchObject({
       statusReason: 'the disk was full',
       gaps: first?.gaps,
       events: first?.events,
     });
     expect(folder.exported(out, 'ndjson')).toBe(folder.exported(file, 'ndjson'));
-    expect(statesOf(out)).toEqual(statesOf(file));
+    expect(sampleStates(out)).toEqual(sampleStates(file));
     runFolder.remove();
   });
 
@@ -111,7 +111,7 @@ describe('the lab’s own ndjson format', () => {
       const text = lines.map((line) => asPython(JSON.parse(line), isSorted)).join('\n');
       expect(text).toContain('It \\u201cbroke\\u201d,\\nhere.');
       const { out } = await folder.imported(folder.write('json', text));
-      expect(statesOf(out)).toEqual(statesOf(simulated));
+      expect(sampleStates(out)).toEqual(sampleStates(simulated));
       const again = folder.exported(out, 'ndjson').trimEnd().split('\n');
       expect(again.map((line) => JSON.parse(line) as unknown)).toEqual(
         lines.map((line) => JSON.parse(line) as unknown),

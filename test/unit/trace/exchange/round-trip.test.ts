@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { createRunHeader } from '../../../../src-main/scenarios/header.ts';
 import { readProfile, resolveOptions } from '../../../../src-main/scenarios/profile.ts';
-import { recordSimulated } from '../../../../src-main/scenarios/run-simulated.ts';
+import { recordSimulatedScenario } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import type { TextFormat } from '../../../../src-main/trace/model/exchange-formats.ts';
-import { Folder, reading } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const START = `format: quorum-lab/scenario
@@ -55,7 +55,7 @@ async function recorded(course: string): Promise<string> {
   const options = resolveOptions(readProfile(profile), overrides);
   const header = createRunHeader({ title: scenario.title, profile, options, nodes, seed: 5, scenario: text });
   const traceFile = folder.file('qlab');
-  await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
+  await recordSimulatedScenario({ scenario, header, options, folder: folder.file('run'), traceFile });
   return traceFile;
 }
 
@@ -66,7 +66,7 @@ async function verdictsOf(file: string): Promise<Record<string, string>> {
 }
 
 const faultsOf = (file: string): unknown[] =>
-  reading(file, (trace) => {
+  withTrace(file, (trace) => {
     const filter = { kinds: ['fault-started', 'fault-ended'] as const };
     const { events } = trace.query('events', {
       fromNs: 0,

@@ -6,9 +6,9 @@ import { copyTrace } from '../../../../src-main/trace/exchange/trace-copy.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
-import { Folder, FRESH_ID, reading, statesOf } from './exchanged.ts';
+import { ExchangeFolder, FRESH_ID, withTrace, sampleStates } from './exchanged.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const NOTE = 'the old leader still answers';
@@ -47,16 +47,16 @@ async function copied(traceFile: string, redact = false): Promise<string> {
 }
 
 const notesIn = (file: string): string[] =>
-  reading(file, (trace) => trace.query('bookmarks', {}).bookmarks.map(({ note }) => note));
+  withTrace(file, (trace) => trace.query('bookmarks', {}).bookmarks.map(({ note }) => note));
 
 describe('a trace exported as a .qlab file', () => {
   it('has the same contents, its notes and its new title, but no deleted data', async () => {
     const { file, recorder } = recording('closed');
     await recorder.close('complete', 'over');
     const copy = await copied(file);
-    expect(statesOf(copy)).toEqual(statesOf(file));
+    expect(sampleStates(copy)).toEqual(sampleStates(file));
     expect(notesIn(copy)).toEqual([NOTE]);
-    expect(reading(copy, (trace) => trace.query('info', {}))).toMatchObject({ title, status: 'complete' });
+    expect(withTrace(copy, (trace) => trace.query('info', {}))).toMatchObject({ title, status: 'complete' });
     expect(readFileSync(copy, 'latin1')).not.toContain(DELETED);
   });
 
@@ -64,7 +64,7 @@ describe('a trace exported as a .qlab file', () => {
     const { file, recorder } = recording('live');
     const events = recorder.events;
     const copy = await copied(file);
-    const known = reading(copy, (trace) => trace.query('info', {}));
+    const known = withTrace(copy, (trace) => trace.query('info', {}));
     expect(known).toMatchObject({
       status: 'truncated',
       statusReason: 'exported while it was still being recorded',
@@ -73,20 +73,20 @@ describe('a trace exported as a .qlab file', () => {
     expect(notesIn(copy)).toEqual([NOTE]);
     recorder.bookmark(marked(3, 'later'));
     await recorder.close('complete', 'over');
-    expect(reading(file, (trace) => trace.query('info', {}).status)).toBe('complete');
-    expect(statesOf(copy)).toEqual(statesOf(file));
+    expect(withTrace(file, (trace) => trace.query('info', {}).status)).toBe('complete');
+    expect(sampleStates(copy)).toEqual(sampleStates(file));
   });
 
   it('has a new id, and hashes instead of user text, if it is redacted', async () => {
     const { file, recorder } = recording('redacted');
     await recorder.close('complete', 'over');
     const copy = await copied(file, true);
-    const known = reading(copy, (trace) => trace.query('info', {}));
+    const known = withTrace(copy, (trace) => trace.query('info', {}));
     expect(known).toMatchObject({ runId: FRESH_ID, title: 'Redacted trace' });
     expect(notesIn(copy)).toEqual([expect.stringMatching(/^#[0-9a-f]{16}$/)]);
     for (const text of [NOTE, title, 'A sample']) expect(readFileSync(copy, 'latin1')).not.toContain(text);
     const leaders = (of: string) =>
-      statesOf(of).map(({ nodes }) => nodes.map(({ role, term }) => [role, term]));
+      sampleStates(of).map(({ nodes }) => nodes.map(({ role, term }) => [role, term]));
     expect(leaders(copy)).toEqual(leaders(file));
   });
 

@@ -4,7 +4,7 @@ import { formatValue } from '../value-text.ts';
 import { createObservedPrefixModel } from './observed-prefixes.ts';
 
 /** A store with one string per key that supports appends. Every string starts empty. */
-export const appendKeyValue: Model<string> = {
+export const appendKeyValueModel: Model<string> = {
   name: 'append-kv',
   initial: '',
   calls: ['read', 'write', 'append'],
@@ -29,7 +29,7 @@ export const appendKeyValue: Model<string> = {
   replaces: ({ call }) => call === 'write',
   effectOf: (operation) => (operation.call === 'read' ? undefined : operation),
   apart,
-  seenBy: (history) => createObservedPrefixModel(appendKeyValue, history),
+  seenBy: (history) => createObservedPrefixModel(appendKeyValueModel, history),
 };
 
 /**

@@ -1,26 +1,26 @@
 import type { Model } from '../model.ts';
 import type { Value } from '../operation.ts';
-import { appendKeyValue } from './append-register.ts';
+import { appendKeyValueModel } from './append-register.ts';
 import { counterModel } from './counter.ts';
-import { listAppend } from './list-append.ts';
-import { mutex } from './mutex.ts';
-import { queue, unorderedQueue } from './queue.ts';
-import { casRegister, keyValueModel, registerModel } from './register.ts';
-import { rwRegister } from './rw-register.ts';
+import { listAppendModel } from './list-append.ts';
+import { mutexModel } from './mutex.ts';
+import { fifoQueueModel, unorderedQueueModel } from './queue.ts';
+import { casRegisterModel, keyValueModel, registerModel } from './register.ts';
+import { rwRegisterModel } from './rw-register.ts';
 import { setModel } from './set.ts';
 
 const MODELS: readonly Model[] = [
   registerModel,
-  casRegister,
-  mutex,
-  queue,
-  unorderedQueue,
+  casRegisterModel,
+  mutexModel,
+  fifoQueueModel,
+  unorderedQueueModel,
   keyValueModel,
-  appendKeyValue,
+  appendKeyValueModel,
   setModel,
   counterModel,
-  listAppend,
-  rwRegister,
+  listAppendModel,
+  rwRegisterModel,
 ] as readonly Model[];
 
 export const MODEL_NAMES: readonly string[] = MODELS.map(({ name }) => name);

@@ -2,12 +2,12 @@ import type { SubsetModel, Model } from '../model.ts';
 import type { Operation, TransactionStep, Value } from '../operation.ts';
 import { orderByPrecedence } from '../precedence.ts';
 import { formatValueList } from '../value-text.ts';
-import { buildListPrecedence } from './list-versions.ts';
+import { buildListPrecedenceGraph } from './list-versions.ts';
 
 type Lists = ReadonlyMap<string, readonly Value[]>;
 
 /** Atomic transactions that append to lists and read them. Every list starts empty. */
-export const listAppend: Model<Lists> = {
+export const listAppendModel: Model<Lists> = {
   name: 'list-append',
   initial: new Map(),
   calls: ['txn'],
@@ -15,7 +15,9 @@ export const listAppend: Model<Lists> = {
   identify: (lists) => JSON.stringify([...lists].sort(([a], [b]) => (a < b ? -1 : 1))),
   search(operations) {
     // If each element has a single writer, a read reveals all the appends before it.
-    return hasDuplicateAppends(operations) ? undefined : orderByPrecedence(operations, buildListPrecedence);
+    return hasDuplicateAppends(operations)
+      ? undefined
+      : orderByPrecedence(operations, buildListPrecedenceGraph);
   },
   describe: (lists) =>
     lists.size === 0
@@ -30,7 +32,7 @@ export const listAppend: Model<Lists> = {
       ),
     ),
   replaces: () => false,
-  effectOf: (operation) => (listAppend.reads(operation) ? undefined : operation),
+  effectOf: (operation) => (listAppendModel.reads(operation) ? undefined : operation),
   apart: (history) => (hasDuplicateAppends(history) ? undefined : apart(history)),
 };
 

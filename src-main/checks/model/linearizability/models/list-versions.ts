@@ -18,7 +18,7 @@ interface ListAccess {
  *
  * @param operations The transactions. No two may append the same element to the same list.
  */
-export function buildListPrecedence(operations: readonly Operation[]): PrecedenceGraph {
+export function buildListPrecedenceGraph(operations: readonly Operation[]): PrecedenceGraph {
   const precedence = new PrecedenceGraph(operations.length);
   const lists = new Map<string, ListAccess[]>();
   for (const [at, operation] of operations.entries()) {

@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts';
  * are internal calls that represent the unconditional effect of a successful acquire or release; they never
  * appear in a history.
  */
-export const mutex: Model<boolean> = {
+export const mutexModel: Model<boolean> = {
   name: 'mutex',
   initial: false,
   calls: ['acquire', 'release'],

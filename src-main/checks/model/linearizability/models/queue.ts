@@ -3,7 +3,7 @@ import type { Value } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 
 /** A FIFO queue. A dequeue from an empty queue returns null. */
-export const queue: Model<readonly Value[]> = {
+export const fifoQueueModel: Model<readonly Value[]> = {
   name: 'queue',
   initial: [],
   calls: ['enqueue', 'dequeue'],
@@ -35,10 +35,10 @@ interface Bag {
 }
 
 /** A queue that may return its items in any order. A dequeue from an empty queue returns null. */
-export const unorderedQueue: Model<Bag> = {
+export const unorderedQueueModel: Model<Bag> = {
   name: 'unordered-queue',
   initial: { items: [], lost: 0 },
-  calls: queue.calls,
+  calls: fifoQueueModel.calls,
   step({ items, lost }, { call, value, result }) {
     if (call === 'enqueue')
       return { items: result === false ? items : [...items, value ?? null].sort(byText), lost };
@@ -50,10 +50,10 @@ export const unorderedQueue: Model<Bag> = {
     return at === -1 ? undefined : { items: items.toSpliced(at, 1), lost };
   },
   identify: (bag) => JSON.stringify(bag),
-  describe: ({ items }) => queue.describe(items),
+  describe: ({ items }) => fifoQueueModel.describe(items),
   isKeyed: false,
   reads: () => false,
-  needs: queue.needs,
+  needs: fifoQueueModel.needs,
   replaces: () => false,
   effectOf: (operation) => operation,
 };

@@ -107,6 +107,6 @@ function createRegisterModel(
 /** A read/write register that starts as nil. */
 export const registerModel = createRegisterModel('register', ['read', 'write'], false);
 /** A register with compare-and-set, which fails and changes nothing if the comparison does not match. */
-export const casRegister = createRegisterModel('cas-register', ['read', 'write', 'cas'], false);
+export const casRegisterModel = createRegisterModel('cas-register', ['read', 'write', 'cas'], false);
 /** A store with one register per key. */
 export const keyValueModel = createRegisterModel('kv', ['read', 'write', 'cas', 'delete'], true);

@@ -8,7 +8,7 @@ const NAMED_MAX = 4;
 type Registers = ReadonlyMap<string, Value>;
 
 /** Atomic transactions that read and write registers. Every register starts as nil. */
-export const rwRegister: Model<Registers> = startingWith(null);
+export const rwRegisterModel: Model<Registers> = startingWith(null);
 
 function startingWith(initial: Value): Model<Registers> {
   return {

@@ -4,10 +4,10 @@ import { checkTrace } from '../../../../../src-main/checks/trace/check-trace.ts'
 import { importTrace } from '../../../../../src-main/trace/exchange/import.ts';
 import { markAssumedTerms } from '../../../../../src-main/trace/migrate/assumed-terms.ts';
 import { openDatabase } from '../../../../../src-main/trace/sqlite.ts';
-import { Folder, FRESH_ID, reading } from '../exchanged.ts';
+import { ExchangeFolder, FRESH_ID, withTrace } from '../exchanged.ts';
 import { etcdLog } from './written-logs.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 type Line = readonly [second: number, text: string];
@@ -45,7 +45,7 @@ async function checked(...logs: string[]): Promise<{ terms: number[]; verdicts: 
   const out = await imported(...logs);
   const { rules } = await checkTrace(out);
   return {
-    terms: reading(out, (trace) => trace.query('elections', {}).elections.map(({ term }) => term)),
+    terms: withTrace(out, (trace) => trace.query('elections', {}).elections.map(({ term }) => term)),
     verdicts: Object.fromEntries(rules.map(({ id, verdict }) => [id, verdict])),
   };
 }

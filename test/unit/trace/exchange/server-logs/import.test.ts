@@ -9,10 +9,10 @@ import type {
   ImportOutcome,
 } from '../../../../../src-main/trace/exchange/exchange-messages.ts';
 import { getRecordedIndex } from '../../../../../src-main/trace/model/state.ts';
-import { Folder, FRESH_ID, reading } from '../exchanged.ts';
-import { etcdLog, type Writer } from './written-logs.ts';
+import { ExchangeFolder, FRESH_ID, withTrace } from '../exchanged.ts';
+import { etcdLog, type LogWriter } from './written-logs.ts';
 
-const folder = new Folder();
+const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 function imported(...texts: string[]): Promise<ImportOutcome & { out: string }> {
@@ -30,12 +30,12 @@ async function importedFiles(file: string, ...more: string[]): Promise<ImportOut
 }
 
 const leadersIn = (file: string): string[] =>
-  reading(file, (trace) => trace.query('elections', {}).elections).map(
+  withTrace(file, (trace) => trace.query('elections', {}).elections).map(
     ({ leader, term }) => `${leader} ${term}`,
   );
 
 const sentencesIn = (file: string, ...kinds: string[]): string[] =>
-  reading(file, (trace) =>
+  withTrace(file, (trace) =>
     trace.query('events', {
       fromNs: 0,
       toNs: Number.MAX_SAFE_INTEGER,
@@ -45,9 +45,9 @@ const sentencesIn = (file: string, ...kinds: string[]): string[] =>
   ).events.map(({ text }) => text);
 
 const LED = ['ada 2', 'bob 3', 'eve 4'];
-const ada: Writer = { name: 'ada' };
-const bob: Writer = { name: 'bob', zone: '-0500', aheadMs: 3_000 };
-const eve: Writer = { name: 'eve', zone: '+0530' };
+const ada: LogWriter = { name: 'ada' };
+const bob: LogWriter = { name: 'bob', zone: '-0500', aheadMs: 3_000 };
+const eve: LogWriter = { name: 'eve', zone: '+0530' };
 
 describe('the logs of etcd members', () => {
   it('are merged into one run, across three time zones and with one clock 3 s ahead', async () => {
@@ -122,7 +122,7 @@ describe('the logs of etcd members', () => {
           .replaceAll(/(?:ada|bob|eve)=/g, 'default='),
       ),
     );
-    expect(reading(out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
+    expect(withTrace(out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
     expect(new Set(leadersIn(out).map((one) => one.split(' ')[0])).size).toBe(3);
   });
 
@@ -154,7 +154,7 @@ describe('the logs of etcd members', () => {
     expect(verdicts).toMatchObject({ 'election-safety': 'holds', 'log-matching': 'unknown' });
     expect(Object.values(verdicts)).not.toContain('violated');
     expect(linearizability.verdict).toBe('unknown');
-    const { nodes } = reading(out, (trace) => trace.query('stateAt', { atNs: 50e9 }));
+    const { nodes } = withTrace(out, (trace) => trace.query('stateAt', { atNs: 50e9 }));
     expect(nodes.map((node) => getRecordedIndex(node, 'commit'))).toEqual([null, null, null]);
   });
 
@@ -215,12 +215,12 @@ describe('the logs of servers that use hashicorp/raft', () => {
       line(9_005, 'added peer, starting replication', { peer: 'x2' }),
     ];
     const { out } = await imported(leader.join(''), next.join(''), begins);
-    expect(reading(out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
+    expect(withTrace(out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
     expect(leadersIn(out).map((one) => one.split(' ')[1])).toEqual(['2', '3']);
     // A leader name that a server only heard about does not add a server.
     const heard = line(1_010, 'New leader elected', { payload: 'alpha' });
     const named = await imported(leader.join(''), next.join(''), begins + heard);
-    expect(reading(named.out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
+    expect(withTrace(named.out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
     // A leader can be inferred without its own log.
     const without = await imported(next.join(''), begins);
     expect(leadersIn(without.out)).toEqual(['x2 2', expect.stringMatching(/ 3$/)]);
@@ -268,7 +268,7 @@ describe('the logs of servers that use hashicorp/raft', () => {
         line(1_010, 'pipelining replication', { peer: { Suffrage: 0, ID: 'x2', Address: '10.0.0.2:4647' } }),
       line(20_000, 'initial configuration', { index: 1, servers: `[${servers}]` }) + joins('bob', 20_020),
     );
-    const started = reading(out, (trace) =>
+    const started = withTrace(out, (trace) =>
       trace.query('events', { fromNs: 15e9, toNs: 30e9, limit: 100, filter: { kinds: ['node-started'] } }),
     );
     expect(started.events.map(({ event }) => event.source)).toEqual(['bob']);
@@ -306,7 +306,7 @@ describe('the logs of servers that use hashicorp/raft', () => {
         begins + joins('bob') + elected(9_000, 3),
         begins + joins('eve'),
       );
-      const { nodes } = reading(out, (trace) => trace.query('stateAt', { atNs: 30e9 }));
+      const { nodes } = withTrace(out, (trace) => trace.query('stateAt', { atNs: 30e9 }));
       expect(nodes.filter(({ role }) => role === 'leader').map(({ id }) => id)).toEqual(['bob']);
       return sentencesIn(out, 'role').filter((text) => text.startsWith('ada becomes follower'));
     };
@@ -337,7 +337,7 @@ describe('the logs of servers that use hashicorp/raft', () => {
       begins + joins('ada') + line(30_000, 'initial configuration', { index: 1, servers: `[${servers}]` }),
       begins + joins('bob'),
     );
-    const met = reading(out, (trace) => {
+    const met = withTrace(out, (trace) => {
       const next = (atNs: number) => trace.query('step', { atNs, direction: 'next', kind: 'fault' });
       const crash = next(0);
       return [crash, crash !== null && 'atNs' in crash ? next(crash.atNs) : null];

@@ -5,9 +5,9 @@ import {
   parseLogFacts,
   detectLogSystem,
 } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
-import type { LogSystem } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
+import type { LogSourceSystem } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
 
-function told(system: LogSystem, text: string): { at: string | null; facts: readonly LogFact[] } {
+function told(system: LogSourceSystem, text: string): { at: string | null; facts: readonly LogFact[] } {
   const line = new LogLineParser(2026).read(text);
   if (line === undefined) throw new Error(`no line: ${text}`);
   const at = line.atUs === undefined ? null : new Date(line.atUs / 1_000).toISOString();

@@ -1,6 +1,6 @@
 /** Generates the logs of a small etcd cluster. Each member has its own clock and time zone. */
 
-export interface Writer {
+export interface LogWriter {
   readonly name: string;
   /** How far the member's clock is ahead. */
   readonly aheadMs?: number;
@@ -97,7 +97,7 @@ const STORY: readonly Happened[] = [
 ];
 
 /** Returns the log of one member, in zap's JSON format. */
-export function etcdLog({ name, aheadMs = 0, zone = 'Z' }: Writer): string {
+export function etcdLog({ name, aheadMs = 0, zone = 'Z' }: LogWriter): string {
   const [, sign = '+', hours = '0', minutes = '0'] = /^([+-])(\d\d)(\d\d)$/.exec(zone) ?? [];
   const zoneMs = Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * 60_000;
   return STORY.filter(([, who]) => who === name)
