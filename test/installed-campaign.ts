@@ -12,7 +12,7 @@ import { open, PAINTED_MS_MAX, quit } from './installed/app.ts';
 import { inBareDebian, mountSystem } from './installed/bare-debian.ts';
 import { checkNoLeftovers } from './installed/leftovers.ts';
 import { reportCheck, Machine, USER } from './installed/machine.ts';
-import { checkUpgradeWhileRunning, checkInstalledApp } from './installed/use.ts';
+import { checkUpgradeWhileRunning, checkInstalledApp } from './installed/user-journey.ts';
 
 /** The packages that every desktop has for its menu, file types and links. */
 const OF_A_DESKTOP = ['libglib2.0-bin', 'shared-mime-info', 'desktop-file-utils'];

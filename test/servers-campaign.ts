@@ -20,7 +20,7 @@ import { etcd } from './servers/etcd.ts';
 import { checkLongLogs } from './servers/long-logs.ts';
 import { nomad } from './servers/nomad.ts';
 import type { Program } from './servers/program.ts';
-import { injectFaults } from './servers/story.ts';
+import { injectFaults } from './servers/fault-sequence.ts';
 import { vault } from './servers/vault.ts';
 
 const PROGRAMS: readonly Program[] = [etcd, consul, nomad, vault];

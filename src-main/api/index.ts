@@ -23,7 +23,7 @@ export * from '../trace/model/certainty.ts';
 export * from '../trace/model/coverage.ts';
 export * from '../trace/model/rule-outcome.ts';
 export { countHeldMessages } from '../trace/model/held-messages.ts';
-export type * from '../trace/model/stories.ts';
+export type * from '../trace/model/lifecycles.ts';
 export type * from '../trace/model/events.ts';
 export { EVENT_KINDS } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';

@@ -13,7 +13,7 @@ import { SimulatedSpools } from '../simulation/spools.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import { queryTimelineTimeRange, generateTimeRanges, type ZoomLevelResult } from './trace-windows.ts';
+import { queryTimelineTimeRange, generateTimeRanges, type ZoomLevelResult } from './timeline-queries.ts';
 
 export interface TraceBenchPlan {
   events: number;

@@ -10,8 +10,8 @@ import {
   listAttemptScripts,
   SOLUTION_SCRIPT_NAME,
   type AttemptScript,
-} from '../exercises/play.ts';
-import { runAndRecordAttempt } from '../exercises/play-recorded.ts';
+} from '../exercises/scripted-attempt.ts';
+import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
 import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
 import { generateRandomSeed } from '../scenarios/header.ts';
 import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';

@@ -6,7 +6,7 @@ import { formatCliCommand } from '../runtime/command-text.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { DEFAULT_TRACE_RETENTION_POLICY } from '../cluster/windows-kept.ts';
+import { DEFAULT_TRACE_RETENTION_POLICY } from '../cluster/default-retention-policy.ts';
 import {
   assertPlatformSupportsScenario,
   resolveClusterSetup,

@@ -1,7 +1,7 @@
 /** Decides which commands a student may use in an exercise. */
 import { getActionFromCommand, findMatchingButton } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
-import type { ExerciseAction } from './moments.ts';
+import type { ExerciseAction } from './checkpoints.ts';
 
 /** Commands that are always allowed, because they only read or pause the cluster. */
 const ALWAYS_ALLOWED: readonly string[] = ['stepping', 'step', 'stop-at-finding', 'get'];

@@ -25,7 +25,7 @@ import { findMatchingButton } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
 import type { ExerciseButtonResult } from './model/graded.ts';
-import type { ExerciseCondition, ButtonOperationStatus } from './moments.ts';
+import type { ExerciseCondition, ButtonOperationStatus } from './checkpoints.ts';
 
 /** The event kinds needed by conditions that wait for something to happen, such as an election. */
 const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([

@@ -14,14 +14,14 @@ import { scenarioSchema } from '../scenarios/scenario.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
-import { faultyEventSchema } from './culprit-schema.ts';
+import { faultyEventSchema } from './faulty-event-schema.ts';
 import { expandScriptSteps, buildScenarioFields } from './exercise-scenario.ts';
 import {
   EXERCISE_ACTIONS,
   EXERCISE_PANEL_ACTIONS,
   checkpointSchema,
   exerciseConditionSchema,
-} from './moments.ts';
+} from './checkpoints.ts';
 
 const id = z
   .string()

@@ -8,10 +8,10 @@ import { formatEventId, type Nanoseconds, type TraceEvent } from '../trace/model
 import { isStateChange } from '../trace/model/reducer.ts';
 import { getActionFromEvent, type PerformedAction, type EventLocation } from './recorded-actions.ts';
 import { AttemptState } from './attempt.ts';
-import { FaultyEventFinder } from './culprit.ts';
+import { FaultyEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise.ts';
 import { HelpUsageTracker } from './help.ts';
-import type { ExercisePanelAction, ExerciseCheckpoint, ParsedExerciseCondition } from './moments.ts';
+import type { ExercisePanelAction, ExerciseCheckpoint, ParsedExerciseCondition } from './checkpoints.ts';
 import type { AttemptGrade, GradedObjective, ExerciseButtonResult } from './model/graded.ts';
 import { QuestionTracker } from './questions.ts';
 import {

@@ -16,7 +16,7 @@ import {
   type ExerciseCheckpoint,
   type ButtonOperationStatus,
   type ParsedExerciseCondition,
-} from './moments.ts';
+} from './checkpoints.ts';
 
 /**
  * For each action, two instructions for the student: one that names a specific node, and one for when any

@@ -3,7 +3,7 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { Exercise } from './exercise.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
-import { EXERCISE_ACTIONS, type ExerciseAction } from './moments.ts';
+import { EXERCISE_ACTIONS, type ExerciseAction } from './checkpoints.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type OperatorEvent = Extract<TraceEvent, { kind: 'operator' }>;

@@ -12,8 +12,8 @@ import {
   type AttemptScript,
   type ScriptResult,
   type ScriptedAttemptRunner,
-} from './play.ts';
-import { createRecordingAttemptRunner } from './play-recorded.ts';
+} from './scripted-attempt.ts';
+import { createRecordingAttemptRunner } from './recorded-attempt.ts';
 
 export interface ExerciseVerification {
   readonly id: string;

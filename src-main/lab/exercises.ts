@@ -7,7 +7,7 @@ import type {
   StudentActionRecord,
   ExerciseSummary,
 } from '../api/exercise-types.ts';
-import { getTriggeringEventId } from '../exercises/culprit.ts';
+import { getTriggeringEventId } from '../exercises/faulty-event.ts';
 import { selectPlantedBug, type Exercise } from '../exercises/exercise.ts';
 import { buildButtonScenario } from '../exercises/exercise-scenario.ts';
 import { findExerciseId, IncrementalGrader, gradeWholeTrace } from '../exercises/graded-trace.ts';

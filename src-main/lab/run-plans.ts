@@ -3,7 +3,7 @@ import { formatCliCommand } from '../runtime/command-text.ts';
 import type { NewRunRequest, RecordingLimitOptions } from '../api/contract.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { buildAttemptScenario, buildSetupScenario } from '../exercises/exercise-scenario.ts';
-import { SOLUTION_SCRIPT_NAME } from '../exercises/play.ts';
+import { SOLUTION_SCRIPT_NAME } from '../exercises/scripted-attempt.ts';
 import {
   assertPlatformSupportsScenario,
   resolveClusterSetup,

@@ -9,7 +9,7 @@ import { ProcessClock } from './clock.ts';
 import { InjectedDiskFaults } from './disk/disk-faults.ts';
 import { KeyValueStateMachine } from './disk/key-value-machine.ts';
 import { LogStore } from './disk/log-store.ts';
-import { ArmedCrashPoints } from './faults/armed-points.ts';
+import { ArmedCrashPoints } from './faults/armed-crash-points.ts';
 import { CRASH_POINT_MATCHERS } from './faults/crash-points.ts';
 import { InboundFaultFilters } from './faults/inbound-filters.ts';
 import { TaskScheduler } from './faults/task-scheduler.ts';

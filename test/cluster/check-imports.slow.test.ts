@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
-import { ScenarioFolder } from './a-scenario.ts';
-import { runCli } from './the-lab.ts';
+import { ScenarioFolder } from './scenario-folder.ts';
+import { runCli } from './run-cli.ts';
 
 const folder = new ScenarioFolder();
 afterAll(() => folder.remove());

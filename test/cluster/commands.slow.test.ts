@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
-import { startCluster } from './a-cluster.ts';
+import { startCluster } from './test-cluster.ts';
 
 function isAlive(pid: number): boolean {
   try {

@@ -8,8 +8,8 @@ import type { AuditResult } from '../../src-main/node/audit/audit-messages.ts';
 import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { ClusterOperator } from '../../src-main/control/operator.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
-import { readLogTips } from './disks-compared.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
+import { readLogTips } from './log-tips.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
 const LONG_ELECTION_MS = 600;

@@ -2,7 +2,7 @@
  * A lab process for a test to kill. It runs five nodes, one of them paused, under load, and prints the pids
  * of all its children as JSON.
  */
-import { startCluster } from './a-cluster.ts';
+import { startCluster } from './test-cluster.ts';
 
 const { cluster, leader, acknowledged, folder } = await startCluster(5);
 const leading = await leader();

@@ -5,7 +5,7 @@
  */
 import { openDataRoot } from '../../src-main/lab/data-root.ts';
 import { RecordingRegistry } from '../../src-main/lab/recording-registry.ts';
-import { startCluster } from './a-cluster.ts';
+import { startCluster } from './test-cluster.ts';
 
 const { cluster, leader, acknowledged, folder, traceFile } = await startCluster(3);
 new RecordingRegistry(openDataRoot().recordings).begin({

@@ -15,8 +15,8 @@ import Database from 'better-sqlite3';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { sized } from '../full-size.ts';
-import { withRateLimit } from './a-scenario.ts';
-import { cli, runCli, root } from './the-lab.ts';
+import { withRateLimit } from './scenario-folder.ts';
+import { cli, runCli, root } from './run-cli.ts';
 
 const DOCS = path.join(root, 'resources/docs');
 /**

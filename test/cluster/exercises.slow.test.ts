@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AttemptGrade } from '../../src-main/exercises/model/graded.ts';
 import { serializeStudentResults } from '../../src-main/exercises/results-file.ts';
 import { itInCampaign } from '../full-size.ts';
-import { ScenarioFolder } from './a-scenario.ts';
-import { runCli } from './the-lab.ts';
+import { ScenarioFolder } from './scenario-folder.ts';
+import { runCli } from './run-cli.ts';
 
 const EXERCISE = 'see-an-election';
 

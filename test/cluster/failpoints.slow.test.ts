@@ -6,9 +6,9 @@ import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { FAILPOINT_NAMES } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import { sized } from '../full-size.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
-import { driveToFailpoint, promoteAll } from './death-drives.ts';
-import { readLogTips } from './disks-compared.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
+import { driveToFailpoint, promoteAll } from './failpoint-drivers.ts';
+import { readLogTips } from './log-tips.ts';
 
 /** `npm run campaign` sets more rounds than a normal test run has time for. */
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
@@ -33,7 +33,7 @@ afterAll(() => {
 });
 
 describe('A node that crashes at a failpoint', () => {
-  // `test/unit/simulation/death-points.test.ts` covers every point with the same host loop.
+  // `test/unit/simulation/crash-points.test.ts` covers every point with the same host loop.
   it.each(FAILPOINT_NAMES.filter((_, at) => at % sized(3, 1) === 0))(
     'recovers from %s, and the cluster converges',
     async (point) => {

@@ -9,7 +9,7 @@ import { listAllLinks } from '../../src-main/trace/model/faults/links.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { expectCausalOrder } from '../unit/trace/causal-order.ts';
 import { expectSqlToAgree } from '../unit/trace/independent-sql.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
 

@@ -10,8 +10,8 @@ import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
 import { prepareFork } from '../../src-main/scenarios/fork.ts';
 import type { ClusterState } from '../../src-main/trace/model/state.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
-import { fork, forkPointAt, withReader, reaper } from './a-fork.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
+import { fork, forkPointAt, withReader, reaper } from './test-fork.ts';
 
 const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 let folder: string;

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { cli, runCli, root, type CliResult } from './the-lab.ts';
+import { cli, runCli, root, type CliResult } from './run-cli.ts';
 
 /**
  * The file size limit, in 512-byte blocks. The trace exceeds it within seconds, but the spools and the nodes'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, it } from 'vitest';
-import { SCENARIO_MS_MAX, ScenarioFolder } from './a-scenario.ts';
+import { SCENARIO_MS_MAX, ScenarioFolder } from './scenario-folder.ts';
 import { HEAVY } from './heavy-scenarios.ts';
 
 let folder: ScenarioFolder;

@@ -7,7 +7,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdir
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { cli, runCli, root } from './the-lab.ts';
+import { cli, runCli, root } from './run-cli.ts';
 
 const older = path.join(root, 'test/golden/traces/v4.qlab');
 

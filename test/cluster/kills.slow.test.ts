@@ -4,7 +4,7 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
-import { startCluster } from './a-cluster.ts';
+import { startCluster } from './test-cluster.ts';
 
 /** `npm run campaign` sets more rounds than a normal test run has time for. */
 const rounds = (few: number) => Number(process.env['QUORUM_LAB_ROUNDS'] ?? few);

@@ -5,7 +5,7 @@ import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 import { watchOpenFiles } from '../open-files.ts';
-import { startCluster } from './a-cluster.ts';
+import { startCluster } from './test-cluster.ts';
 
 let home: string;
 let lab: AppBackend;

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/run-scenario.ts';
-import { listFailures, withRateLimit } from './a-scenario.ts';
+import { listFailures, withRateLimit } from './scenario-folder.ts';
 import { recompute, type Recomputed } from './recompute.ts';
-import { cli, runCli, root, type CliResult } from './the-lab.ts';
+import { cli, runCli, root, type CliResult } from './run-cli.ts';
 
 /**
  * Writes a copy of the bundled scenario that allows time for several elections, because election time on a

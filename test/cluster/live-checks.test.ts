@@ -7,9 +7,9 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
 import type { LiveRuleStatus } from '../../src-main/trace/model/live-snapshot.ts';
 import type { NewFinding } from '../../src-main/trace/model/rows.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
-import { readStale } from './a-stale-read.ts';
-import { runCli } from './the-lab.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
+import { readStale } from './stale-read.ts';
+import { runCli } from './run-cli.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'live-checks-'))));

@@ -4,9 +4,9 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ScenarioResult } from '../../src-main/scenarios/run-scenario.ts';
-import { SCENARIO_MS_MAX, ScenarioFolder, type ScenarioOutcome } from './a-scenario.ts';
+import { SCENARIO_MS_MAX, ScenarioFolder, type ScenarioOutcome } from './scenario-folder.ts';
 import { recompute, type Recomputed } from './recompute.ts';
-import { runCli } from './the-lab.ts';
+import { runCli } from './run-cli.ts';
 
 describe('the membership scenario on real processes, under load and with all options enabled', () => {
   let folder: ScenarioFolder;

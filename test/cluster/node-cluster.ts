@@ -25,7 +25,7 @@ import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { SpoolReader } from '../../src-main/trace/spool/reader.ts';
 import type { Configuration, OperatorInput } from '../../src-main/consensus/replica.ts';
 import type { EventPayload } from '../../src-main/trace/model/events.ts';
-import { RELAXED_TIMERS } from './calm-timers.ts';
+import { RELAXED_TIMERS } from './relaxed-timers.ts';
 
 const conditionMsMax = 60_000;
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, describe, expect, it } from 'vitest';
 import { countCommittedWalBytes } from '../../src-main/node/disk/disk-damage.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
 
 let run: TestCluster | undefined;
 afterEach(async () => {

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, it } from 'vitest';
-import { root } from './the-lab.ts';
+import { root } from './run-cli.ts';
 
 /** A scenario that lasts longer than any test timeout. */
 const SCENARIO = `format: quorum-lab/scenario

@@ -9,8 +9,8 @@ import { LogStore } from '../../src-main/node/disk/log-store.ts';
 import { findLeader } from '../../src-main/control/live-state.ts';
 import type { RestoredNode } from '../../src-main/node/restore/restore-messages.ts';
 import { prepareFork } from '../../src-main/scenarios/fork.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
-import { fork, forkPointAt, reaper } from './a-fork.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
+import { fork, forkPointAt, reaper } from './test-fork.ts';
 
 const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-fork-'));

@@ -5,8 +5,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { explainPauseUnsupported } from '../../src-main/runtime/platform.ts';
-import { listFailures, ScenarioFolder, type ScenarioOutcome } from './a-scenario.ts';
-import { runCli } from './the-lab.ts';
+import { listFailures, ScenarioFolder, type ScenarioOutcome } from './scenario-folder.ts';
+import { runCli } from './run-cli.ts';
 
 /** Windows cannot pause a node to copy its disk, so the node is stopped there. */
 const COPY_DISK = (

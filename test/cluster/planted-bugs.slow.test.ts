@@ -13,7 +13,7 @@ import { appliesToProtocol } from '../../src-main/scenarios/language/expectation
 import { listPlantedBugScenarios, type Scenario } from '../../src-main/scenarios/scenario.ts';
 import { replacePlantedBug } from '../../src-main/scenarios/with-bug.ts';
 import { isFullSize, sized } from '../full-size.ts';
-import { runCli } from './the-lab.ts';
+import { runCli } from './run-cli.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'planted-bugs-'))));

@@ -5,8 +5,8 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseScenario } from '../../src-main/scenarios/scenario.ts';
-import { listFailures, ScenarioFolder } from './a-scenario.ts';
-import { runCli } from './the-lab.ts';
+import { listFailures, ScenarioFolder } from './scenario-folder.ts';
+import { runCli } from './run-cli.ts';
 
 let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { listBuiltInScenarios } from '../../src-main/scenarios/scenario.ts';
 import { isFullSize } from '../full-size.ts';
-import { SCENARIO_MS_MAX, ScenarioFolder } from './a-scenario.ts';
+import { SCENARIO_MS_MAX, ScenarioFolder } from './scenario-folder.ts';
 import { HEAVY } from './heavy-scenarios.ts';
 
 let folder: ScenarioFolder;

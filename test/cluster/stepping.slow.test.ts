@@ -6,7 +6,7 @@ import Database from 'better-sqlite3';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { RecordedCommand } from '../../src-main/trace/model/commands.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
 
 let running: TestCluster | undefined;
 afterEach(async () => {

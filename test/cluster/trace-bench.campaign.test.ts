@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TraceBenchResult } from '../../src-main/bench/traces.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { runCli } from './the-lab.ts';
+import { runCli } from './run-cli.ts';
 
 let folder: string;
 beforeAll(() => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { runCli } from './the-lab.ts';
+import { runCli } from './run-cli.ts';
 
 let folder: string;
 beforeAll(() => {

@@ -6,9 +6,9 @@ import type { TraceCheckResult } from '../../src-main/checks/model/verdict.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries.ts';
 import type { NewFinding } from '../../src-main/trace/model/rows.ts';
 import { openTrace, type OpenTrace } from '../../src-main/trace/reader/open.ts';
-import { startCluster, type TestCluster } from './a-cluster.ts';
-import { readStale } from './a-stale-read.ts';
-import { runCli } from './the-lab.ts';
+import { startCluster, type TestCluster } from './test-cluster.ts';
+import { readStale } from './stale-read.ts';
+import { runCli } from './run-cli.ts';
 
 const WINDOWS = {
   beforeMs: 500,

@@ -7,7 +7,7 @@ import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { writeBookmark } from '../../src-main/trace/writer/write-bookmark.ts';
-import { withTrace } from '../unit/trace/exchange/exchanged.ts';
+import { withTrace } from '../unit/trace/exchange/exchange-helpers.ts';
 import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { expectAccessible } from './harness/accessible.ts';

@@ -7,7 +7,7 @@ import type { GradedRun } from '../../src-main/exercises/model/graded.ts';
 import { parseStudentResults, serializeStudentResults } from '../../src-main/exercises/results-file.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
-import { saveDownload } from './harness/handed-out.ts';
+import { saveDownload } from './harness/downloads.ts';
 import { takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;

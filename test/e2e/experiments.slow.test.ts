@@ -8,7 +8,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inEveryWindow, inWindow } from './harness/every-window.ts';
-import { saveDownload } from './harness/handed-out.ts';
+import { saveDownload } from './harness/downloads.ts';
 import { checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { runCli } from '../cluster/the-lab.ts';
+import { runCli } from '../cluster/run-cli.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { saveDownload } from './harness/handed-out.ts';
+import { saveDownload } from './harness/downloads.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
 import { takeScreenshot } from './harness/pictures.ts';
 

@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { EventDetail } from '../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { listRaftOnlyWords } from '../unit/trace/words-of-raft.ts';
+import { listRaftOnlyWords } from '../unit/trace/raft-terms.ts';
 import { paxosTrace, type PaxosTrace } from './harness/paxos-trace.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 

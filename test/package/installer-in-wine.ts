@@ -7,7 +7,7 @@ import path from 'node:path';
 import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { packWindowsInstaller, packWindowsApp } from '../../src-main/desktop/packaging/windows.ts';
 import { reportCheck, until } from '../installed/machine.ts';
-import { windowsElectron } from './stand-ins.ts';
+import { windowsElectron } from './electron-stubs.ts';
 import { inWine, type Wine } from './wine.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');

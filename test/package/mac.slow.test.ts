@@ -8,7 +8,7 @@ import { packMacApp } from '../../src-main/desktop/packaging/mac.ts';
 import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
-import { macElectron } from './stand-ins.ts';
+import { macElectron } from './electron-stubs.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 

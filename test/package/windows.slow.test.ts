@@ -16,7 +16,7 @@ import {
 } from '../../src-main/desktop/packaging/windows.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
-import { windowsElectron } from './stand-ins.ts';
+import { windowsElectron } from './electron-stubs.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const missing = missingTools({ makensis: 'nsis', '7z': 'p7zip-full', zip: 'zip' });

@@ -3,7 +3,7 @@ import { formatEventTimestamp } from '../../trace/model/time-format.ts';
 import { createInvariantChecker } from '../model/checks.ts';
 import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
 import type { ModelOptions } from '../histories/interpret.ts';
-import { checkHistoryLinearizability, checkOperations } from '../histories/judge-history.ts';
+import { checkHistoryLinearizability, checkOperations } from '../histories/check-history.ts';
 import type { ViolationExplanation } from '../model/linearizability/explain.ts';
 import { keyValueModel } from '../model/linearizability/models/register.ts';
 import { verifyWitnessOrder } from '../model/linearizability/witness.ts';

@@ -3,7 +3,7 @@ import type { ClaimMetric } from '../model/claim.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import { estimateGrowthExponent } from '../statistics/growth.ts';
 import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
-import type { ExperimentGridPoint } from '../trials/points.ts';
+import type { ExperimentGridPoint } from '../trials/grid-points.ts';
 import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { getSortedLowerBounds, getSortedMeasureValues } from '../trials/values.ts';

@@ -7,7 +7,7 @@ import { ELECTION_EVENT_KINDS, ElectionDetector } from '../../trace/model/electi
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { QuorumSizes } from '../../trace/model/quorums.ts';
 import type { ElectionRow } from '../../trace/model/rows.ts';
-import type { IncrementalMetricCollector, MeasuredValue } from './gauge.ts';
+import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 
 const NOTHING = {
   leaderless: null,

@@ -8,7 +8,7 @@ import {
   type MeasureRequirements,
 } from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
-import type { MeasuredValue } from './gauge.ts';
+import type { MeasuredValue } from './metric-collector.ts';
 import type { MeasureId } from './definitions.ts';
 
 const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_REQUIREMENTS;

@@ -1,6 +1,6 @@
 /** Computes measures from a trial's trace with SQL. */
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { MeasuredValue } from './gauge.ts';
+import type { MeasuredValue } from './metric-collector.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS_SQL } from './sql.ts';
 
 /**

@@ -11,7 +11,7 @@ import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
-import type { IncrementalMetricCollector, MeasuredValue } from './gauge.ts';
+import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 import {
   checkScenarioDisruptsLeader,
   checkScenarioHasOperations,

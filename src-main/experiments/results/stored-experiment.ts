@@ -2,7 +2,7 @@
 import { readStoredScenario } from '../../scenarios/scenario.ts';
 import { switchExperimentEngine, createExperimentFromGrid, type Experiment } from '../trials/experiment.ts';
 import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
-import { getInitialProtocolAndOptions, type ExperimentGridPoint } from '../trials/points.ts';
+import { getInitialProtocolAndOptions, type ExperimentGridPoint } from '../trials/grid-points.ts';
 import { expandGrid } from '../trials/parameters.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import type { SavedResults } from './saved-results.ts';

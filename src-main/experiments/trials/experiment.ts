@@ -12,7 +12,7 @@ import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
 import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
-import { buildGridPoints, type ExperimentGridPoint } from './points.ts';
+import { buildGridPoints, type ExperimentGridPoint } from './grid-points.ts';
 
 export interface Experiment extends Omit<
   ExperimentFields,

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
-import type { MeasuredValue } from '../measures/gauge.ts';
+import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { Experiment } from './experiment.ts';
 import { hashExperimentInputs, hasEquivalentScenarios } from './fingerprint.ts';
 import type { MachineNoise } from './noise.ts';

@@ -12,7 +12,7 @@ import { openDatabase } from '../../trace/sqlite.ts';
 import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { VirtualRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
-import type { ExperimentGridPoint } from './points.ts';
+import type { ExperimentGridPoint } from './grid-points.ts';
 import {
   createTrialHeader,
   getTrialGridPoint,

@@ -7,7 +7,7 @@ import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles
 import { ReferenceSample } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment } from './experiment.ts';
-import type { ExperimentGridPoint } from './points.ts';
+import type { ExperimentGridPoint } from './grid-points.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ParameterLabel } from './parameters.ts';
 import type { PublishedCurve } from './published.ts';

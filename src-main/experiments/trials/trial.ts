@@ -1,7 +1,7 @@
-import type { MeasuredValue } from '../measures/gauge.ts';
+import type { MeasuredValue } from '../measures/metric-collector.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import type { Experiment } from './experiment.ts';
-import type { ExperimentGridPoint } from './points.ts';
+import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineNoise } from './noise.ts';
 
 /** Identifies one trial of one grid point (parameter combination) of an experiment. */

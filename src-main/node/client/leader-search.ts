@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { NodeConnection } from './node-connection.ts';
-import type { NodeConnectionPool } from './node-ring.ts';
+import type { NodeConnectionPool } from './node-connection-pool.ts';
 import type { ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 

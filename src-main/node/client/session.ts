@@ -6,7 +6,7 @@ import type { ClientCall, PeerAddress } from '../node-messages.ts';
 import { HighChurnMap } from '../high-churn-map.ts';
 import { LeaderSearch } from './leader-search.ts';
 import { NodeConnection, type NodeConnectionEvents } from './node-connection.ts';
-import { NodeConnectionPool } from './node-ring.ts';
+import { NodeConnectionPool } from './node-connection-pool.ts';
 import {
   getOperationClientId,
   encodeClientCall,

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { DamagedDiskError } from './disk-errors.ts';
-import type { WalSyncPosition } from './synced-mark.ts';
+import type { WalSyncPosition } from './wal-sync-marker.ts';
 import { scanWal } from './wal-scan.ts';
 import type { WalScanResult } from './wal-scan.ts';
 

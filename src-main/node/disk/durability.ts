@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import { killOwnProcess } from '../faults/armed-points.ts';
+import { killOwnProcess } from '../faults/armed-crash-points.ts';
 import { createWriteError } from './disk-errors.ts';
 import { NO_DISK_FAULTS } from './disk-faults.ts';
 import type { DiskFaults } from './disk-faults.ts';
-import { DiskRollbackDetector } from './disk-witness.ts';
+import { DiskRollbackDetector } from './disk-rollback-detector.ts';
 import { clearSyncedState, saveSyncedState, readSyncedState } from './power-loss.ts';
 import type { SyncedDiskState } from './power-loss.ts';
-import { WalSyncMarker } from './synced-mark.ts';
-import type { WalSyncPosition } from './synced-mark.ts';
+import { WalSyncMarker } from './wal-sync-marker.ts';
+import type { WalSyncPosition } from './wal-sync-marker.ts';
 import { WalFile } from './wal-file.ts';
 import { walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 

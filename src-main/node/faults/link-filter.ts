@@ -4,7 +4,7 @@ import type { MessageFault, FaultOf } from '../../trace/model/faults/fault.ts';
 import type { MessageEnvelope } from '../host/ports.ts';
 import type { HeldMessageAction } from '../node-messages.ts';
 import type { LinkFilterEnvironment } from './link-filter-environment.ts';
-import { DelayQueue, DrainingDelayQueue, RateLimitQueue, type LinkQueue } from './lane.ts';
+import { DelayQueue, DrainingDelayQueue, RateLimitQueue, type LinkQueue } from './link-queues.ts';
 
 /** An active link fault and the id under which it is recorded. */
 export interface ActiveLinkFault {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { isTransportFault, type InjectedFault, type TransportFault } from '../../trace/model/faults/fault.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
-import type { ConnectionFaultEffects } from '../transport/disturbance.ts';
+import type { ConnectionFaultEffects } from '../transport/connection-fault-effects.ts';
 import type { LinkFilterEnvironment } from './link-filter-environment.ts';
 
 /** Controls a node's inbound connections. */

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
-import { ThrottledByteReader } from './disturbance.ts';
-import type { ConnectionFaultEffects } from './disturbance.ts';
+import { ThrottledByteReader } from './connection-fault-effects.ts';
+import type { ConnectionFaultEffects } from './connection-fault-effects.ts';
 import { FrameReader, encodeFrame, MAX_HANDSHAKE_PAYLOAD_BYTES, MAX_PAYLOAD_BYTES } from './frame.ts';
 import type { HandshakeStep, RemoteIdentity } from './handshake.ts';
 

@@ -9,7 +9,7 @@ import type {
 } from '../host/ports.ts';
 import type { InboundConnections } from '../faults/wire-faults.ts';
 import type { PeerAddress } from '../node-messages.ts';
-import type { ConnectionFaultEffects } from './disturbance.ts';
+import type { ConnectionFaultEffects } from './connection-fault-effects.ts';
 import type { LocalIdentity } from './handshake.ts';
 import { Listener } from './listener.ts';
 import type { AcceptedConnection } from './listener.ts';

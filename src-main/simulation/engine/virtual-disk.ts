@@ -8,7 +8,10 @@ import type {
   SnapshotMetadata,
   StorageId,
 } from '../../consensus/replica.ts';
-import { DISK_SUMMARY_TRACKER_FACTORIES, type DiskSummaryTracker } from '../../node/disk/disk-facts.ts';
+import {
+  DISK_SUMMARY_TRACKER_FACTORIES,
+  type DiskSummaryTracker,
+} from '../../node/disk/disk-summary-tracker.ts';
 
 /** A simulated disk and its durable contents, which survive restarts of the node. */
 export class VirtualDisk {

@@ -1,4 +1,4 @@
-import { ArmedCrashPoints } from '../../node/faults/armed-points.ts';
+import { ArmedCrashPoints } from '../../node/faults/armed-crash-points.ts';
 import type { FailpointSite } from '../../node/host/failpoints.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 import type { LegacyCrashPoint } from './actions.ts';

@@ -1,5 +1,5 @@
 /** One operation of a history, independent of the tool and format that recorded it. */
-import { isLegacyCasMismatch } from '../model/released-reasons.ts';
+import { isLegacyCasMismatch } from '../model/legacy-reasons.ts';
 import { toCanonicalEdn, EdnKeyword } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import { createLineError } from './json-line.ts';

@@ -3,7 +3,7 @@ import { hasAssumedTerms, isTermAssumed } from '../migrate/assumed-terms.ts';
 import { readCoverage } from '../model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../model/events.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
-import { withReasonCode } from '../model/released-reasons.ts';
+import { withReasonCode } from '../model/legacy-reasons.ts';
 import { EVENT_FIELD_SCHEMAS } from './event-field-schemas.ts';
 import { validateFields, isEventId } from './field-schema.ts';
 import type { ImportedRun, ImportJob } from './import-job.ts';

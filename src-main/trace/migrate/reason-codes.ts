@@ -1,10 +1,6 @@
 /** Adds reason codes to a trace that was recorded before reasons had codes. */
 import type { EventPayload } from '../model/events.ts';
-import {
-  EVENT_KINDS_WITH_REASON_CODES,
-  parseLegacyReason,
-  withReasonCode,
-} from '../model/released-reasons.ts';
+import { EVENT_KINDS_WITH_REASON_CODES, parseLegacyReason, withReasonCode } from '../model/legacy-reasons.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
-import { translateLegacyReasonToPaxos } from './released-reasons.ts';
+import { translateLegacyReasonToPaxos } from './legacy-reasons.ts';
 
 export interface ProtocolVocabulary {
   /** The protocol's word for a leadership epoch: `term` or `ballot`. */

@@ -33,7 +33,7 @@ import type {
   OperationRow,
 } from './rows.ts';
 import type { ClusterState } from './state.ts';
-import type { EntryLifecycle, OperationLifecycle } from './stories.ts';
+import type { EntryLifecycle, OperationLifecycle } from './lifecycles.ts';
 import type { TimeInterval } from './time-intervals.ts';
 import type {
   LaneSegment,

@@ -8,7 +8,7 @@ import type { SqliteDatabase } from '../sqlite.ts';
 import { EventDensityWriter } from './density.ts';
 import { FaultTableWriter } from './fault-rows.ts';
 import { EntryTableWriter } from './log-entries.ts';
-import type { TrackedMessage } from './message-copy.ts';
+import type { TrackedMessage } from './tracked-message.ts';
 import { MessageTableWriter } from './messages.ts';
 import { OperationTableWriter } from './operations.ts';
 

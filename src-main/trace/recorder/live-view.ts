@@ -12,8 +12,8 @@ import type { LiveSnapshot } from '../model/live-snapshot.ts';
 import type { OperationBucket } from '../model/timeline-rows.ts';
 import type { EventDetail, MessageRow } from '../model/rows.ts';
 import { MESSAGE_PRIORITY_ELECTION } from './message-facts.ts';
-import { convertToMessageRow } from './message-copy.ts';
-import type { TrackedMessage } from './message-copy.ts';
+import { convertToMessageRow } from './tracked-message.ts';
+import type { TrackedMessage } from './tracked-message.ts';
 import type { RecordingListener } from './recording.ts';
 
 const RATE_SLOT_NS = 100_000_000;

@@ -10,8 +10,8 @@ import {
   createTrackedMessage,
   getMessageEndNs,
   getMessageDeliveryOutcome,
-} from './message-copy.ts';
-import type { TrackedMessage, TrackedMessageRow } from './message-copy.ts';
+} from './tracked-message.ts';
+import type { TrackedMessage, TrackedMessageRow } from './tracked-message.ts';
 import { countEntriesInMessage } from '../model/message-type-info.ts';
 import { getGrantedColumnValue, getMessagePriority, classifyTimeInFlight } from './message-facts.ts';
 

@@ -22,7 +22,7 @@ import { KeyframeWriter } from './keyframes.ts';
 import { TimelineLaneWriter } from './lanes.ts';
 import { TraceBuilder } from './trace-builder.ts';
 import type { TraceBuildOptions } from './trace-builder.ts';
-import type { TrackedMessage } from './message-copy.ts';
+import type { TrackedMessage } from './tracked-message.ts';
 import { extractColumnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
 import type { SpoolProgress } from './spool-folder.ts';

@@ -8,9 +8,9 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useRunHistoryStore } from '../../stores/history.ts';
 import { formatFaultTitle } from '../../wording/faults.ts';
 import { formatCount } from '../../wording/format.ts';
-import { useRecentOperations } from './operation-window.ts';
-import { drawThroughputChart } from './topology/strip.ts';
-import type { FaultTimeRange } from './topology/strip.ts';
+import { useRecentOperations } from './recent-operations.ts';
+import { drawThroughputChart } from './topology/throughput-chart.ts';
+import type { FaultTimeRange } from './topology/throughput-chart.ts';
 
 /**
  * A small chart of throughput and p99 latency for the 30 s before the cursor, with faults in the background.

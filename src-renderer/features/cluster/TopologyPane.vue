@@ -19,7 +19,7 @@ import { useMessagesInFlight } from './messages-in-flight.ts';
 import { useNodeDrag } from './node-drag.ts';
 import NodeBox from './NodeBox.vue';
 import { drawTopology } from './topology/draw.ts';
-import type { MessageInFlight } from './topology/flights.ts';
+import type { MessageInFlight } from './topology/message-animation.ts';
 import { layoutTopology } from './topology/layout.ts';
 import type { Point } from './topology/layout.ts';
 import { findLinkAtPosition, layoutLinks, collectLinkFaults } from './topology/links.ts';

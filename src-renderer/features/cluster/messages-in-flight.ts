@@ -6,8 +6,8 @@ import {
   getMessagesInFlightAtTime,
   getAnimatedMessagesAtTime,
   planMessageAnimations,
-} from './topology/flights.ts';
-import type { MessageAnimation, MessageInFlight } from './topology/flights.ts';
+} from './topology/message-animation.ts';
+import type { MessageAnimation, MessageInFlight } from './topology/message-animation.ts';
 
 /** The length of one loaded chunk, in milliseconds of playback. */
 const CHUNK_MS = 2_000;

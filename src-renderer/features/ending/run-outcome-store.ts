@@ -6,7 +6,7 @@ import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { describeKeyEvents, type LabelledKeyEvent } from './describe-key-moments.ts';
+import { describeKeyEvents, type LabelledKeyEvent } from './describe-key-events.ts';
 
 /**
  * The outcome and key events (such as a leader loss) of the open run, once it has ended. The cursor starts at

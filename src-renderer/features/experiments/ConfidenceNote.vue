@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName, formatMeasureValue } from './points.ts';
+import { formatGridPointName, formatMeasureValue } from './grid-points.ts';
 
 /** Shows the confidence intervals of the quantiles for the selected experiment configuration. */
 const store = useExperimentResultsStore();

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName } from './points.ts';
+import { formatGridPointName } from './grid-points.ts';
 
 /** Reports how many trials did not produce the primary measure, and why the first one failed. */
 const store = useExperimentResultsStore();

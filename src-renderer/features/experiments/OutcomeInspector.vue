@@ -9,7 +9,7 @@ import NoiseNote from './NoiseNote.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 import PointComparisons from './PointComparisons.vue';
-import { formatGridPointName } from './points.ts';
+import { formatGridPointName } from './grid-points.ts';
 import SelectedTrials from './SelectedTrials.vue';
 
 /**

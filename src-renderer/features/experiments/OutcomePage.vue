@@ -23,8 +23,8 @@ import {
   formatMeasureValue,
   formatPValue,
   idToHeading,
-} from './points.ts';
-import type { TrialRow } from './points.ts';
+} from './grid-points.ts';
+import type { TrialRow } from './grid-points.ts';
 import { buildBoxPlotSql, buildDistributionsSql } from './results-sql.ts';
 import TrialsPanes from './TrialsPanes.vue';
 

@@ -4,7 +4,7 @@ import { formatEffectSize } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName, formatPValue } from './points.ts';
+import { formatGridPointName, formatPValue } from './grid-points.ts';
 
 /**
  * Compares each experiment configuration with the reference configuration and shows whether the difference is

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { formatCount, pluralize, formatMeasurement } from '../../wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName } from './points.ts';
+import { formatGridPointName } from './grid-points.ts';
 
 /** Lists the trials selected on the chart, slowest first, each with a button that opens its trace. */
 const store = useExperimentResultsStore();

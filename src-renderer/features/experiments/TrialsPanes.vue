@@ -8,7 +8,7 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import { formatCount, formatMeasurement } from '../../wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
-import { formatGridPointName, formatGridPointTitle, formatMeasureValue, idToHeading } from './points.ts';
+import { formatGridPointName, formatGridPointTitle, formatMeasureValue, idToHeading } from './grid-points.ts';
 import { buildElectionPhasesSql, buildTrialsSql } from './results-sql.ts';
 
 /**

@@ -5,7 +5,7 @@
 import { formatEffectSize } from '../../../src-main/api/index.ts';
 import type { GridPointResults } from '../../../src-main/api/index.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
-import { formatGridPointTitle, formatMeasureValue, formatPValue } from './points.ts';
+import { formatGridPointTitle, formatMeasureValue, formatPValue } from './grid-points.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 

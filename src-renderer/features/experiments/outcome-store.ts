@@ -12,7 +12,7 @@ import {
   VISIBLE_CURVES_MAX,
   toggleGridPointVisibility,
   buildTrialRows,
-} from './points.ts';
+} from './grid-points.ts';
 import { useOpenTrialTrace } from './trial-trace.ts';
 
 /** How often the results are reloaded while the experiment is still running. */

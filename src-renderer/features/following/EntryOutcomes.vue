@@ -2,7 +2,7 @@
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
 import type { EntryOutcome, EntryPresence, NodeEntryStatus } from './entry-outcome.ts';
-import type { StepDisplayStyle } from './followed-story.ts';
+import type { StepDisplayStyle } from './followed-item.ts';
 import { useFollowedItemStore } from './following-store.ts';
 
 /**

@@ -7,7 +7,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
 import EntryOutcomes from './EntryOutcomes.vue';
-import type { StepDisplayStyle } from './followed-story.ts';
+import type { StepDisplayStyle } from './followed-item.ts';
 import { formatMissingSteps } from './missing-steps.ts';
 import { useFollowedItemStore } from './following-store.ts';
 

@@ -15,7 +15,7 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts';
 import { capitalize, formatCount, pluralize } from '../../wording/format.ts';
-import type { StepDisplayStyle } from './followed-story.ts';
+import type { StepDisplayStyle } from './followed-item.ts';
 
 /** Whether a node has an entry. `never` means that the entry never reached it. */
 export type EntryPresence = 'has' | 'removed' | 'lost' | 'never';

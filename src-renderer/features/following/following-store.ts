@@ -11,8 +11,8 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { capitalize, getErrorMessage } from '../../wording/format.ts';
 import type { FollowTarget } from './follow-target.ts';
 import { formatFollowTarget } from './follow-target.ts';
-import type { FollowedItem, FollowedStep } from './followed-story.ts';
-import { buildFollowedCausalChain, buildFollowedEntry, buildFollowedOperation } from './followed-story.ts';
+import type { FollowedItem, FollowedStep } from './followed-item.ts';
+import { buildFollowedCausalChain, buildFollowedEntry, buildFollowedOperation } from './followed-item.ts';
 
 /** The maximum number of causes and effects to fetch. A leader's timer can have very many. */
 const CHAIN_MAX = 200;

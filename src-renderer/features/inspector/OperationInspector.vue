@@ -6,7 +6,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
-import { formatOperation } from '../following/followed-story.ts';
+import { formatOperation } from '../following/followed-item.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 
 /** Shows one client operation, with buttons to follow it through the cluster. */

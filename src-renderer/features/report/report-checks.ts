@@ -13,7 +13,7 @@ import { formatSelection } from '../../stores/selection.ts';
 import { pluralize } from '../../wording/format.ts';
 import { getRuleName, getRuleDescription } from '../../wording/verdicts.ts';
 import { buildRuleRows, getSelectionForFinding } from '../checks/check-rows.ts';
-import { renderViolationDiagram } from './contradiction-figure.ts';
+import { renderViolationDiagram } from './violation-diagram.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportOptions, ReportData } from './report-data.ts';

@@ -13,7 +13,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { describeBallotHistory } from '../../wording/ballots.ts';
 import { getMessageIdOfEvent } from '../../wording/events.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
-import { formatOperation } from '../following/followed-story.ts';
+import { formatOperation } from '../following/followed-item.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
 import { describeDeliveryStatus, getMessageEndNs } from './picture/arrows.ts';
 

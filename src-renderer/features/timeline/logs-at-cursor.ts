@@ -5,7 +5,7 @@ import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { getPageStartForIndex, getPageStartForLogTail, getPageStartAfterPaging } from './log-window.ts';
+import { getPageStartForIndex, getPageStartForLogTail, getPageStartAfterPaging } from './log-paging.ts';
 
 /** The minimum time between reloads in a live run or during playback. Faster changes would be unreadable. */
 const RUNNING_MS = 400;

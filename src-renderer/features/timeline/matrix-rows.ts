@@ -10,8 +10,8 @@ import type {
   RemovedEntry,
   Term,
 } from '../../../src-main/api/index.ts';
-import type { SnapshotBlock } from './log-window.ts';
-import { getSnapshotBlock } from './log-window.ts';
+import type { SnapshotBlock } from './log-paging.ts';
+import { getSnapshotBlock } from './log-paging.ts';
 
 export interface LogMatrixCell {
   readonly index: LogIndex;

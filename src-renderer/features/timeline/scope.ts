@@ -25,7 +25,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import type { FollowMode, ViewportCursorState, ViewportRunState } from '../../stores/viewport-controller.ts';
-import type { FollowedItem } from '../following/followed-story.ts';
+import type { FollowedItem } from '../following/followed-item.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 
 export interface TimelineRunState extends ViewportRunState {

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { writeEndlessSchema, writeEndlessTree, writeHugeEvent } from './hand-made-pages.ts';
+import { writeEndlessSchema, writeEndlessTree, writeHugeEvent } from './crafted-pages.ts';
 
 export const BAD_TRACES = 200;
 /** The name of the case that only the time limit can detect. */

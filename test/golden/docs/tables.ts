@@ -7,7 +7,7 @@ import { commandTables } from './command-tables.ts';
 import { exchangeTables } from './exchange-tables.ts';
 import { experimentTables } from './experiment-tables.ts';
 import { faultTables } from './fault-tables.ts';
-import { symbolTables } from './form-tables.ts';
+import { symbolTables } from './symbol-tables.ts';
 import { formatTables } from './format-tables.ts';
 import { languageTables } from './language-tables.ts';
 import { measureTables } from './measure-tables.ts';

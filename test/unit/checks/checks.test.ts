@@ -5,7 +5,7 @@ import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts
 import { RULE_IDS, describeRule, listRulesForProtocol } from '../../../src-main/checks/model/rule-book.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
 import { History } from './history.ts';
-import { listRaftOnlyWords } from '../trace/words-of-raft.ts';
+import { listRaftOnlyWords } from '../trace/raft-terms.ts';
 
 const facts = { clientSessions: true };
 

@@ -5,8 +5,8 @@ import { PROTOCOL_RULES } from '../../../src-main/checks/model/protocol-rules.ts
 import { PROTOCOL_SPECIFIC_RULES } from '../../../src-main/checks/model/rule-book.ts';
 import { PROTOCOL_LOADERS } from '../../../src-main/consensus/load-protocol.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
-import { STORAGE_TABLES_BY_PROTOCOL } from '../../../src-main/consensus/row-spaces.ts';
-import { DISK_SUMMARY_TRACKER_FACTORIES } from '../../../src-main/node/disk/disk-facts.ts';
+import { STORAGE_TABLES_BY_PROTOCOL } from '../../../src-main/consensus/storage-tables.ts';
+import { DISK_SUMMARY_TRACKER_FACTORIES } from '../../../src-main/node/disk/disk-summary-tracker.ts';
 import { CRASH_POINT_MATCHERS } from '../../../src-main/node/faults/crash-points.ts';
 import { DISK_RECONSTRUCTORS } from '../../../src-main/node/restore/disks.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
@@ -30,11 +30,11 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
     { create: createFixedLeader, options: PROTOCOLS.raft.options, bugs: [] },
   ],
   ['consensus/load-protocol.ts', PROTOCOL_LOADERS, PROTOCOL_LOADERS.raft],
-  ['consensus/row-spaces.ts', STORAGE_TABLES_BY_PROTOCOL, STORAGE_TABLES_BY_PROTOCOL.raft],
+  ['consensus/storage-tables.ts', STORAGE_TABLES_BY_PROTOCOL, STORAGE_TABLES_BY_PROTOCOL.raft],
   ['trace/model/protocols.ts', PROTOCOL_INFO, { name: 'Fixed leader', messages: {}, groups: [] }],
   ['checks/model/protocol-rules.ts', PROTOCOL_RULES, { safety: () => [], evidence: [] }],
   ['checks/model/rule-book.ts', PROTOCOL_SPECIFIC_RULES, []],
-  ['node/disk/disk-facts.ts', DISK_SUMMARY_TRACKER_FACTORIES, DISK_SUMMARY_TRACKER_FACTORIES.raft],
+  ['node/disk/disk-summary-tracker.ts', DISK_SUMMARY_TRACKER_FACTORIES, DISK_SUMMARY_TRACKER_FACTORIES.raft],
   ['node/faults/crash-points.ts', CRASH_POINT_MATCHERS, {}],
   ['node/restore/disks.ts', DISK_RECONSTRUCTORS, DISK_RECONSTRUCTORS.raft],
   ['simulation/schedule/generate-options.ts', OPTION_GENERATORS, OPTION_GENERATORS.raft],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
-import { buildExercise, objectiveYaml } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './exercise-fixtures.ts';
 
 const sound = objectiveYaml('did: kill', 'when: leader elected');
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise.ts';
 import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
 import { getAvailableButtons } from '../../../src-main/exercises/allowed-commands.ts';
-import { buildExercise, playSteps } from './an-exercise.ts';
+import { buildExercise, playSteps } from './exercise-fixtures.ts';
 
 const KILLED = '{ id: killed, text: Kill, moments: [{ did: kill }, { when: leader elected }] }';
 const BACK =

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parseCourse } from '../../../src-main/exercises/course.ts';
-import { EXERCISE_TEXT } from './an-exercise.ts';
+import { EXERCISE_TEXT } from './exercise-fixtures.ts';
 
 const HEAD = 'format: quorum-lab/pack\nversion: 1\ntitle: An evening\n';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FaultyEventFinder } from '../../../src-main/exercises/culprit.ts';
-import { faultyEventSchema } from '../../../src-main/exercises/culprit-schema.ts';
+import { FaultyEventFinder } from '../../../src-main/exercises/faulty-event.ts';
+import { faultyEventSchema } from '../../../src-main/exercises/faulty-event-schema.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 /** Returns the 1-based position of the event of n2 that `culprit` selects. */

@@ -3,7 +3,7 @@ import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scena
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
-import { buildExercise, objectiveYaml } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './exercise-fixtures.ts';
 
 it('does not pass a solved attempt if its recording has a gap', async () => {
   const exercise = buildExercise(objectiveYaml('did: kill', 'when: leader elected'));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
-import { buildExercise, objectiveYaml, playSteps } from './an-exercise.ts';
+import { buildExercise, objectiveYaml, playSteps } from './exercise-fixtures.ts';
 
 const verdictsOf = ({ objectives }: AttemptGrade) => objectives.map(({ verdict }) => verdict);
 const reasonOf = ({ objectives }: AttemptGrade) => objectives[0]?.reason;

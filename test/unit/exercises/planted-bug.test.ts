@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseExercise } from '../../../src-main/exercises/exercise.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { EXERCISE_TEXT } from './an-exercise.ts';
+import { EXERCISE_TEXT } from './exercise-fixtures.ts';
 
 const TEXT = EXERCISE_TEXT.replace(
   /^setup: .*$/m,

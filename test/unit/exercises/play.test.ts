@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { parseExercise, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
-import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/play.ts';
-import { createRecordingAttemptRunner } from '../../../src-main/exercises/play-recorded.ts';
+import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
+import { createRecordingAttemptRunner } from '../../../src-main/exercises/recorded-attempt.ts';
 import { FileError } from '../../../src-main/scenarios/text-file.ts';
-import { EXERCISE_TEXT } from './an-exercise.ts';
+import { EXERCISE_TEXT } from './exercise-fixtures.ts';
 
 it('gives the same grade with and without a trace to a solution that acts at the instant of an election', async () => {
   const exercise = parseExercise('a-test.yaml', EXERCISE_TEXT);

@@ -1,7 +1,7 @@
 /** Checks that playing each exercise's solution produces the answer that its explanation gives. */
 import { describe, expect, it } from 'vitest';
 import { listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
-import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/play.ts';
+import { listAttemptScripts, runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
 
 const RIGHT: Readonly<Record<string, string>> = {
   'see-an-election': 'After a second or more without a heartbeat',

@@ -3,7 +3,7 @@ import {
   getAvailableButtons,
   getCommandRejectionReason,
 } from '../../../src-main/exercises/allowed-commands.ts';
-import { buildExercise, objectiveYaml } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './exercise-fixtures.ts';
 
 const early = buildExercise(
   `offers: { red: { label: Write red, during: only, do: { put: { key: colour, value: red, awaited: false } } } }\n${objectiveYaml('did: red')}`,

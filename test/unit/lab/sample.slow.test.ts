@@ -8,7 +8,7 @@ import { compressSampleTrace, SampleRun, getSamplesFolder } from '../../../src-m
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { SCHEMA_VERSION, listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { createTestDataRoot } from './own-data-root.ts';
+import { createTestDataRoot } from './test-data-root.ts';
 
 const EARLIER = path.resolve(import.meta.dirname, '../../golden/traces/v3.qlab');
 

@@ -20,7 +20,7 @@ import { fileNeedsMigration } from '../../../src-main/trace/reader/check-trace-f
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { watchOpenFiles } from '../../open-files.ts';
-import { createTestDataRoot } from './own-data-root.ts';
+import { createTestDataRoot } from './test-data-root.ts';
 
 const EARLIER = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
 

@@ -12,7 +12,7 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
-import { createTestDataRoot } from './own-data-root.ts';
+import { createTestDataRoot } from './test-data-root.ts';
 
 /** A schedule that is too long to finish. */
 const ENDLESS = { ...plainSchedule(), untilNs: 1e9 * MS };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Workload } from '../../../src-main/node/client/workload.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
-import { startScriptedNodes } from './answers-over-tcp.ts';
+import { startScriptedNodes } from './scripted-tcp-nodes.ts';
 import { ok, put, redirect, type Script } from './scripted-answers.ts';
 
 describe('A client session', () => {

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { RandomChoices } from '../../../src-main/simulation/schedule/random-choices.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { ok, put, redirect, type ScriptedResponse, type SessionChanges } from '../node/scripted-answers.ts';
-import { createVirtualNodes } from './answers-in-virtual-time.ts';
+import { createVirtualNodes } from './scripted-virtual-nodes.ts';
 
 /** The interval between probes while no leader is known. */
 const PROBE_MS = 10;

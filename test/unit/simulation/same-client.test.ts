@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
-import { startScriptedNodes } from '../node/answers-over-tcp.ts';
+import { startScriptedNodes } from '../node/scripted-tcp-nodes.ts';
 import {
   ok,
   put,
@@ -13,7 +13,7 @@ import {
   type Script,
   type SessionChanges,
 } from '../node/scripted-answers.ts';
-import { createVirtualNodes } from './answers-in-virtual-time.ts';
+import { createVirtualNodes } from './scripted-virtual-nodes.ts';
 
 interface Case {
   readonly what: string;

@@ -11,11 +11,11 @@ import type {
   BallotPhase,
   PaxosSlotRange,
 } from '../../../src-main/trace/model/ballot-progress.ts';
-import type { EntryLifecycle } from '../../../src-main/trace/model/stories.ts';
+import type { EntryLifecycle } from '../../../src-main/trace/model/lifecycles.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from './sample-run.ts';
-import { listRaftOnlyWords } from './words-of-raft.ts';
+import { listRaftOnlyWords } from './raft-terms.ts';
 
 let folder: string;
 let file: string;

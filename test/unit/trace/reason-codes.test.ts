@@ -4,14 +4,14 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { REASON_CODES } from '../../../src-main/consensus/reasons.ts';
 import { parseExercise } from '../../../src-main/exercises/exercise.ts';
-import { listAttemptScripts } from '../../../src-main/exercises/play.ts';
-import { runAndRecordAttempt } from '../../../src-main/exercises/play-recorded.ts';
+import { listAttemptScripts } from '../../../src-main/exercises/scripted-attempt.ts';
+import { runAndRecordAttempt } from '../../../src-main/exercises/recorded-attempt.ts';
 import { EventJournal } from '../../../src-main/simulation/engine/journal.ts';
 import { addReasonCodes } from '../../../src-main/trace/migrate/reason-codes.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { formatBallot } from '../../../src-main/consensus/paxos/ballots.ts';
 import { PAXOS_VOCABULARY } from '../../../src-main/trace/model/protocol-vocabulary.ts';
-import { withReasonCode } from '../../../src-main/trace/model/released-reasons.ts';
+import { withReasonCode } from '../../../src-main/trace/model/legacy-reasons.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MEASURE_QUERIES } from '../../../src-main/experiments/measures/sql.ts';
 

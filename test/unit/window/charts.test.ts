@@ -27,7 +27,7 @@ import {
   filterTrialsBySelection,
   toggleGridPointVisibility,
   buildTrialRows,
-} from '../../../src-renderer/features/experiments/points.ts';
+} from '../../../src-renderer/features/experiments/grid-points.ts';
 
 describe('a cumulative distribution', () => {
   it('gives the fraction of values at or below a given value', () => {

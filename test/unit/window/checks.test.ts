@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { FindingRow } from '../../../src-main/api/index.ts';
 import { useChecksStore } from '../../../src-renderer/features/checks/checks-store.ts';
-import { layoutViolationDiagram } from '../../../src-renderer/features/checks/contradiction-layout.ts';
+import { layoutViolationDiagram } from '../../../src-renderer/features/checks/violation-diagram-layout.ts';
 import { mergeFindings, buildRuleRows } from '../../../src-renderer/features/checks/check-rows.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
-import { rule, staleRead, traceCheck } from './a-check.ts';
+import { rule, staleRead, traceCheck } from './check-fixtures.ts';
 import type { FakeLab } from './fake-lab.ts';
 import { openWindow, RUN, settle, snapshotAt, summary } from './fake-lab.ts';
 

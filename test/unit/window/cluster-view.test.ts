@@ -11,7 +11,7 @@ import {
   getMessagesInFlightAtTime,
   getAnimatedMessagesAtTime,
   planMessageAnimations,
-} from '../../../src-renderer/features/cluster/topology/flights.ts';
+} from '../../../src-renderer/features/cluster/topology/message-animation.ts';
 import { layoutTopology, computeLinkLine } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import { LiveVoteAnimator } from '../../../src-renderer/features/cluster/topology/live-votes.ts';
 import {

@@ -12,7 +12,7 @@ import {
   parseEntryTarget,
   parseFollowTarget,
 } from '../../../src-renderer/features/following/follow-target.ts';
-import { buildFollowedEntry } from '../../../src-renderer/features/following/followed-story.ts';
+import { buildFollowedEntry } from '../../../src-renderer/features/following/followed-item.ts';
 import { createFollowCommands } from '../../../src-renderer/features/following/following-commands.ts';
 import { useFollowedItemStore } from '../../../src-renderer/features/following/following-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';

@@ -20,10 +20,10 @@ import NodeBox from '../../../src-renderer/features/cluster/NodeBox.vue';
 import {
   formatMessageLabel,
   isElectionMessage,
-} from '../../../src-renderer/features/cluster/topology/flights.ts';
+} from '../../../src-renderer/features/cluster/topology/message-animation.ts';
 import FollowerTable from '../../../src-renderer/features/inspector/FollowerTable.vue';
 import MemberList from '../../../src-renderer/features/inspector/MemberList.vue';
-import { getSnapshotBlock } from '../../../src-renderer/features/timeline/log-window.ts';
+import { getSnapshotBlock } from '../../../src-renderer/features/timeline/log-paging.ts';
 import { getMessageStyle } from '../../../src-renderer/features/timeline/picture/arrows.ts';
 import {
   findMarkerAtPosition,

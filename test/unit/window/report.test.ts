@@ -11,7 +11,7 @@ import type {
   ReportSection,
 } from '../../../src-renderer/features/report/report-data.ts';
 import { renderReportPage } from '../../../src-renderer/features/report/report-page.ts';
-import { rule, staleRead, traceCheck } from './a-check.ts';
+import { rule, staleRead, traceCheck } from './check-fixtures.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';

@@ -18,7 +18,7 @@ import { drawCursor } from '../../../src-renderer/features/timeline/picture/draw
 import { drawRuler } from '../../../src-renderer/features/timeline/picture/draw-ruler.ts';
 import { drawFaultShading, drawFaults } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
 import type { PositionedLabel } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
-import { drawLogActivity } from '../../../src-renderer/features/timeline/picture/draw-strips.ts';
+import { drawLogActivity } from '../../../src-renderer/features/timeline/picture/draw-log-activity.ts';
 import { hitTest } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
 import {
   SPAN_BAR_HEIGHT_PX,

@@ -5,7 +5,7 @@ import { assignSpansToRows } from '../../../src-renderer/drawing/spans.ts';
 import {
   getPageStartForLogTail,
   getPageStartAfterPaging,
-} from '../../../src-renderer/features/timeline/log-window.ts';
+} from '../../../src-renderer/features/timeline/log-paging.ts';
 import {
   findArrowAtPosition,
   layOutMessageArrows,
@@ -19,7 +19,7 @@ import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/
 import {
   buildLogActivity,
   toPixelRanges,
-} from '../../../src-renderer/features/timeline/picture/log-strip.ts';
+} from '../../../src-renderer/features/timeline/picture/log-activity.ts';
 import {
   getLaneSegmentStyle,
   formatSegmentLabel,

@@ -2,7 +2,7 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { MessageRow } from '../../model/rows.ts';
-import type { LifecycleStep } from '../../model/stories.ts';
+import type { LifecycleStep } from '../../model/lifecycles.ts';
 import { MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';

@@ -1,7 +1,7 @@
 /** Finds the stages that a log entry never reached, such as being stored on a follower or being committed. */
 import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { MessageRow } from '../../model/rows.ts';
-import type { MissingLifecycleStep, LifecycleStep, LifecycleStage } from '../../model/stories.ts';
+import type { MissingLifecycleStep, LifecycleStep, LifecycleStage } from '../../model/lifecycles.ts';
 import type { NodeState } from '../../model/state.ts';
 import { getVocabulary } from '../../model/protocols.ts';
 import type { TraceConnection } from '../connection.ts';

@@ -10,17 +10,17 @@ import { queryCommits } from './commits.ts';
 import { queryCosts } from './costs.ts';
 import { queryRunOutline } from './outline.ts';
 import { queryEventDensity } from './density.ts';
-import { queryEntryLifecycle } from './entry-story.ts';
+import { queryEntryLifecycle } from './entry-lifecycle.ts';
 import { queryEvent, queryEvents } from './events.ts';
 import { queryRunMetrics } from './run-metrics.ts';
-import { queryRunHighlights } from './key-moments.ts';
+import { queryRunHighlights } from './run-highlights.ts';
 import { queryTimelineLanes } from './lanes.ts';
 import { queryLogs } from './logs.ts';
 import { queryTimelineMarkers } from './marks.ts';
 import { queryMessage, queryMessages } from './messages.ts';
 import { queryLatencies, queryOperationByLatency } from './latencies.ts';
 import { queryOperationBuckets, queryOperations } from './operations.ts';
-import { queryOperationLifecycle } from './operation-story.ts';
+import { queryOperationLifecycle } from './operation-lifecycle.ts';
 import {
   queryElections,
   queryFaults,

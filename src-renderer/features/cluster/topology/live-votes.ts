@@ -1,7 +1,7 @@
 import type { MessageRow } from '../../../../src-main/api/index.ts';
-import type { MessageInFlight } from './flights.ts';
-import { getAnimatedMessagesAtTime, planMessageAnimations } from './flights.ts';
-import type { MessageAnimation } from './flights.ts';
+import type { MessageInFlight } from './message-animation.ts';
+import { getAnimatedMessagesAtTime, planMessageAnimations } from './message-animation.ts';
+import type { MessageAnimation } from './message-animation.ts';
 
 /** An election message that is already this old when it first appears is not animated. */
 const STALE_MS = 2_500;

@@ -33,8 +33,8 @@ import type { DowntimePeriod } from './clients.ts';
 import { findDowntimePeriods } from './clients.ts';
 import type { MessageHeatMap } from './message-heat-map.ts';
 import { buildMessageHeatMap } from './message-heat-map.ts';
-import type { LogActivity } from './log-strip.ts';
-import { buildLogActivity } from './log-strip.ts';
+import type { LogActivity } from './log-activity.ts';
+import { buildLogActivity } from './log-activity.ts';
 
 /** The data of a run that does not depend on the visible range. */
 export interface RunWideData {

@@ -1,13 +1,13 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
-import { checkHistoryLinearizability } from '../../../../src-main/checks/histories/judge-history.ts';
+import { checkHistoryLinearizability } from '../../../../src-main/checks/histories/check-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import type { LinearizabilityVerdict } from '../../../../src-main/checks/model/verdict.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { ExchangeFolder } from '../../trace/exchange/exchanged.ts';
-import { checkFileAndTrace, type HistoryResult } from './judged-twice.ts';
+import { ExchangeFolder } from '../../trace/exchange/exchange-helpers.ts';
+import { checkFileAndTrace, type HistoryResult } from './check-file-and-trace.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

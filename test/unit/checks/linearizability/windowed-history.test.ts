@@ -5,7 +5,7 @@ import { findLinearization } from '../../../../src-main/checks/model/linearizabi
 import {
   IncrementalHistoryChecker,
   type HistoryFinding,
-} from '../../../../src-main/checks/model/linearizability/windowed-history.ts';
+} from '../../../../src-main/checks/model/linearizability/incremental-history-checker.ts';
 import type { EventOf } from '../../../../src-main/checks/model/rule.ts';
 import {
   seededRandom,

@@ -4,8 +4,8 @@ import type {
   StorageRow,
   ReplicaTransition,
 } from '../../../../src-main/consensus/replica.ts';
-import { sentBy, value } from '../replica-alone.ts';
-import { BasicPaxosDriver } from './proposer-alone.ts';
+import { sentBy, value } from '../replica-driver.ts';
+import { BasicPaxosDriver } from './basic-paxos-driver.ts';
 
 const NOTHING = { entries: [], chosenTo: 0 };
 

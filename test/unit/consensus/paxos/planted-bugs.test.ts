@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs.ts';
-import { sentBy, value } from '../replica-alone.ts';
-import { PaxosDriver, type Setup } from './acceptor-alone.ts';
+import { sentBy, value } from '../replica-driver.ts';
+import { PaxosDriver, type Setup } from './paxos-driver.ts';
 
 /**
  * A situation in which a rule matters, with the expected observation without the bug (`sound`) and with it

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { getNextBallot, getBallotProposer } from '../../../../src-main/consensus/paxos/ballots.ts';
 import type { ReplicaInput, StorageRow } from '../../../../src-main/consensus/replica.ts';
-import { kindsOf, sentBy, value } from '../replica-alone.ts';
-import { PaxosDriver } from './acceptor-alone.ts';
+import { kindsOf, sentBy, value } from '../replica-driver.ts';
+import { PaxosDriver } from './paxos-driver.ts';
 
 const row = (space: string, key: number, of: unknown): StorageRow => ({ space, key, value: of });
 const slot = (key: number, ballot: number, term = ballot): StorageRow =>

@@ -5,7 +5,7 @@ import { recordSimulatedScenario } from '../../../../src-main/scenarios/run-simu
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { sized } from '../../../full-size.ts';
 import { expectCausalOrder } from '../causal-order.ts';
-import { ExchangeFolder } from './exchanged.ts';
+import { ExchangeFolder } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

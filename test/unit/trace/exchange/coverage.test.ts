@@ -6,7 +6,7 @@ import { getSchemaForVersion } from '../../../../src-main/trace/migrate/migrate.
 import { FULL_COVERAGE, type Coverage } from '../../../../src-main/trace/model/coverage.ts';
 import { deriveCoverage, getImportFormatCoverage } from '../../../../src-main/trace/model/format-coverage.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 import { etcdLog } from './server-logs/written-logs.ts';
 
 const folder = new ExchangeFolder();

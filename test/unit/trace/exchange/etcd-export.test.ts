@@ -10,7 +10,7 @@ import { generateSchedule } from '../../../../src-main/simulation/schedule/gener
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { History } from '../../checks/history.ts';
 import { sampleHeader } from '../sample-run.ts';
-import { ExchangeFolder } from './exchanged.ts';
+import { ExchangeFolder } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

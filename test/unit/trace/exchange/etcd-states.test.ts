@@ -4,7 +4,7 @@ import { getAppliedIndex } from '../../../../src-main/trace/model/state.ts';
 import type { NodeState } from '../../../../src-main/trace/model/state.ts';
 import { line, message } from './etcd-lines.ts';
 import type { Line } from './etcd-lines.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

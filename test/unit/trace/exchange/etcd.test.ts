@@ -5,7 +5,7 @@ import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace
 import { sampleHeader } from '../sample-run.ts';
 import { MEMBERS, line, message } from './etcd-lines.ts';
 import type { Line } from './etcd-lines.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

@@ -4,7 +4,7 @@ import { extendChainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/
 import { encodeCommand } from '../../../../src-main/consensus/kv/command.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, SampleRun } from '../sample-run.ts';
-import { ExchangeFolder } from './exchanged.ts';
+import { ExchangeFolder } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

@@ -10,7 +10,7 @@ import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
 import type { SampleRun } from '../sample-run.ts';
-import { ExchangeFolder, withTrace, sampleStates } from './exchanged.ts';
+import { ExchangeFolder, withTrace, sampleStates } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 /** Values that a redacted export must not contain. */

@@ -8,7 +8,7 @@ import { generateSchedule } from '../../../../src-main/simulation/schedule/gener
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from '../sample-run.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 let simulated: string;

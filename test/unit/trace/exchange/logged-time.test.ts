@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseLogTimestamp } from '../../../../src-main/trace/exchange/logged-time.ts';
 import { line } from './etcd-lines.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 
 /** 2023-11-14 22:13:20.250 UTC. */
 const MOMENT = 1_700_000_000_250_000_000n;

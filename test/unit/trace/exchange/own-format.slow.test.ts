@@ -8,7 +8,7 @@ import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts
 import { getExpectedSchemaObjects } from '../../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
-import { ExchangeFolder, withTrace, sampleStates } from './exchanged.ts';
+import { ExchangeFolder, withTrace, sampleStates } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 let simulated: string;

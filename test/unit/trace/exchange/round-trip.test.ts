@@ -5,7 +5,7 @@ import { readProfile, resolveOptions } from '../../../../src-main/scenarios/prof
 import { recordSimulatedScenario } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import type { TextFormat } from '../../../../src-main/trace/model/exchange-formats.ts';
-import { ExchangeFolder, withTrace } from './exchanged.ts';
+import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

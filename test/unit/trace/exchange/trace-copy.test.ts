@@ -6,7 +6,7 @@ import { copyTrace } from '../../../../src-main/trace/exchange/trace-copy.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
-import { ExchangeFolder, FRESH_ID, withTrace, sampleStates } from './exchanged.ts';
+import { ExchangeFolder, FRESH_ID, withTrace, sampleStates } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

@@ -4,7 +4,7 @@ import { checkTrace } from '../../../../../src-main/checks/trace/check-trace.ts'
 import { importTrace } from '../../../../../src-main/trace/exchange/import.ts';
 import { markAssumedTerms } from '../../../../../src-main/trace/migrate/assumed-terms.ts';
 import { openDatabase } from '../../../../../src-main/trace/sqlite.ts';
-import { ExchangeFolder, FRESH_ID, withTrace } from '../exchanged.ts';
+import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange-helpers.ts';
 import { etcdLog } from './written-logs.ts';
 
 const folder = new ExchangeFolder();

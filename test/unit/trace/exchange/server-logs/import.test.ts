@@ -9,7 +9,7 @@ import type {
   ImportOutcome,
 } from '../../../../../src-main/trace/exchange/exchange-messages.ts';
 import { getRecordedIndex } from '../../../../../src-main/trace/model/state.ts';
-import { ExchangeFolder, FRESH_ID, withTrace } from '../exchanged.ts';
+import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange-helpers.ts';
 import { etcdLog, type LogWriter } from './written-logs.ts';
 
 const folder = new ExchangeFolder();

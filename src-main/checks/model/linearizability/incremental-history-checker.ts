@@ -18,7 +18,7 @@ import {
 } from './call.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget } from './search.ts';
-import { verifyAppliedOrder, searchHistorySegment, type HistorySegment } from './window.ts';
+import { verifyAppliedOrder, searchHistorySegment, type HistorySegment } from './history-segment.ts';
 
 export interface HistoryFinding {
   readonly text: string;

@@ -6,7 +6,7 @@ import { formatEventId } from '../../model/events.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../../model/events.ts';
 import { describeConfigurationEntry } from '../../model/members.ts';
 import type { QueryParams } from '../../model/queries.ts';
-import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../model/stories.ts';
+import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../model/lifecycles.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';

@@ -10,7 +10,7 @@ import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
 import type { LiveSnapshot } from '../../src-main/trace/model/live-snapshot.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
-import { RELAXED_TIMERS } from './calm-timers.ts';
+import { RELAXED_TIMERS } from './relaxed-timers.ts';
 
 export interface TestCluster {
   cluster: Cluster;

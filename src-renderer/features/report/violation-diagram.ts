@@ -3,8 +3,8 @@
  * view.
  */
 import type { ViolationExplanation } from '../../../src-main/api/index.ts';
-import { OPERATION_BAR_HEIGHT_PX, layoutViolationDiagram } from '../checks/contradiction-layout.ts';
-import type { OperationBar, ViolationDiagramLayout } from '../checks/contradiction-layout.ts';
+import { OPERATION_BAR_HEIGHT_PX, layoutViolationDiagram } from '../checks/violation-diagram-layout.ts';
+import type { OperationBar, ViolationDiagramLayout } from '../checks/violation-diagram-layout.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 

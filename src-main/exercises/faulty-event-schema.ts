@@ -44,6 +44,6 @@ export type EventPattern = z.infer<typeof eventPattern>;
 
 /**
  * Identifies the first incorrect event, either by a pattern of its fields or, in older exercise files, by the
- * start of its description (see `released-sentences.ts`).
+ * start of its description (see `legacy-event-descriptions.ts`).
  */
 export const faultyEventSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);

@@ -4,7 +4,7 @@ import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import { listAllLinks } from '../../../src-main/trace/model/faults/links.ts';
-import { sampleStats } from '../node/door-bench.ts';
+import { sampleStats } from '../node/link-filter-harness.ts';
 import { MS, plainSchedule, quiet, writer, type Plan } from './plain-schedule.ts';
 
 const NODES = ['n1', 'n2', 'n3'];

@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import { isMap, parseDocument } from 'yaml';
 import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
-import { runCliWithTimeout } from './the-lab.ts';
+import { runCliWithTimeout } from './run-cli.ts';
 
 /**
  * The longest scenario takes a minute when it runs alone, and on a small machine concurrent scenarios compete

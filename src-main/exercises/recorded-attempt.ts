@@ -17,7 +17,7 @@ import {
   type AttemptScript,
   type ScriptResult,
   type ScriptedAttemptRunner,
-} from './play.ts';
+} from './scripted-attempt.ts';
 
 /** Where a run's disks and its trace are stored. */
 interface RunLocation {

@@ -7,8 +7,8 @@ import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
-import type { LogActivity } from './log-strip.ts';
-import { toPixelRanges } from './log-strip.ts';
+import type { LogActivity } from './log-activity.ts';
+import { toPixelRanges } from './log-activity.ts';
 import { getClearedPixelRows } from './pixel-rows.ts';
 
 const STRIP_PX = 4;

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { findLeader } from '../../src-main/control/live-state.ts';
 import { listLinksBetween } from '../../src-main/trace/model/faults/links.ts';
-import type { TestCluster } from './a-cluster.ts';
+import type { TestCluster } from './test-cluster.ts';
 
 const WAIT_MS_MAX = 60_000;
 const NODES = ['n1', 'n2', 'n3'];

@@ -8,11 +8,11 @@ import type {
   OperationLifecycle,
   LifecycleStep,
   LifecycleStage,
-} from '../../model/stories.ts';
+} from '../../model/lifecycles.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { queryEntryLifecycle, toLifecycleStep } from './entry-story.ts';
+import { queryEntryLifecycle, toLifecycleStep } from './entry-lifecycle.ts';
 
 /**
  * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.

@@ -3,8 +3,8 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openHistory, readHistory } from '../../../../src-main/checks/histories/read-history.ts';
-import { ExchangeFolder, withTrace } from '../../trace/exchange/exchanged.ts';
-import { checkFileAndTrace } from './judged-twice.ts';
+import { ExchangeFolder, withTrace } from '../../trace/exchange/exchange-helpers.ts';
+import { checkFileAndTrace } from './check-file-and-trace.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

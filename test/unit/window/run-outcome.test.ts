@@ -3,11 +3,11 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { RunHighlights, ScenarioVerdict } from '../../../src-main/api/index.ts';
 import { getVocabulary } from '../../../src-main/api/index.ts';
 import { useRunOutcomeStore } from '../../../src-renderer/features/ending/run-outcome-store.ts';
-import { describeKeyEvents } from '../../../src-renderer/features/ending/describe-key-moments.ts';
+import { describeKeyEvents } from '../../../src-renderer/features/ending/describe-key-events.ts';
 import { useLocationStore } from '../../../src-renderer/features/places/location-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
-import { listRaftOnlyWords } from '../trace/words-of-raft.ts';
+import { listRaftOnlyWords } from '../trace/raft-terms.ts';
 import { openWindow, RUN, settle, snapshotAt, summary, type FakeLab } from './fake-lab.ts';
 
 const NONE: RunHighlights = {

@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, PersistRequest, StorageRow, Term } from '../../consensus/replica.ts';
 import type { DurableStateSummary } from '../host/ports.ts';
-import type { DiskSummaryTracker } from './disk-facts.ts';
+import type { DiskSummaryTracker } from './disk-summary-tracker.ts';
 
 /**
  * Tracks the durable state of a disk: the end of the log (`log`), the term and vote (`meta/0`), and the

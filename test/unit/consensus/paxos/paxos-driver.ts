@@ -4,7 +4,7 @@ import type { PaxosOptions } from '../../../../src-main/consensus/paxos/options.
 import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs.ts';
 import { createPaxos } from '../../../../src-main/consensus/paxos/replica.ts';
 import type { StorageRow } from '../../../../src-main/consensus/replica.ts';
-import { ReplicaDriver } from '../replica-alone.ts';
+import { ReplicaDriver } from '../replica-driver.ts';
 
 export interface Setup {
   readonly voters?: number;

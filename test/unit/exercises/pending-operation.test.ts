@@ -4,7 +4,7 @@ import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scena
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createInitialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
-import { buildExercise, objectiveYaml } from './an-exercise.ts';
+import { buildExercise, objectiveYaml } from './exercise-fixtures.ts';
 
 it('does not wait for a pending operation, however long the client timeout is', async () => {
   const exercise = buildExercise(objectiveYaml('did: pause'));

@@ -1,11 +1,11 @@
 /** Checks a history file both directly and as an imported trace. */
 import { expect } from 'vitest';
 import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
-import { checkHistoryLinearizability } from '../../../../src-main/checks/histories/judge-history.ts';
+import { checkHistoryLinearizability } from '../../../../src-main/checks/histories/check-history.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import type { ExchangeFolder } from '../../trace/exchange/exchanged.ts';
+import type { ExchangeFolder } from '../../trace/exchange/exchange-helpers.ts';
 
 export interface HistoryResult {
   readonly verdict: string;

@@ -1,7 +1,7 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { LogIndex, PersistRequest, StorageRow } from '../../consensus/replica.ts';
 import type { DurableStateSummary } from '../host/ports.ts';
-import { RaftDiskSummaryTracker } from './raft-facts.ts';
+import { RaftDiskSummaryTracker } from './raft-disk-summary-tracker.ts';
 
 /** Tracks a summary of a disk's contents as it is written. */
 export interface DiskSummaryTracker extends DurableStateSummary {

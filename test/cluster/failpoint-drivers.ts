@@ -1,7 +1,7 @@
 /** Drives a node of a real cluster to each failpoint, so that it crashes there. */
 import type { NodeId, OperatorInput } from '../../src-main/consensus/replica.ts';
 import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';
-import type { TestCluster } from './a-cluster.ts';
+import type { TestCluster } from './test-cluster.ts';
 
 /** The cluster before a crash: three running voters, one of which is the leader. */
 export interface FailpointSetup {

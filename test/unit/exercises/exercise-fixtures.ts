@@ -1,7 +1,7 @@
 /** A small exercise for tests, with helpers to build and play it. */
 import { parseExercise, type Exercise } from '../../../src-main/exercises/exercise.ts';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
-import { runSimulatedAttempt } from '../../../src-main/exercises/play.ts';
+import { runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
 
 const TEXT = `format: quorum-lab/exercise
 version: 1

@@ -3,10 +3,10 @@
  * checked.
  */
 import { formatEventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
-import { parseLegacyReason } from '../trace/model/released-reasons.ts';
-import type { EventPattern } from './culprit-schema.ts';
+import { parseLegacyReason } from '../trace/model/legacy-reasons.ts';
+import type { EventPattern } from './faulty-event-schema.ts';
 import type { Exercise } from './exercise.ts';
-import { getLegacyEventDescription } from './released-sentences.ts';
+import { getLegacyEventDescription } from './legacy-event-descriptions.ts';
 
 interface Found {
   readonly event: EventId;

@@ -4,7 +4,7 @@ import type { BasicPaxosBug } from '../../../../src-main/consensus/basic-paxos/p
 import { createBasicPaxos } from '../../../../src-main/consensus/basic-paxos/replica.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { ReplicaEffects, StorageRow } from '../../../../src-main/consensus/replica.ts';
-import { ReplicaDriver } from '../replica-alone.ts';
+import { ReplicaDriver } from '../replica-driver.ts';
 
 export interface Setup {
   readonly options?: Partial<BasicPaxosOptions>;
