@@ -96,7 +96,7 @@ export async function benchmarkFaults(
   const delay = await measureDelay(folder);
   onProgress(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
   const loss = await measureLoss(folder);
-  onProgress(`loss: ${(loss.share * 100).toFixed(2)} %`);
+  onProgress(`loss: ${(loss.share * 100).toFixed(2)}%`);
   const oneWay = await measureOneWayPartition(folder);
   onProgress(
     `one-way partition: ${oneWay.along.delivered} delivered forward, ${oneWay.back.delivered} in reverse`,

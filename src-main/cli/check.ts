@@ -60,7 +60,7 @@ async function check(file: string, { write, json, ...model }: CheckFlags): Promi
 function tell({ phase, share }: CheckProgress): void {
   if (!process.stderr.isTTY) return;
   const what = phase === 'rules' ? 'rules' : 'linearizability';
-  process.stderr.write(`\r${what}: ${Math.floor(100 * share)} %${share === 1 ? '\n' : '  '}`);
+  process.stderr.write(`\r${what}: ${Math.floor(100 * share)}%${share === 1 ? '\n' : '  '}`);
 }
 
 async function saveFindings(

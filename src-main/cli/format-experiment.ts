@@ -32,7 +32,7 @@ export function formatExperimentOutcome(
   const parts = [
     `${title}: ${first} (${engine} engine)`,
     resultsTable(experiment, points, byPoint),
-    `95 % confidence intervals:\n${intervals(experiment, byPoint)}`,
+    `95% confidence intervals:\n${intervals(experiment, byPoint)}`,
     ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
     ...[points.flatMap(notes).join('\n')].filter((text) => text !== ''),
   ];
@@ -98,7 +98,7 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
     `Compared with ${there.join(', ')}:`,
     rows,
     'median: the difference between the medians, which is the size of the effect. A small p does not mean a large effect.',
-    `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50 % means no difference).`,
+    `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50% means no difference).`,
     'distance: the largest gap between the two cumulative distributions (0 to 1).\np: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation.',
     'In the simulation, all configurations use the same seeds, so p is an upper bound.',
   ].join('\n');
@@ -126,7 +126,7 @@ function notes(point: GridPointSummary): string[] {
   ];
 }
 
-/** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0 %`. */
+/** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0%`. */
 export function formatMachineNoise(noise: MachineNoiseMetrics): string {
   return `timer lag ${lateness(noise)}, CPU steal ${formatPercentage(noise.stolen)}`;
 }
@@ -137,7 +137,7 @@ function lateness(noise: Pick<MachineNoiseMetrics, 'timerLateMsP50'> | null): st
 }
 
 function formatPercentage(share: number | null | undefined): string {
-  return share === null || share === undefined ? '-' : `${(share * 100).toFixed(1)} %`;
+  return share === null || share === undefined ? '-' : `${(share * 100).toFixed(1)}%`;
 }
 
 function formatPValue(p: number): string {

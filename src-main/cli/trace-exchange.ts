@@ -143,7 +143,7 @@ function createProgressPrinter(): (at: ImportExportProgress) => void {
     if (performance.now() - reportedMs < REPORT_MS) return;
     reportedMs = performance.now();
     const share = total === 0 ? 0 : Math.floor((done / total) * 100);
-    printProgress(`${phase} ${share} %`);
+    printProgress(`${phase} ${share}%`);
   };
 }
 

@@ -190,7 +190,7 @@ async function verify(file: string, reaper: ChildProcessReaper): Promise<readonl
   let reportedPercent = 0;
   const verification = new TraceVerifier(path.resolve(file), reaper, ({ share }) => {
     const percent = Math.floor(share * 10) * 10;
-    if (percent > reportedPercent) printProgress(`verifying ${(reportedPercent = percent)} %`);
+    if (percent > reportedPercent) printProgress(`verifying ${(reportedPercent = percent)}%`);
   });
   return (await verification.ended) ?? ['verification was stopped'];
 }

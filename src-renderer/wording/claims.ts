@@ -58,7 +58,7 @@ export function getVerdictWarning({ measured }: ClaimReport): string | null {
 }
 
 /**
- * Formats a measured value with its unit: `843 ms`, `12 messages`, `3.1 %`, `1.2×`. Counts have no decimals.
+ * Formats a measured value with its unit: `843 ms`, `12 messages`, `3.1%`, `1.2×`. Counts have no decimals.
  */
 export function formatMetricWithUnit({ value, unit }: Pick<ClaimMetric, 'value' | 'unit'>): string {
   if (value === null) return '–';

@@ -74,5 +74,5 @@ const PHASES: Readonly<Record<FileTransfer['phase'], string>> = {
 
 /** Describes the progress of an import or export. Some phases report no percentage. */
 export function describeTransferProgress({ phase, share }: FileTransfer): string {
-  return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${Math.floor(share * 100)} %`;
+  return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${Math.floor(share * 100)}%`;
 }

@@ -96,7 +96,7 @@ function figuresOf(gesture: Gesture, recorded: Recorded, work: FrameWork): Figur
 function line(of: Figures): string {
   return [
     of.gesture.padEnd(9),
-    `${of.frames} drawn of ${of.pageFrames} frames, ${(of.smoothShare * 100).toFixed(2)} % under ${LIMITS.smoothMs} ms, longest ${of.longestMs.toFixed(1)} ms`,
+    `${of.frames} drawn of ${of.pageFrames} frames, ${(of.smoothShare * 100).toFixed(2)}% under ${LIMITS.smoothMs} ms, longest ${of.longestMs.toFixed(1)} ms`,
     `script and draw p95 ${of.workMsP95.toFixed(2)} ms, median ${quantile(of.work.workMs, 0.5).toFixed(2)} (wall clock p95 ${of.clockMsP95.toFixed(2)}, Timeline drawing p95 ${of.drawMsP95.toFixed(2)})`,
     `mean by category: ${[...of.work.partsMs].map(([part, ms]) => `${part} ${ms.toFixed(2)}`).join(', ')}`,
     `input to correct tiles p95 ${of.tilesMsP95.toFixed(0)} ms`,

@@ -103,13 +103,11 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page
       .getByTestId('conclusion')
       .getByText(
-        /^The median is [\d,]+ ms with 150–300 ms and [\d,]+ ms with 150–155 ms, a difference of \+[\d.,]+ ms \(\+[\d.,]+ %\)\. In 200 trials each, times tend to be longer with 150–155 ms \(p /,
+        /^The median is [\d,]+ ms with 150–300 ms and [\d,]+ ms with 150–155 ms, a difference of \+[\d.,]+ ms \(\+[\d.,]+%\)\. In 200 trials each, times tend to be longer with 150–155 ms \(p /,
       )
       .waitFor({ timeout: WAIT_MS });
     await page
-      .getByText(
-        /Votes were split in [\d.]+ % of the trials with 150–155 ms and in [\d.]+ % with 150–300 ms\./,
-      )
+      .getByText(/Votes were split in [\d.]+% of the trials with 150–155 ms and in [\d.]+% with 150–300 ms\./)
       .waitFor();
   });
 });

@@ -40,7 +40,7 @@ export async function importLogs(logs: readonly string[], out: string): Promise<
     notes,
     tookMs: performance.now() - startedMs,
     peakMib: [...peaks.values()].reduce((sum, kib) => sum + kib, 0) / 1024,
-    told: said.error.split('\n').filter((line) => / \d+ %$/.test(line)).length,
+    told: said.error.split('\n').filter((line) => / \d+%$/.test(line)).length,
   };
 }
 

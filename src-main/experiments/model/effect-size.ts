@@ -2,7 +2,7 @@
 import type { StatisticalComparison } from './results.ts';
 
 /**
- * Formats the difference between the median and the reference median: `+82 ms (+48 %)`. The percentage is
+ * Formats the difference between the median and the reference median: `+82 ms (+48%)`. The percentage is
  * omitted if the reference median is 0.
  *
  * @param unit Empty for a count.
@@ -15,7 +15,7 @@ export function formatEffectSize(
   if (median === null || referenceMedian === null) return null;
   const difference = median - referenceMedian;
   const amount = `${signed(difference, 3)} ${unit}`.trim();
-  return referenceMedian === 0 ? amount : `${amount} (${signed((100 * difference) / referenceMedian, 2)} %)`;
+  return referenceMedian === 0 ? amount : `${amount} (${signed((100 * difference) / referenceMedian, 2)}%)`;
 }
 
 /** Formats a signed number to `digits` significant digits, keeping all digits before the decimal point. */

@@ -12,7 +12,7 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   with: 'Overrides that are deep-merged into a scenario loaded from another file.',
   grid: 'The parameters to vary, each with a list of values or a mapping that names them. Without a grid, there is one configuration.',
   trials:
-    'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5 %.',
+    'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5%.',
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
   engine: '`simulation` or `process`.',
   seed: 'The seed of the first trial. Later trials use consecutive seeds, and all configurations use the same seeds.',

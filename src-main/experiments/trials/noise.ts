@@ -140,5 +140,5 @@ export function getMachineNoiseWarning(noise: readonly MachineNoise[]): string |
 }
 
 function inPercent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
+  return `${(share * 100).toFixed(0)}%`;
 }

@@ -100,7 +100,7 @@ function configuration(): ChartConfiguration<'line'> {
             color: colour.t3,
             font: mono,
             ...(isFunction ? { stepSize: 25 } : { maxTicksLimit: 5 }),
-            callback: (value) => `${Number(Number(value).toPrecision(3))} %`,
+            callback: (value) => `${Number(Number(value).toPrecision(3))}%`,
           },
           title: {
             display: isOnPaper,
@@ -117,7 +117,7 @@ function configuration(): ChartConfiguration<'line'> {
           callbacks: {
             title: ([item]) => item?.dataset.label ?? '',
             label: (item) => {
-              const share = `${(item.parsed.y ?? 0).toFixed(1)} %`;
+              const share = `${(item.parsed.y ?? 0).toFixed(1)}%`;
               const value = `${formatMeasurement(item.parsed.x ?? 0)} ${props.unit}`;
               return isFunction ? `${share} are at most ${value}` : `${share} around ${value}`;
             },

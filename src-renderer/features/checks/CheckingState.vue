@@ -15,7 +15,7 @@ const checks = useChecksStore();
 const PHASES = { rules: 'Checking rules', orders: 'Checking linearizability' } as const;
 const progressText = computed(() => {
   const { progress } = checks;
-  return progress === null ? null : `${PHASES[progress.phase]}, ${Math.floor(100 * progress.share)} %`;
+  return progress === null ? null : `${PHASES[progress.phase]}, ${Math.floor(100 * progress.share)}%`;
 });
 const summary = computed(() => {
   const { check, live } = checks;

@@ -43,7 +43,7 @@ const noise = computed(() => {
   if (all.length === 0) return null;
   const late = Math.max(...all.map(({ timerLateMsP50 }) => timerLateMsP50 ?? 0));
   const stolen = Math.max(...all.map((one) => one.stolen ?? 0));
-  return `Worst-case noise: timers ${formatMillisecondsValue(late)} ms late, ${(stolen * 100).toFixed(1)} % of CPU time stolen.`;
+  return `Worst-case noise: timers ${formatMillisecondsValue(late)} ms late, ${(stolen * 100).toFixed(1)}% of CPU time stolen.`;
 });
 
 function isRange({ from, to }: ClaimMetric): boolean {
@@ -101,7 +101,7 @@ const share = (value: number | null, most: number): string =>
       </ul>
     </div>
     <p v-if="figures.some(isRange)" class="text-small text-t2">
-      The two marks on a bar show the 95 % confidence interval.
+      The two marks on a bar show the 95% confidence interval.
     </p>
     <p v-if="noise" class="text-small text-t2">{{ noise }}</p>
   </InspectorSection>

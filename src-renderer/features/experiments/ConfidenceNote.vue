@@ -16,7 +16,7 @@ const facts = computed(() =>
 </script>
 
 <template>
-  <InspectorSection v-if="store.focus && facts.length > 0" title="95 % confidence intervals">
+  <InspectorSection v-if="store.focus && facts.length > 0" title="95% confidence intervals">
     <template #aside>
       <span class="mono text-t2">{{ formatGridPointName(store.focus) }}</span>
     </template>

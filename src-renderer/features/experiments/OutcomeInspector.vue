@@ -37,7 +37,7 @@ const rows = computed(() =>
       colour: colourOf(point.point),
       median: read(quantiles?.['p50']),
       high: read(quantiles?.[`p${last.value}`]),
-      split: share === undefined ? '' : `${(share * 100).toFixed(share < 0.1 ? 1 : 0)} %`,
+      split: share === undefined ? '' : `${(share * 100).toFixed(share < 0.1 ? 1 : 0)}%`,
       distance: point.ksDistance === null ? '–' : point.ksDistance.toFixed(2),
       warning: point.noise?.warning ?? null,
     };

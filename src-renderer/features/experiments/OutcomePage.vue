@@ -64,7 +64,7 @@ const figures = computed(() => {
       ...(loose === null
         ? {}
         : {
-            name: `median: not within ±${loose * 100} %`,
+            name: `median: not within ±${loose * 100}%`,
             warning: 'The trial limit was reached before the median had the requested precision.',
           }),
     },
@@ -77,9 +77,7 @@ const figures = computed(() => {
       name: 'split votes',
       value: (share * 100).toFixed(1),
       unit:
-        expected === undefined
-          ? '%'
-          : `% (predicted for an ideal election: ${(expected * 100).toFixed(1)} %)`,
+        expected === undefined ? '%' : `% (predicted for an ideal election: ${(expected * 100).toFixed(1)}%)`,
       about: expected === undefined ? undefined : `This rate is ${PREDICTED_SPLIT_VOTE_RATE_INFO.assumes}.`,
     })),
     ...(point.censored > 0
@@ -152,7 +150,7 @@ const legend = computed((): LegendEntry[] => {
       };
     }),
     ...(isFunction && hasPublished ? [{ name: 'published', colour: t2, form: 'dashed' } as const] : []),
-    ...(isFunction && hasBands.value ? [{ name: '95 % confidence', colour: t2, form: 'band' } as const] : []),
+    ...(isFunction && hasBands.value ? [{ name: '95% confidence', colour: t2, form: 'band' } as const] : []),
   ];
 });
 /** The source line for exported charts, which says how the data was produced. */
@@ -195,7 +193,7 @@ const boxes = computed(() =>
 const table = computed<ChartTable>(() => {
   const quantiles = store.outcome?.quantiles ?? [];
   const names = Object.keys(store.points[0]?.rates ?? {});
-  const percent = (share: number): string => `${(share * 100).toFixed(1)} %`;
+  const percent = (share: number): string => `${(share * 100).toFixed(1)}%`;
   const reference = store.points.find(({ point }) => point === store.reference);
   const than = reference === undefined ? '' : formatGridPointName(reference);
   return {

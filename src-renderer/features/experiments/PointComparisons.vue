@@ -20,7 +20,7 @@ const rows = computed(() =>
     const { larger, largerP, distance, distanceP } = comparison;
     return [
       {
-        ...{ point: point.point, name: formatGridPointName(point), larger: `${(larger * 100).toFixed(0)} %` },
+        ...{ point: point.point, name: formatGridPointName(point), larger: `${(larger * 100).toFixed(0)}%` },
         effect: `median ${formatEffectSize(comparison, store.unit) ?? 'unknown'}, ${pluralize(point.trials, 'trial')}`,
         ...{
           largerP: formatPValue(largerP),
@@ -77,8 +77,8 @@ const rows = computed(() =>
           ? 'longer: the probability that a trial takes longer'
           : 'higher: the probability that a trial has a higher value'
       }}
-      than a trial of {{ formatGridPointName(reference) }}; 50 % means no difference. distance: the largest
-      gap between the two curves. p: the probability of a difference this large by chance alone; below 0.05 is
+      than a trial of {{ formatGridPointName(reference) }}; 50% means no difference. distance: the largest gap
+      between the two curves. p: the probability of a difference this large by chance alone; below 0.05 is
       significant. In the simulation all configurations use the same seeds, so p is an upper bound.
     </p>
   </InspectorSection>

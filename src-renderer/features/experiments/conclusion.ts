@@ -56,7 +56,7 @@ function describeSplitRates(points: readonly GridPointResults[]): string {
   if (slow === undefined || quick === undefined) return '';
   const parts = points.map(
     (point, at) =>
-      `${Number(((shares[at] ?? 0) * 100).toFixed(1))} %${at === 0 ? ' of the trials' : ''} with ${formatGridPointTitle(point)}`,
+      `${Number(((shares[at] ?? 0) * 100).toFixed(1))}%${at === 0 ? ' of the trials' : ''} with ${formatGridPointTitle(point)}`,
   );
   const why =
     slow > quick + SPLITS_MORE

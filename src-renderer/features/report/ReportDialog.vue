@@ -74,7 +74,7 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
       <p v-if="report.error" class="text-fault wrap-anywhere" role="alert">{{ report.error }}</p>
       <div class="flex items-center justify-end gap-2">
         <span class="mr-auto text-t2" role="status">
-          {{ report.busy ? `Generating… ${percent} %` : '' }}
+          {{ report.busy ? `Generating… ${percent}%` : '' }}
         </span>
         <button type="button" class="button" @click="report.open = false">Cancel</button>
         <button type="submit" class="button button-primary" :aria-disabled="report.busy || undefined">

@@ -17,7 +17,7 @@ const runs = useRunsStore();
 const copying = computed(() => {
   const [first] = runs.incoming;
   if (!first || first.ofBytes === 0) return null;
-  return `Copying ${Math.floor((100 * first.bytes) / first.ofBytes)} %`;
+  return `Copying ${Math.floor((100 * first.bytes) / first.ofBytes)}%`;
 });
 const field = useTemplateRef('field');
 const hasDialog = computed(() => connection.capabilities?.openDialog.available === true);

@@ -99,8 +99,8 @@ describe('a claim', () => {
     expect(measured.map(({ text: what, at, value, wanted, met }) => [what, at, value, wanted, met])).toEqual([
       ['Without a leader', 'servers few', 230, 'at most 300 ms', true],
       ['Without a leader', 'servers many', 180, 'at most 200 ms', true],
-      ['In each of them', 'servers few', 100, '100 %', true],
-      ['In each of them', 'servers many', 100, '100 %', true],
+      ['In each of them', 'servers few', 100, '100%', true],
+      ['In each of them', 'servers many', 100, '100%', true],
       ['Against few', 'servers many', 180 / 230, null, null],
     ]);
   });

@@ -190,7 +190,7 @@ measures: [election]
     });
     results.close();
     expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
-    expect(printed).toMatch(/^5 +8 +[+-][\d.]+ ms \([+-][\d.]+ %\) /m);
+    expect(printed).toMatch(/^5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
   });
 
   it('are compared with the first configuration, or with the requested one', async () => {
@@ -309,7 +309,7 @@ describe('the SQL shown with a chart of a run', () => {
     );
     const took = ask(buildDistributionSql('operation'), trace);
     expect(classes.reduce((sum, { count }) => sum + count, 0)).toBe(took.length);
-    // A histogram bucket ends at most 4.5 % above the values in it.
+    // A histogram bucket ends at most 4.5% above the values in it.
     const longestMs = Number(took.at(-1)?.['ms']);
     expect(longestMs).toBeLessThanOrEqual(largest);
     expect(longestMs).toBeGreaterThan(largest / 1.045);

@@ -63,7 +63,7 @@ describe('the description of a claim', () => {
   });
 
   it('has a warning only if a metric that contradicts the claim is unreliable', () => {
-    const warning = 'timers fired 30 % late';
+    const warning = 'timers fired 30% late';
     expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
     expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning, met: false }] })).toMatch(
       /unreliable/,

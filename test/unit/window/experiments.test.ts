@@ -324,13 +324,11 @@ describe('the comparison of two configurations', () => {
 
   it('states the size of the effect, the number of trials and the significance', () => {
     expect(describeComparison([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
-      'The median is 170 ms with 150–300 ms and 252 ms with 150–155 ms, a difference of +82 ms (+48 %). In 3 trials each, times tend to be longer with 150–155 ms (p < 0.001).',
+      'The median is 170 ms with 150–300 ms and 252 ms with 150–155 ms, a difference of +82 ms (+48%). In 3 trials each, times tend to be longer with 150–155 ms (p < 0.001).',
     );
-    expect(describeComparison([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain(
-      '+1.7 ms (+1 %)',
-    );
+    expect(describeComparison([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain('+1.7 ms (+1%)');
     expect(describeComparison([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms')).toContain(
-      '-5 ms (-2.9 %). In 3 and 8 trials, the difference is not statistically significant (p = 0.400).',
+      '-5 ms (-2.9%). In 3 and 8 trials, the difference is not statistically significant (p = 0.400).',
     );
     expect(describeComparison([point], 'election', 'ms')).toBeNull();
     expect(describeComparison([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();

@@ -62,7 +62,7 @@ describe('a quantile', () => {
     expect(Math.abs(rank(exact.high) - rank(sampled.high))).toBeLessThanOrEqual(2);
   });
 
-  it('is within its 95 % interval in about 95 % of samples', () => {
+  it('is within its 95% interval in about 95% of samples', () => {
     const truth = Math.log(2);
     const samples = 400;
     const held = upTo(samples).filter((seed) => {

@@ -35,12 +35,12 @@ describe('the noise of a run', () => {
       ...{ syncMsP50: 1, syncShare: 0.01, stolen: 0, busy: 0.3 },
     };
     expect(getMachineNoiseWarning([quiet, quiet])).toBeUndefined();
-    expect(getMachineNoiseWarning([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers fired 8 % late');
+    expect(getMachineNoiseWarning([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers fired 8% late');
     expect(getMachineNoiseWarning([{ ...quiet, syncShare: 0.3 }])).toContain(
-      'an fsync took 30 % of an election timeout',
+      'an fsync took 30% of an election timeout',
     );
     expect(getMachineNoiseWarning([{ ...quiet, stolen: 0.2, busy: 0.97 }])).toContain(
-      'the hypervisor stole 20 % of the CPU time, the CPUs were 97 % busy',
+      'the hypervisor stole 20% of the CPU time, the CPUs were 97% busy',
     );
   });
 });
