@@ -61,7 +61,7 @@ export function needsImportBasedOnHeader(head: Buffer, name: string): boolean {
 export class ImportExportManager {
   readonly #root: DataRoot;
   readonly #reaper: ChildProcessReaper;
-  readonly #running = new Map<number, { transfer: FileTransfer; errand: ImportExportTask<unknown> }>();
+  readonly #running = new Map<number, { transfer: FileTransfer; task: ImportExportTask<unknown> }>();
   readonly #watchers = new Set<(transfers: FileTransfer[]) => void>();
   readonly #downloads = new Map<string, Download>();
   /** The paths of exported files, keyed by the handles given to the UI. */
@@ -159,7 +159,7 @@ export class ImportExportManager {
   }
 
   cancel(id: number): void {
-    this.#running.get(id)?.errand.cancel();
+    this.#running.get(id)?.task.cancel();
   }
 
   /** Calls `watcher` now and after every change. Returns a function that unsubscribes. */
@@ -172,8 +172,8 @@ export class ImportExportManager {
   /** Cancels all transfers and removes the downloads that were never fetched. */
   async close(): Promise<void> {
     const running = [...this.#running.values()];
-    for (const { errand } of running) errand.cancel();
-    await Promise.allSettled(running.map(({ errand }) => errand.outcome));
+    for (const { task } of running) task.cancel();
+    await Promise.allSettled(running.map(({ task }) => task.outcome));
     for (const { scratch } of this.#downloads.values()) scratch.remove();
     this.#downloads.clear();
   }
@@ -195,15 +195,15 @@ export class ImportExportManager {
       phase: kind === 'export' ? 'writing' : 'reading',
       share: 0,
     };
-    const errand = begin(({ phase, done, total }) => {
+    const task = begin(({ phase, done, total }) => {
       transfer.phase = phase;
       transfer.share = total === 0 ? 1 : Math.min(1, done / total);
       this.#publish();
     });
-    this.#running.set(id, { transfer, errand });
+    this.#running.set(id, { transfer, task });
     this.#publish();
     try {
-      return await errand.outcome;
+      return await task.outcome;
     } finally {
       this.#running.delete(id);
       this.#publish();

@@ -9,7 +9,7 @@ const CHECKOUT_COMMAND = new RegExp(
   `\\bnpm (?:start|test|ci|install|run)\\b|(?<!the |this |a )\\blab (?:${COMMANDS})(?![\\w-])`,
 );
 
-/** True if `node` is in the first branch of `isCheckout() ? … : …`. */
+/** True if `node` is in the first branch of `isSourceCheckout() ? … : …`. */
 function isInCheckoutBranch(node: Rule.Node): boolean {
   for (let at = node; at.type !== 'Program'; at = at.parent) {
     const { parent } = at;
@@ -18,7 +18,7 @@ function isInCheckoutBranch(node: Rule.Node): boolean {
     if (
       test.type === 'CallExpression' &&
       test.callee.type === 'Identifier' &&
-      test.callee.name === 'isCheckout'
+      test.callee.name === 'isSourceCheckout'
     )
       return true;
   }
@@ -38,7 +38,7 @@ export const typedCommands: Rule.RuleModule = {
     schema: [],
     messages: {
       cannotType:
-        'Users of an installed lab cannot type "{{words}}". Use commandText(), or show it only if isCheckout() is true.',
+        'Users of an installed lab cannot type "{{words}}". Use commandText(), or show it only if isSourceCheckout() is true.',
     },
   },
   create(context) {

@@ -33,9 +33,9 @@ describe('the typed-commands rule', () => {
     expect(refused(window, 'a.vue')).toEqual(['npm run', 'lab serve']);
   });
 
-  it('allows them in an isCheckout() branch, and allows ordinary sentences about the lab', () => {
-    expect(refused("const a = isCheckout() ? 'Run npm start.' : 'Install it again.';")).toEqual([]);
-    expect(refused("const a = isCheckout() ? 'Run it.' : 'Run npm start.';")).toEqual(['npm start']);
+  it('allows them in an isSourceCheckout() branch, and allows ordinary sentences about the lab', () => {
+    expect(refused("const a = isSourceCheckout() ? 'Run npm start.' : 'Install it again.';")).toEqual([]);
+    expect(refused("const a = isSourceCheckout() ? 'Run it.' : 'Run npm start.';")).toEqual(['npm start']);
     expect(refused("say('the lab runs; see the lab check nothing');")).toEqual([]);
   });
 });
