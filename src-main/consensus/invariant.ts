@@ -9,7 +9,7 @@ export class InvariantViolationError extends Error {
  * Asserts a condition that must hold for all inputs. The check also runs in production.
  *
  * @param sentence States what should have been true. It becomes part of the error message.
- * @throws InvariantBroken if `condition` is false.
+ * @throws InvariantViolationError if `condition` is false.
  */
 export function invariant(condition: boolean, sentence: string): asserts condition {
   if (!condition) throw new InvariantViolationError(`Invariant violated: ${sentence}`);

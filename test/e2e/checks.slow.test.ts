@@ -104,7 +104,7 @@ inWindow('desktop', 'the Checks view for a run without violations', (open) => {
     await page.getByLabel('Nodes', { exact: true }).fill('3');
     await page.getByLabel('Number of clients').fill('2');
     await page.getByRole('button', { name: 'Start cluster' }).click();
-    await new FaultWindow(window).writeCalmly(2);
+    await new FaultWindow(window).startLightWorkload(2);
     const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
     await boxes.filter({ hasText: 'leader' }).first().waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+A');

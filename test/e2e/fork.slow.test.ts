@@ -85,7 +85,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await page.getByLabel('Number of clients').fill('2');
     await page.getByLabel('Heartbeat').fill('60');
     await page.getByRole('button', { name: 'Start cluster' }).click();
-    await new FaultWindow(window).writeCalmly(2);
+    await new FaultWindow(window).startLightWorkload(2);
     const acknowledged = page.getByText(/^[1-9]\d* of \d+$/);
     await acknowledged.first().waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+B');

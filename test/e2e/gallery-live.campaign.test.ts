@@ -17,7 +17,7 @@ inWindow('desktop', 'the gallery', (open) => {
     await page.getByLabel('Number of clients').fill('8');
     await page.getByLabel('Name (optional)').fill(LONG_NAME);
     await page.getByRole('button', { name: 'Start cluster' }).click();
-    await new FaultWindow(window).writeCalmly(8);
+    await new FaultWindow(window).startLightWorkload(8);
     const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.waitFor({ timeout: WAIT_MS });

@@ -82,7 +82,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await page.getByLabel(/^Profile/).selectOption({ label: 'etcd' });
       await page.getByLabel(/^Protocol/).selectOption('paxos');
       await page.getByRole('button', { name: 'Start cluster' }).click();
-      await new FaultWindow(window).writeCalmly(2);
+      await new FaultWindow(window).startLightWorkload(2);
       await expect
         .poll(() => page.getByTestId('run-notice').textContent(), { timeout: WAIT_MS })
         .toContain('Options ignored because Paxos does not have them: preVote');

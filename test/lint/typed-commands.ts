@@ -1,6 +1,6 @@
 /**
  * ESLint rule: a message must name a command in a form that its reader can type. An installed lab has no npm
- * scripts and no `lab` command, and `commandText()` returns the right form.
+ * scripts and no `lab` command, and `formatCliCommand()` returns the right form.
  */
 import type { Rule } from 'eslint';
 
@@ -38,7 +38,7 @@ export const typedCommands: Rule.RuleModule = {
     schema: [],
     messages: {
       cannotType:
-        'Users of an installed lab cannot type "{{words}}". Use commandText(), or show it only if isSourceCheckout() is true.',
+        'Users of an installed lab cannot type "{{words}}". Use formatCliCommand(), or show it only if isSourceCheckout() is true.',
     },
   },
   create(context) {

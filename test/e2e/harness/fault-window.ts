@@ -37,14 +37,14 @@ export class FaultWindow {
   async start(clients: 0 | 8 = 0): Promise<void> {
     await this.page.getByRole('button', { name: 'Start a cluster' }).click();
     await this.leader();
-    if (clients > 0) await this.writeCalmly(clients);
+    if (clients > 0) await this.startLightWorkload(clients);
   }
 
   /**
    * Starts a light workload with this many clients, because a heavier one would starve the window of CPU.
    * Works only in the desktop app.
    */
-  async writeCalmly(clients: number): Promise<void> {
+  async startLightWorkload(clients: number): Promise<void> {
     await this.page.getByRole('radio', { name: 'Off', disabled: false }).waitFor({ timeout: WAIT_MS });
     await this.execute({ kind: 'workload', clients, perSecond: CALM_PER_SECOND });
     await this.page.getByText(`${CALM_PER_SECOND}/s`, { exact: true }).first().waitFor({ timeout: WAIT_MS });

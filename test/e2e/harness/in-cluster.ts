@@ -20,7 +20,7 @@ export function inCluster(title: string, body: (whole: GetHealthyCluster) => voi
       if (isNew) await shown.start(clients);
       else {
         await shown.heal();
-        await (clients === 0 ? shown.load(0) : shown.writeCalmly(clients));
+        await (clients === 0 ? shown.load(0) : shown.startLightWorkload(clients));
       }
       return shown;
     }),

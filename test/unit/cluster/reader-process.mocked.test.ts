@@ -13,8 +13,8 @@ interface FakeChild {
 }
 const children = vi.hoisted((): FakeChild[] => []);
 vi.mock('../../../src-main/cluster/child.ts', () => ({
-  READY_MS_MAX: 30_000,
-  LabChildProcess: class {
+  CHILD_STARTUP_TIMEOUT_MS: 30_000,
+  SupervisedChildProcess: class {
     readonly pid = 1;
     readonly running = true;
     readonly signals: string[] = [];

@@ -108,7 +108,7 @@ describe('quorums', () => {
     );
   });
 
-  it('quorumValue returns the highest value that a quorum has reached', () => {
+  it('returns the highest value that a quorum has reached', () => {
     fc.assert(
       fc.property(
         anyConfiguration,

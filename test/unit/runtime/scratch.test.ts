@@ -27,15 +27,15 @@ const source = new URL('../../../src-main/runtime/scratch.ts', import.meta.url).
 /** A script that creates scratch folders in two places and starts writing a file, as a running lab does. */
 const script = `
   import { mkdirSync, writeFileSync } from 'node:fs';
-  import { claimFiles, createScratchFolder } from ${JSON.stringify(source)};
+  import { registerFilesForCleanup, createScratchFolder } from ${JSON.stringify(source)};
   writeFileSync(createScratchFolder('run').folder + '/spool', 'much');
   writeFileSync(createScratchFolder('disks', process.argv[1]).folder + '/log', 'much');
-  claimFiles(process.argv[1] + '/.out.part');
+  registerFilesForCleanup(process.argv[1] + '/.out.part');
   writeFileSync(process.argv[1] + '/.out.part', 'half');
   writeFileSync(process.argv[1] + '/.out.part-journal', 'half');
   for (const run of ['half', 'whole']) {
     const folder = process.argv[1] + '/run-' + run;
-    claimFiles(folder, folder + '/run.qlab');
+    registerFilesForCleanup(folder, folder + '/run.qlab');
     mkdirSync(folder);
     writeFileSync(folder + (run === 'whole' ? '/run.qlab' : '/spool'), 'much');
   }

@@ -48,7 +48,7 @@ describe('describeCondition', () => {
   });
 });
 
-describe('describeWait', () => {
+describe('describeAwaitedCondition', () => {
   it.each([
     ['ballot 801 reached', 'for round 8'],
     ['ballot 803 reached', 'for ballot 8.n3'],
@@ -60,7 +60,7 @@ describe('describeWait', () => {
   });
 });
 
-describe('describeTarget', () => {
+describe('describeNodeTarget', () => {
   it.each([
     ['n2', 'n2'],
     ['leader', 'the leader'],

@@ -31,6 +31,8 @@ describe('the headline number of an election', () => {
 
   it('gives each part its own unit when the total is in seconds', () => {
     const row = election({ detectionMs: 58_900, campaignMs: 300, firstCommitMs: 96 });
-    expect(formatElectionBreakdown(row)).toBe('59.3 s = 58,900 ms detect + 300 ms campaign + 96 ms commit');
+    expect(formatElectionBreakdown(row)).toBe(
+      '59.3 s = 58,900 ms detection + 300 ms campaign + 96 ms commit',
+    );
   });
 });

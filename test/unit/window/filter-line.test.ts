@@ -37,7 +37,10 @@ describe('a filter line', () => {
     ['node:', '“node:” needs a value, such as node:n3 or node:n1,n3.'],
     ['term:five', '“five” is not a valid term. Use term:5, term:2,5 or term:2-5.'],
     ['term:9-2', '“9-2” is not a valid term. Use term:5, term:2,5 or term:2-5.'],
-    ['fate:eaten', 'Unknown fate “eaten”. Use one of delivered, arrived, dropped, lost, under-way.'],
+    [
+      'fate:eaten',
+      'Unknown message outcome “eaten”. Use one of delivered, arrived, dropped, lost, under-way.',
+    ],
     ['"open', 'Missing closing quotation mark.'],
   ])('rejects %s with an explanation', (line, error) => {
     expect(parseFilter(line, RAFT)).toEqual({ filter: null, error });

@@ -170,7 +170,9 @@ describe('control of the cluster', () => {
   it('is disabled while viewing the past, with the reason and how to return', async () => {
     await openLive();
     useCursorStore().seek(0.5e9);
-    expect(useClusterControlStore().ready).toBe('you are viewing 1,500 ms ago. Press End to follow live.');
+    expect(useClusterControlStore().ready).toBe(
+      'you are looking at the run as it was 1,500 ms ago. Press End to follow live.',
+    );
     await expect(useClusterControlStore().execute({ kind: 'heal' })).rejects.toThrow('viewing 1,500 ms ago');
   });
 

@@ -209,16 +209,16 @@ describe('spans', () => {
   });
 
   it('break an election down into its phases', () => {
-    expect(formatElectionBreakdown(election({}))).toBe('493 ms = 231 detect + 255 campaign + 7 commit');
+    expect(formatElectionBreakdown(election({}))).toBe('493 ms = 231 detection + 255 campaign + 7 commit');
     expect(formatElectionBreakdown(election({ splitVotes: 1 }))).toBe(
-      '493 ms = 231 detect + 255 campaign, 1 split + 7 commit',
+      '493 ms = 231 detection + 255 campaign, 1 split + 7 commit',
     );
     expect(formatElectionBreakdown(election({ firstCommitMs: null, firstCommitNs: null }))).toBe(
-      '486 ms = 231 detect + 255 campaign, no commit',
+      '486 ms = 231 detection + 255 campaign, no commit',
     );
     // The leader's first commit came much later, when a client sent a request.
     expect(formatElectionBreakdown(election({ firstCommitMs: null }))).toBe(
-      '486 ms = 231 detect + 255 campaign, nothing to commit',
+      '486 ms = 231 detection + 255 campaign, nothing to commit',
     );
   });
 
