@@ -6,13 +6,13 @@ import { pause, type ControlClock } from './control-clock.ts';
 export class CommandTimeoutError extends Error {}
 
 export interface CommandContext {
-  /** The operator event that caused this request. */
+  /** The id of the trace event that records the operator's command. */
   readonly cause: EventId;
   readonly msMax: number;
   readonly signal?: AbortSignal;
 }
 
-/** The pause between two attempts. */
+/** The delay before a command is retried. */
 const PAUSE_MS = 100;
 
 export class CommandDeadline {

@@ -1,6 +1,6 @@
 /**
- * Executes commands on a real or simulated cluster. For a command to the replicas, it waits until the command
- * completes or is rejected.
+ * Executes commands on a real or simulated cluster. If a command is addressed to the replicas, such as a
+ * membership change, the executor waits until it completes or is rejected.
  */
 import type { HealResult } from '../cluster/fault-manager.ts';
 import type { ControllableCluster } from '../cluster/running-cluster.ts';
@@ -38,15 +38,15 @@ type ReplicaCommand = Exclude<
  */
 export interface UnrecordedParameters {
   /**
-   * The new nodes that a membership change starts. Removed nodes are then stopped too. If absent, no process
-   * is started or stopped.
+   * For a membership change, the new nodes whose processes must be started. If set, the processes of removed
+   * nodes are also stopped. If absent, no process is started or stopped.
    */
   readonly starts?: readonly NodeId[];
   /** The workload to apply instead of the one in the recorded command. It is used to pause the clients. */
   readonly workload?: WorkloadRequest;
   /**
-   * If set, the heal command fails unless all nodes are healed. The named node is exempt, because its disk is
-   * being replaced. Use `nobody` to exempt no node.
+   * If set, the heal command fails unless it heals every node except the one named here, whose disk is being
+   * replaced. Use `nobody` to require that all nodes are healed.
    */
   readonly requireHealedExcept?: NodeId | 'nobody';
 }
@@ -59,8 +59,8 @@ export interface CommandCaller extends Omit<CommandContext, 'cause'> {
 }
 
 /**
- * The function with which scenario steps execute commands. `msMax` applies to commands that the replicas must
- * accept.
+ * The function that scenario steps call to execute a command. `msMax` is the timeout for commands that the
+ * replicas must accept.
  */
 export type ExecuteCommand = (
   command: Command,
@@ -98,7 +98,7 @@ export class CommandExecutor {
     }
   }
 
-  /** True if this rejection has already been recorded. */
+  /** True if the given rejection of a command has already been recorded in the trace. */
   hasRecorded(refusal: RejectedError): boolean {
     return this.#recorded.has(refusal);
   }

@@ -1,4 +1,4 @@
-/** Finds the committed configuration in a live snapshot of the recording. */
+/** Finds the committed membership configuration in the recorded state of a running cluster. */
 import { isJointConfiguration } from '../consensus/members.ts';
 import type { Configuration, MembershipChange, OperatorInput } from '../consensus/replica.ts';
 import type { ObservedSnapshot } from './live-state.ts';

@@ -11,13 +11,19 @@ export interface CommandReceipt {
   readonly refusal: string | undefined;
 }
 
-/** The part of a live snapshot that scenarios use. */
+/**
+ * The fields that scenarios use from a `LiveSnapshot` (the recorded state of a running cluster at one point
+ * in time).
+ */
 export type ObservedSnapshot = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> &
   Partial<Pick<LiveSnapshot, 'waits'>>;
 
-/** The number of commands whose receipts are kept. */
+/** The number of recent commands for which the nodes' acknowledgements are kept. */
 const COMMANDS_KEPT = 200;
-/** The number of recent significant events that are kept, so that callers can wait for one. */
+/**
+ * The number of recent significant ("notable") events that are kept, so that callers can wait for such an
+ * event.
+ */
 const EVENTS_KEPT = 2_000;
 
 /** The view of a cluster that scenario steps and commands use. */
@@ -25,13 +31,13 @@ export interface ClusterObserver {
   readonly clock: ControlClock;
   readonly latest: ObservedSnapshot | undefined;
   /**
-   * The number of significant ("notable") events received so far. Pass it to `eventsSince` later to get the
-   * newer ones.
+   * The number of significant ("notable") events received so far. Pass this value to `eventsSince` later to
+   * get the events that arrived in the meantime.
    */
   readonly position: number;
   /** Returns the significant events that arrived since the `position` property had the given value. */
   eventsSince(position: number): TraceEvent[];
-  /** Returns the running leader with the highest term, according to the recording. */
+  /** Returns the running leader with the highest term, according to the events recorded so far. */
   leader(): NodeId | undefined;
   node(id: NodeId): NodeState | undefined;
   /**
@@ -40,8 +46,8 @@ export interface ClusterObserver {
    */
   receipts(cause: EventId): readonly CommandReceipt[];
   /**
-   * Calls `look` on each snapshot, and resolves with its first result that is not undefined. Resolves with
-   * undefined after `msMax`.
+   * Calls `look` on each new snapshot of the cluster's state, and resolves with the first result that is not
+   * undefined. Resolves with undefined if `msMax` elapses first.
    */
   until<T>(
     look: (snapshot: ObservedSnapshot) => T | undefined,
@@ -51,7 +57,8 @@ export interface ClusterObserver {
 }
 
 /**
- * Holds the latest snapshot of the recording, and lets callers wait for a snapshot that meets a condition.
+ * Holds the latest recorded state of a running cluster, and lets callers wait until that state meets a
+ * condition.
  */
 export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements ClusterObserver {
   readonly clock: ControlClock;
@@ -70,7 +77,10 @@ export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements
     this.clock = clock;
   }
 
-  /** Stores a new snapshot. Returns true if it satisfies a waiting caller. */
+  /**
+   * Stores a new snapshot of the cluster's state. Returns true if it meets a condition that a caller is
+   * waiting for.
+   */
   take(snapshot: S): boolean {
     this.#snapshot = snapshot;
     this.#noteEvents(snapshot);
@@ -174,8 +184,8 @@ function isRefusalIn(event: TraceEvent, command: TraceEvent): boolean {
 }
 
 /**
- * Returns the leader's commit index, or the highest of any proposer in a leaderless protocol. Undefined if a
- * leader is needed but there is none.
+ * Returns the leader's commit index or, in a leaderless protocol, the highest commit index of any proposer.
+ * Returns undefined if the protocol uses a leader but there is currently none.
  */
 export function findCommitIndex({ state }: Pick<ObservedSnapshot, 'state'>): LogIndex | undefined {
   const leader = findLeader({ state });

@@ -1,7 +1,7 @@
 /**
- * Sends operator commands to the replicas of a running cluster and waits for them to complete. It learns the
- * leader, commits and rejections from the recording. If the leader changes before a command completes, it
- * retries on the new leader.
+ * Sends operator commands to the replicas of a running cluster and waits for the commands to complete. It
+ * watches the recorded events to find the leader and to detect commits and rejections. If the leader changes
+ * before a command completes, the command is retried on the new leader.
  */
 import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
 import { RejectedError } from '../trace/model/rejected-error.ts';
@@ -75,8 +75,8 @@ export class ClusterOperator {
   }
 
   /**
-   * Sends a change to the leader once, without waiting for it to commit. The leader's response is recorded.
-   * No process is started or stopped.
+   * Sends a membership change to the leader once, without waiting for it to commit. The leader's response is
+   * recorded. No process is started or stopped.
    */
   async proposeChange(request: MembershipRequest, order: CommandContext): Promise<void> {
     const deadline = this.#deadline(order);
@@ -108,9 +108,9 @@ export class ClusterOperator {
       const { configuration } = inForce;
       const changed = changeConfiguration(configuration, changes, transition);
       if (isChangeRejected(changed)) {
-        // The change does not apply to the current configuration. Wait instead of failing if that is because
-        // a change is still in progress, or because this one is already made but not yet reported as
-        // committed.
+        // The requested membership change is not valid for the current configuration. Wait instead of failing
+        // if the cause is temporary: another change is still in progress, or the requested change has been
+        // made but is not yet reported as committed.
         const isThere = asked && includesChanges(configuration, changes, transition);
         const settling =
           isThere ||
@@ -131,7 +131,10 @@ export class ClusterOperator {
     }
   }
 
-  /** Leaves an explicit joint configuration and waits for that to commit. */
+  /**
+   * Leaves a joint configuration that was entered with the `joint-explicit` transition, and waits for the
+   * final configuration to commit.
+   */
   async leaveJoint(order: CommandContext): Promise<void> {
     this.#assertSupported('leave-joint');
     const deadline = this.#deadline(order);
@@ -254,7 +257,10 @@ export class ClusterOperator {
     return this.#leader(this.#deadline(order));
   }
 
-  /** Adds each node's current storage id to the changes. Throws {@link RejectedError} for an unknown node. */
+  /**
+   * Adds each node's current storage id (the id of its disk) to the membership changes. Throws {@link
+   * RejectedError} for an unknown node.
+   */
   withDisks(changes: readonly MembershipChange[]): MembershipChange[] {
     return changes.map((change) =>
       change.kind === 'remove' ? change : { ...change, storage: this.#cluster.node(change.node).storageId },
@@ -309,8 +315,8 @@ export class ClusterOperator {
   }
 
   /**
-   * Sends a command to the leader and returns true if it was accepted. Otherwise, it notes the reason and
-   * pauses briefly.
+   * Sends a command to the leader and returns true if it was accepted. Otherwise, saves the reason for a
+   * later timeout error, pauses briefly and returns false.
    */
   async #ask(leader: NodeId, command: OperatorInput, deadline: CommandDeadline): Promise<boolean> {
     let refusal: string | undefined;

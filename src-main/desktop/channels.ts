@@ -27,9 +27,9 @@ export const IPC_CHANNELS = {
 } as const;
 
 /**
- * The response to an IPC request. Errors are sent as data, because Electron would wrap a rejection in its own
- * message. Values are sent as JSON text, because copying an object property by property from the preload
- * script's world to the page's is much slower than parsing it.
+ * The response to an IPC request. Errors are sent as data, because Electron would wrap a rejected promise in
+ * its own error message. Values are sent as JSON text, because parsing JSON is much faster than copying an
+ * object property by property from the preload script's context to the page's.
  */
 export type IpcReply =
   | { readonly ok: true; readonly json: string }

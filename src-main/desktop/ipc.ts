@@ -8,7 +8,10 @@ import { getErrorMessage } from '../runtime/error-message.ts';
 import { IPC_CHANNELS, type IpcReply, type SnapshotMessage } from './channels.ts';
 import { isAppUrl } from './app-scheme.ts';
 
-/** The UI shows one or two runs at a time, so more subscriptions than this indicate a bug in the page. */
+/**
+ * The maximum number of subscriptions per page. The UI shows one or two runs at a time, so exceeding this
+ * limit indicates a bug.
+ */
 const SUBSCRIPTIONS_MAX = 64;
 
 /**
@@ -36,7 +39,7 @@ export interface DesktopServices {
 
 interface Subscription {
   stop(): void;
-  /** Called when the UI acknowledges the snapshot in flight. */
+  /** Called when the UI acknowledges the state snapshot that was last sent to it. */
   taken(): void;
 }
 
@@ -128,8 +131,8 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
     }),
   );
 
-  // End all subscriptions after a reload or crash, because the page will never acknowledge its pending
-  // snapshots.
+  // End all subscriptions after a reload or crash, because the page will never acknowledge the updates that
+  // were already sent.
   contents.on('did-start-navigation', (details) => {
     if (details.isMainFrame && !details.isSameDocument) stopAll();
   });

@@ -6,7 +6,10 @@ import path from 'node:path';
 import { parseLink } from '../api/links.ts';
 
 export type OpenRequest =
-  /** `more` lists files that were chosen together with `file`, such as the logs of other servers. */
+  /**
+   * `more` lists files that were chosen together with `file`, such as the log files of other servers in the
+   * same cluster.
+   */
   | { readonly kind: 'trace'; readonly file: string; readonly more?: readonly string[] }
   | { readonly kind: 'link'; readonly link: string };
 

@@ -8,7 +8,7 @@ const FIRST_SIZE = { width: 1280, height: 800 };
 const SMALLEST = { minWidth: 960, minHeight: 600 };
 /** The longest delay between the page loading and the window being shown. */
 const SHOWN_MS_MAX = 1_000;
-/** The background colour of each theme. The first start uses the system's theme. */
+/** The background colour of each theme. On the first launch, the system's theme selects the colour. */
 const FIRST_BACKGROUNDS = { dark: '#0f1318', light: '#f3f5f8' } as const;
 
 /** Opens the window and shows it once the page is ready. Its position and size are saved in `stateFile`. */

@@ -40,7 +40,7 @@ export interface AttemptProgress {
   readonly isReady: boolean;
   /** True once the opening question has been answered. */
   readonly isAnswered: boolean;
-  /** The id of the current objective. */
+  /** The id of the objective that the student is currently working on. */
   readonly objective: string | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Tracks the state of an exercise attempt from its events: the cluster state, past events, and the outcome of
- * each button's operations.
+ * the client operations that each exercise button started.
  */
 import { majoritySize } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
@@ -39,7 +39,7 @@ const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 
 const CALLS = Object.keys(CLIENT_CALL_SCHEMAS);
 
-/** The operations started by the most recent click on a button. */
+/** The client operations started by the most recent click on an exercise button. */
 interface OfferOperations {
   readonly operations: Set<OperationId>;
   /** The number of operations that have not been issued yet. */
@@ -54,7 +54,10 @@ interface OfferOperations {
 
 export class AttemptState {
   readonly state: ClusterState = createInitialClusterState([]);
-  /** Node aliases that the checkpoints of an objective have defined with their `as` field. */
+  /**
+   * Maps node aliases to nodes. An exercise defines an alias with the `as` field of a checkpoint (one part of
+   * an objective).
+   */
   readonly named = new Map<string, NodeId>();
   /** The planted bug. Set when the student takes control. */
   bug: string | undefined;
@@ -65,7 +68,10 @@ export class AttemptState {
   readonly #offered = new Map<string, OfferOperations>();
   /** The last time that each button issued a command, whether or not it was a client operation. */
   readonly #done = new Map<string, Nanoseconds>();
-  /** Maps a command event to the button that issued it, so that its operations can be attributed. */
+  /**
+   * Maps the id of a command's event to the exercise button that issued the command, so that the resulting
+   * client operations can be attributed to that button.
+   */
   readonly #pressed = new Map<EventId, string>();
   #seen: ObservedSnapshot = { atNs: 0, state: this.state, notable: [] };
   #isAcknowledged = false;
@@ -92,9 +98,9 @@ export class AttemptState {
   }
 
   /**
-   * Applies the next event.
+   * Updates the attempt's state with the next event.
    *
-   * @param offers The buttons, in the order in which they are matched against a command.
+   * @param offers The exercise's buttons. If several match a command, the command is attributed to the first.
    */
   take(event: TraceEvent, offers: Exercise['offers']): void {
     reduceClusterState(this.state, event);
@@ -104,7 +110,10 @@ export class AttemptState {
     this.#follow(event, offers);
   }
 
-  /** The current event position and acknowledgement count, used as the baseline for counting later events. */
+  /**
+   * The current counts of tracked events and acknowledged operations. Conditions use them as a baseline, so
+   * that only later events count.
+   */
   get now(): ConditionBaseline {
     return { position: this.#happened.length, acknowledged: this.state.operations.acknowledged };
   }

@@ -21,8 +21,8 @@ export type ExerciseCondition =
   /** The read operation started by this button returned this value. */
   | { readonly kind: 'offer-gives'; readonly offer: string; readonly value: string }
   /**
-   * A client is waiting for a reply. Every acknowledgement resets the condition, so giving it a duration
-   * tests how long clients go without any acknowledgement.
+   * True while a client is waiting for a reply. Every acknowledged operation resets this condition, so an
+   * exercise can combine it with a duration to test how long clients are stalled.
    */
   | { readonly kind: 'unanswered' }
   /** This node's vote request was rejected because its log is not up to date. */
@@ -31,7 +31,7 @@ export type ExerciseCondition =
   | { readonly kind: 'split-vote' }
   /** The node's process exited with an error. */
   | { readonly kind: 'refuses-to-start'; readonly node: string }
-  /** This bug was selected from the exercise's list of bugs. */
+  /** True if the named bug is the one that was selected from the exercise's list of planted bugs. */
   | { readonly kind: 'planted'; readonly bug: string };
 /** A parsed exercise condition together with its source phrase. */
 export type ParsedExerciseCondition = ExerciseCondition & { readonly sentence: string };
@@ -76,7 +76,10 @@ export const exerciseConditionSchema = conditionInputSchema.transform(
   },
 );
 
-/** The actions that a student can perform with the mouse. An exercise's `tools` use the same names. */
+/**
+ * The actions that a student can perform with the mouse. The `tools` field of an exercise file uses these
+ * names to list the allowed actions.
+ */
 export const EXERCISE_ACTIONS = [
   'kill',
   'restart',
@@ -97,8 +100,8 @@ export const EXERCISE_ACTIONS = [
 export type ExerciseAction = (typeof EXERCISE_ACTIONS)[number];
 
 /**
- * Actions in the exercise panel: submitting an event and answering the question. They count only if they are
- * correct.
+ * The actions that a student performs in the exercise panel: submitting an event (`point`) and answering a
+ * question (`answer`). They count towards an objective only if the event or answer is correct.
  */
 export const EXERCISE_PANEL_ACTIONS = ['point', 'answer'] as const;
 export type ExercisePanelAction = (typeof EXERCISE_PANEL_ACTIONS)[number];
@@ -126,7 +129,9 @@ export const checkpointSchema = z
     none: exerciseConditionSchema.optional(),
     /** How long the condition must hold. */
     for: durationSchema.optional(),
-    /** The deadline, measured from the previous checkpoint. */
+    /**
+     * The time limit for reaching this checkpoint, measured from the previous checkpoint of the objective.
+     */
     within: durationSchema.optional(),
     times: z.int(createRangeErrorOptions('a number of times')).min(1).max(100).optional(),
     /** A condition that must hold from the previous checkpoint until this one. */

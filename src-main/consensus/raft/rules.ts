@@ -15,7 +15,8 @@ export interface RaftRules {
   /** Called when a candidate hears from the leader of its own term. */
   stepDownInTerm(raft: RaftState): void;
   /**
-   * Returns the position in the message of the first entry that is missing from the log or conflicts with it.
+   * Returns the array position, within an AppendEntries message, of the first entry that is missing from the
+   * log or conflicts with it.
    */
   firstNew(raft: RaftState, message: AppendEntries): number;
   /** Returns the reason why the leader cannot change the membership yet, or undefined if it can. */
@@ -29,9 +30,11 @@ export interface RaftRules {
   answersOldPreVote(raft: RaftState, message: PreVote): boolean;
   /** True if CheckQuorum and leader stickiness are in effect. */
   checksQuorum(raft: RaftState): boolean;
-  /** Returns the last entry that the log keeps when a snapshot at `index` is saved. */
+  /** Returns the index of the last entry that remains in the log when a snapshot at `index` is saved. */
   lastKeptBySnapshot(raft: RaftState, index: LogIndex): LogIndex;
-  /** True if a new read has to wait for a new heartbeat round. */
+  /**
+   * True if a new read must wait for a new round of heartbeats to confirm that this node is still the leader.
+   */
   readNeedsRound(raft: RaftState): boolean;
   /**
    * True if the replica's disk id matches the one recorded in the cluster configuration, or if either id is
@@ -46,7 +49,7 @@ export const BUG_FREE_RAFT_RULES: RaftRules = {
   // The term and vote must be on stable storage before the reply is sent (Figure 2).
   sendVoteReply: sendReply,
   sendAppendReply: sendReply,
-  // The node keeps its vote for this term, regardless of its role (§5.2).
+  // A candidate that steps down keeps its vote, because a node may vote only once per term (§5.2).
   stepDownInTerm: () => undefined,
   firstNew: findFirstNewEntry,
   // Allow one change at a time (§6), and none until the leader has committed an entry in its term (Ongaro,

@@ -42,7 +42,7 @@ export function handleSnapshotChunkRead(
   const { snapshot } = raft;
   if (progress?.sending?.index !== answer.index) return;
   if (snapshot?.index !== answer.index) {
-    // A newer snapshot has replaced this one, so start again.
+    // A newer snapshot has replaced the one being sent, so restart the transfer.
     sendSnapshot(raft, progress);
     return;
   }

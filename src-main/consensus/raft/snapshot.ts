@@ -82,7 +82,7 @@ export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot)
   }
   if (!followLeader(raft, message)) return;
   if (holds(raft, lastIndex, lastTerm)) {
-    // The log already has this entry, so only the commit index needs to advance.
+    // The log already has the snapshot's last entry, so only the commit index needs to advance.
     advanceFollowerCommit(raft, lastIndex, lastIndex);
     answer(raft, message.from, { lastIndex, next: total, installed: true, round });
     return;
@@ -132,15 +132,15 @@ function recordReceiving(raft: RaftState, { mark, from, received, total }: Incom
 }
 
 /**
- * Called when a received snapshot is durable. It replaces the log in one write, and the state machine is
- * restored once that write is durable too.
+ * Called when a snapshot received from the leader is durable. The snapshot replaces the log in one disk
+ * write, and the state machine is restored once that write is durable too.
  */
 export function handleSnapshotStored(raft: RaftState, index: LogIndex): void {
   const { incoming } = raft;
   if (incoming?.mark.index !== index || !incoming.keeping) return;
   raft.incoming = null;
-  // Do not install the snapshot if the replica started an election while it was being stored, because the
-  // votes were requested for the existing log.
+  // Do not install the snapshot if the replica started an election while the snapshot was being stored,
+  // because its vote requests describe the existing log.
   if (raft.role !== 'follower' && raft.role !== 'learner') return;
   const { mark, from, round, total } = incoming;
   const reply = { lastIndex: index, next: total, installed: true, round };

@@ -29,9 +29,11 @@ import type { RaftRules } from './rules.ts';
 /** A disk write that has been requested but is not yet confirmed as durable. */
 export interface PendingDiskWrite {
   readonly id: PersistRequestId;
-  /** The log is durable up to this index once the write completes. Truncation lowers it. */
+  /**
+   * The index up to which the log is durable once this write completes. Truncating the log lowers this index.
+   */
   durableTo: LogIndex;
-  /** The term of the replica's vote for itself if this write contains one, and otherwise 0. */
+  /** If this write stores the replica's vote for itself, the term of that vote. Otherwise 0. */
   readonly ownVoteInTerm: Term;
 }
 
@@ -64,13 +66,13 @@ export interface LeadershipTransfer {
 export interface RaftState {
   readonly id: NodeId;
   readonly storageId: StorageId | undefined;
-  /** The whole object is replaced when options change at runtime. */
+  /** The Raft options. A change at runtime replaces the whole object. */
   options: RaftOptions;
   readonly rules: RaftRules;
   readonly random: () => number;
   /**
-   * Accessors for the leader's view of each voter, including itself. They are created once, because quorums
-   * are computed on every reply.
+   * Functions that return the leader's replication state for a voter, which may be the leader itself. They
+   * are created only once, because the leader computes quorums on every reply.
    */
   readonly matchOf: (voter: NodeId) => LogIndex;
   readonly heardAtOf: (voter: NodeId) => Milliseconds;
@@ -128,14 +130,14 @@ export interface RaftState {
   /** The progress of all other members. Empty unless this node is the leader. */
   readonly progress: Map<NodeId, ReplicationProgress>;
   /**
-   * The latest heartbeat round. `roundSentAt` holds the send time of each round that no quorum has
-   * acknowledged yet.
+   * The number of the latest heartbeat round. `roundSentAt` holds the send time of each round that no quorum
+   * has acknowledged yet.
    */
   round: number;
   readonly roundSentAt: { round: number; at: Milliseconds }[];
   /**
-   * The latest round that a quorum has acknowledged. `confirmedAt` is its send time, or -Infinity before the
-   * first one.
+   * The latest heartbeat round that a quorum has acknowledged. `confirmedAt` is that round's send time, or
+   * -Infinity if no round has been acknowledged yet.
    */
   confirmedRound: number;
   confirmedAt: Milliseconds;
@@ -212,7 +214,7 @@ export function getRedirectReason(raft: RaftState): TransitionReason {
     : { reason, reasonCode: 'other-leader' };
 }
 
-/** Records a rejection and its reason in the trace. */
+/** Records in the trace that the replica rejected a request, and why. */
 export function recordRejection(
   raft: RaftState,
   what: string,

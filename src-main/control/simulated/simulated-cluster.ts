@@ -61,7 +61,7 @@ export interface SimulatedClusterConfig {
 
 export interface SimulatedEvents {
   event(event: TraceEvent): void;
-  /** Called when a waiting caller can continue. */
+  /** Called when a caller that is waiting on the simulated cluster can continue. */
   woken(): void;
   /** Called when a node fails, for example on a violated invariant. */
   failed(node: NodeId, error: unknown): void;
@@ -130,7 +130,7 @@ export class SimulatedCluster implements ControllableCluster {
     return this.#simulation.protocol.options.validateChanges(this.options, changes);
   }
 
-  /** Returns a random stream derived from the run's current seed. */
+  /** Returns a random number generator derived from the run's current seed. */
   stream(purpose: string, number: number): () => number {
     return this.#simulation.streams.of(purpose, number);
   }

@@ -21,7 +21,7 @@ export class SimulatedLoadGenerator {
   readonly #console: ClientConsole;
   readonly #woken: () => void;
 
-  /** @param woken Called when a call completes and its waiting caller can continue. */
+  /** @param woken Called when a client operation completes, so that the code waiting for it can continue. */
   constructor({ clients, streams }: Simulation, plan: ClientSessionSettings, woken: () => void) {
     const random = streams.of('workload');
     const restMs = (): number => REST_MS.min + random() * (REST_MS.max - REST_MS.min);

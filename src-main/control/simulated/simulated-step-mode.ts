@@ -1,4 +1,7 @@
-/** Step mode for a simulated run, equivalent to `cluster/step-mode.ts` for a real one. */
+/**
+ * Step mode, in which the user delivers messages one at a time, for a simulated run. `cluster/step-mode.ts`
+ * does the same for a real run.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';

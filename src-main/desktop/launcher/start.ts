@@ -21,14 +21,16 @@ import { downloadElectron, findElectron } from './electron-binary.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 const say = (line: string) => console.error(line);
 
-/** If Electron fails within this time, it is assumed never to have shown a usable window. */
+/**
+ * If Electron fails within this time after launch, the launcher assumes that it never showed a usable window.
+ */
 const EARLY_MS = 10_000;
 
 type Decision = { readonly executable: string } | StartupProblem;
 
 /**
- * Runs the checks from cheapest to most expensive, so that nothing is downloaded for a machine that cannot
- * use it.
+ * Decides whether Electron can start. The checks run from cheapest to most expensive, so that Electron is not
+ * downloaded on a machine that cannot run it.
  */
 async function decide(given: StartArguments): Promise<Decision> {
   const noDisplay = checkDisplay(localSystemInfo);

@@ -121,8 +121,8 @@ function dropLocales(folder: string): void {
 }
 
 /**
- * Moves the Electron and Chromium licences to the folder from which the Help view reads them on every
- * platform (see `electron-licences.ts`).
+ * Moves the Electron and Chromium licences to the app's resources folder, where the Help view finds them on
+ * every platform (see `electron-licences.ts`).
  */
 function keepLicences(folder: string, resources: string): void {
   renameSync(path.join(folder, 'LICENSE'), path.join(resources, 'LICENSE.electron.txt'));

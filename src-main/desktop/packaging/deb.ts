@@ -8,7 +8,10 @@ import { Installer } from 'electron-installer-debian';
 
 const SIZES = [16, 32, 48, 128, 256, 512];
 const TRACE_TYPE = 'application/vnd.quorum-lab.trace';
-/** Electron requires the ALSA library, but electron-installer-debian lists it only as recommended. */
+/**
+ * Adds the ALSA library as a dependency. Electron requires it, but electron-installer-debian lists it only as
+ * recommended.
+ */
 const SOUND = 'libasound2t64 | libasound2';
 /** The prebuilt binary of better-sqlite3 needs this glibc version. */
 const GLIBC = 'libc6 (>= 2.34)';

@@ -17,7 +17,7 @@ export function packWindowsApp(
   const packaging = path.join(root, 'resources/packaging');
   const complete = (folder: string) => {
     const command = readFileSync(path.join(packaging, 'quorum-lab.cmd'), 'utf8');
-    // cmd.exe can miss labels in files with Unix line endings.
+    // Use CRLF, because cmd.exe can fail to find labels in a batch file with Unix line endings.
     writeFileSync(path.join(folder, 'quorum-lab.cmd'), command.replace(/\r?\n/g, '\r\n'));
   };
   const form = {

@@ -6,7 +6,8 @@ import { contextBridge, ipcRenderer, webUtils } from 'electron';
 import { IPC_CHANNELS, type IpcReply, type SnapshotMessage } from '../channels.ts';
 
 /**
- * How long a hidden app window waits before acknowledging a snapshot. This limits how often it receives them.
+ * How long a hidden app window waits before acknowledging a state update. The delay limits how often a hidden
+ * window receives updates.
  */
 const HIDDEN_ACKNOWLEDGE_MS = 1_000;
 
@@ -27,8 +28,8 @@ async function ask(channel: string, ...parameters: unknown[]): Promise<string> {
 }
 
 /**
- * Runs `task` after the page has processed the snapshot. It does not wait for an animation frame, because
- * requesting one forces layout and paint even if nothing changed.
+ * Runs `task` after the page has processed a state update. It uses a timer instead of an animation frame,
+ * because requesting a frame forces layout and paint even if nothing changed.
  */
 function whenTaken(task: () => void): void {
   setTimeout(task, document.hidden ? HIDDEN_ACKNOWLEDGE_MS : 0);
