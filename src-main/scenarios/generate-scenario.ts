@@ -15,7 +15,7 @@ export const REQUIRED_EVENT_KINDS = ['run-started', 'operator', ...TRACKED_EVENT
 
 export interface RecordedRunInput {
   readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed'>;
-  /** Set only if the protocol differs from the profile's. */
+  /** The protocol of the recorded run. Set only if it differs from the protocol of the run's profile. */
   readonly protocol?: string;
   /** The options that differ from the profile. */
   readonly options: object;
@@ -62,8 +62,8 @@ export function generateScenarioFromRun(run: RecordedRunInput): string {
 }
 
 /**
- * Commands that a user may have issued before there was a leader. In the generated scenario, their start
- * times are relative to the first election.
+ * Commands that a user may have issued before a leader was elected. The generated scenario measures their
+ * start times from the first election instead of from the start of the run.
  */
 const AWAITS_LEADER: ReadonlySet<string> = new Set(['workload', 'wait', 'stop-at-finding']);
 /** Commands that target specific nodes, so their effect depends on which node is the leader. */
@@ -83,7 +83,7 @@ class StepGenerator {
   /** All current and former members. */
   readonly #allMembers: Set<NodeId>;
   readonly #commands: readonly Operator[];
-  /** The faults started by each operator event. */
+  /** Maps each recorded command (`operator` event) to the ids of the faults that it started. */
   readonly #begun = new Map<EventId, string[]>();
   /**
    * Faults that were healed individually. The scenario must name them so that a `heal` step can refer to
@@ -95,7 +95,10 @@ class StepGenerator {
   readonly #supportsTransfer: boolean;
   /** The cluster's state at the time of the step being generated. */
   readonly #state = new RunStateTracker();
-  /** The latest term for which the generated steps already ensure the same leader as in the recorded run. */
+  /**
+   * The latest term for which a step has already been generated to give leadership to the node that led that
+   * term in the recorded run.
+   */
   #establishedTerm = 0;
   /** The term and leader that result if the last requested leadership transfer succeeds. */
   #expectedTransfer: { readonly node: NodeId; readonly term: number } | undefined;
@@ -158,7 +161,8 @@ class StepGenerator {
 
   /**
    * Returns a step that makes `node` the leader. If the protocol has no leadership transfer, the step starts
-   * an election instead. A node that is already the leader rejects that request, so rejection is allowed.
+   * an election instead. The step is allowed to be rejected, because a node that is already the leader
+   * refuses to start an election.
    */
   #takeOver(node: NodeId): Step {
     return this.#supportsTransfer ? { transfer: node } : { campaign: node, refused: 'allowed' };
@@ -371,7 +375,7 @@ function plainAction(command: CommandOfKind): Step[] {
     case 'copy-disk':
       return [{ [RENAMED[command.kind] ?? command.kind]: command.node }];
     default:
-      // The remaining commands do not affect the cluster.
+      // The other kinds of command do not affect the cluster, so they need no step.
       return [];
   }
 }

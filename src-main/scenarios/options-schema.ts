@@ -10,7 +10,8 @@ type Given<Value> = Value extends { readonly min: number } | { readonly prepare:
     : Value;
 
 /**
- * A partial set of options. Anything omitted keeps its default, including either bound of the timeout range.
+ * A partial set of protocol options. An omitted option keeps its default. The election timeout range may also
+ * be given partially, with only `min` or only `max`.
  */
 export type OptionOverrides = {
   -readonly [Name in keyof AllProtocolOptions]?: Given<AllProtocolOptions[Name]> | undefined;

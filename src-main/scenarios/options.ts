@@ -23,13 +23,16 @@ export function applyOptionOverrides(
 /** The result of converting options from one protocol to another. */
 export interface ConvertedOptions {
   readonly options: ProtocolOptions;
-  /** Options that the target protocol lacks and that differed from the source protocol's defaults. */
+  /**
+   * The options that were dropped because the target protocol does not have them. Only options with a
+   * non-default value are listed.
+   */
   readonly leftOut: readonly string[];
 }
 
 /**
- * Converts options to another protocol. Shared options keep their values, and the rest use the defaults from
- * the target protocol's paper.
+ * Converts options to another protocol. Options that both protocols have keep their values. The target
+ * protocol's other options get the defaults from the paper that describes it.
  */
 export function convertOptions(options: ProtocolOptions, from: ProtocolId, to: ProtocolId): ConvertedOptions {
   if (from === to) return { options, leftOut: [] };
@@ -57,8 +60,9 @@ export function splitOptionsByProtocolSupport<Options extends object>(
 }
 
 /**
- * Converts overrides into option changes for running replicas. Nested options come last. Keep this order: the
- * changes are recorded as JSON, and a replay must produce exactly the same text as the original run.
+ * Converts option overrides into the option changes that are sent to running replicas. Options with nested
+ * values are placed last. Do not change this field order: the changes are recorded as JSON, and a replay must
+ * produce exactly the same JSON text as the original run.
  */
 export function toOptionChanges(overrides: OptionOverrides): OptionChanges {
   const fields = Object.entries(withoutUndefined(overrides));

@@ -3,8 +3,8 @@ import { isAlias, isMap, isPair, isScalar, Scalar, visit, type Document, type Pa
 import { isClientKeyOrValueField } from './language/calls.ts';
 
 /**
- * A YAML scalar whose parsed value differs from its source text. The code that uses it decides which of the
- * two applies.
+ * A YAML scalar whose parsed value differs from its source text, such as `007` (parsed as 7). It holds both,
+ * so that the consumer can choose the number or the text.
  */
 export class ScalarWithSource {
   readonly value: unknown;
@@ -17,8 +17,9 @@ export class ScalarWithSource {
 }
 
 /**
- * Restores the source text of keys and values in client calls, and wraps converted values in an experiment's
- * grid in {@link ScalarWithSource}.
+ * Undoes YAML's type conversion where the literal text matters. The keys and values of client calls (such as
+ * `put`) become strings again, so `007` stays `007`. In an experiment's parameter grid, converted values are
+ * wrapped in {@link ScalarWithSource}.
  *
  * @returns The document's text with those keys and values quoted, so that every version of Quorum Lab parses
  *   it the same way.

@@ -18,7 +18,7 @@ const profileSchema = z
     title: z.string().min(1),
     description: z.string(),
     protocol: z.literal('raft'),
-    /** The options of a profile that does not model a real system. */
+    /** The timer and protocol options, for a profile that is not modelled on a real system such as etcd. */
     options: optionsSchema.optional(),
     /**
      * For a profile that models a real system: the system's actual defaults (`shipped`), and the values
@@ -57,8 +57,8 @@ function folder(): string {
 }
 
 /**
- * The name suffix of the profile variant that uses the `documented` values instead of the system's actual
- * defaults.
+ * The suffix for the name of a profile's second variant, which uses the values quoted in the introductory
+ * article on Paxos and Raft instead of the modelled system's actual defaults.
  */
 const DOCUMENTED = '-documented';
 
@@ -84,7 +84,7 @@ function profilesIn(name: string): Profile[] {
   const { value } = readYamlFile(path.join(folder(), `${name}.yaml`), profileSchema);
   const { title, description, protocol, options, shipped, documented } = value;
   const common = { protocol, description };
-  // Options that a profile omits use the defaults from the protocol's paper.
+  // Options that the profile omits get the defaults from the paper that describes the protocol.
   const paper = { protocol, options: getProtocol(protocol).options.defaults };
   const resolved = resolveOptions(paper, shipped?.options ?? options);
   const profile = { ...common, name, title, source: shipped?.source ?? null, options: resolved };
@@ -113,7 +113,7 @@ export function listProfiles(): Profile[] {
 
 /** A profile whose options have been converted for a specific protocol. */
 export interface ResolvedProfile extends Profile {
-  /** Options of the profile that the protocol does not have. */
+  /** The profile's options that were dropped because the selected protocol does not have them. */
   leftOut: readonly string[];
 }
 

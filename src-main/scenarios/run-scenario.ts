@@ -62,9 +62,9 @@ export function getOperationTimeoutMs(
 }
 
 /**
- * Runs a scenario and evaluates it. A failed step stops the run, which is still evaluated. The same applies
- * to a recording failure, provided that the trace can be closed. Rejects if the cluster cannot start or the
- * trace cannot be closed; the data recorded so far is kept.
+ * Runs a scenario on real processes and evaluates the result. If a step fails, the run stops and is still
+ * evaluated. If recording fails, the run is also evaluated, provided that the trace can be closed. Rejects if
+ * the cluster cannot start or the trace cannot be closed; the data recorded so far is kept.
  */
 export async function runScenario(run: ScenarioRunOptions): Promise<ScenarioResult> {
   let processes: () => NamedProcesses = () => [];
@@ -98,8 +98,8 @@ export function evaluateProcessRun(
 }
 
 /**
- * Runs the scenario and closes its trace without evaluating it. Live checks are off, because they would
- * distort timing measurements. Rejects in the same cases as {@link runScenario}.
+ * Runs the scenario and closes its trace without evaluating it. The safety rules are not checked during the
+ * run, because that would distort timing measurements. Rejects in the same cases as {@link runScenario}.
  */
 export async function recordScenario(run: ScenarioRunOptions): Promise<StepsOutcome> {
   return (await record(run, false)).performed;
@@ -163,9 +163,9 @@ async function record(
   } catch (error) {
     stepError = error;
   }
-  // If recording failed, the safety checks can still use the partial trace, so report the failure as the
-  // reason for stopping. A run without checks exists only for timing measurements, which a partial trace
-  // would distort, so it throws below.
+  // If recording failed in a run with safety checks, the checks can still use the partial trace, so just
+  // report the failure as the reason for stopping. A run without checks is used only for timing measurements,
+  // which a partial trace would distort, so in that case an error is thrown below.
   if (checked && recordingError !== undefined) limit ??= `The run was stopped: ${recordingError}.`;
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;

@@ -27,9 +27,15 @@ export type SimulatedRunOptions = Pick<
   ScenarioRunOptions,
   'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal'
 > & {
-  /** The virtual time after which the run is stopped, or the duration of a soak test. */
+  /**
+   * The amount of virtual time after which the run is stopped. For a soak test, this is how long the steps
+   * are repeated.
+   */
   readonly forMs?: number;
-  /** The forks to apply, in time order. Each one changes the run from its time onwards. */
+  /**
+   * The forks to apply, in time order. A fork changes the options, the seed or the remaining steps from a
+   * given time onwards.
+   */
   readonly forks?: readonly SimulatedForkCommand[];
   readonly onProgress?: (progress: TraceFinalizationProgress) => void;
 };

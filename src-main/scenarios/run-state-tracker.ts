@@ -21,8 +21,9 @@ export const TRACKED_EVENT_KINDS = [
 type Hold = Extract<TraceEvent, { kind: 'hold' }>;
 
 /**
- * True if the fault can block a leadership transfer. A partition into disjoint groups cannot, because the
- * leader of the majority still reaches its whole group. A partial partition (bridge or ring) can.
+ * True if the fault can prevent a leadership transfer. A partition into disjoint groups does not, because the
+ * leader on the majority side still reaches every node on that side. A partial partition (a bridge or ring
+ * topology) can prevent it.
  */
 function blocksTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
   const { type, targets } = fault;
@@ -50,7 +51,7 @@ export class RunStateTracker {
     return this.#held.get(node) ?? [];
   }
 
-  /** Applies an event. Events must be passed in time order. */
+  /** Updates the tracked state with an event. Events must be passed in time order. */
   take(event: TraceEvent): void {
     switch (event.kind) {
       case 'role':

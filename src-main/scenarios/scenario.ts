@@ -127,8 +127,9 @@ export function formatUnsupportedBugMessage(protocol: ProtocolId, bug: string): 
 }
 
 /**
- * Validates top-level `options` steps. Steps nested in blocks are validated by the replicas at run time
- * instead, because the order in which they will run is not known yet.
+ * Validates the top-level steps that change protocol options (`options` steps). Such steps inside `repeat` or
+ * `parallel` blocks are validated by the replicas at run time instead, because the order in which they will
+ * run is not known yet.
  */
 function checkOptionSteps(
   { protocol, options: base }: Profile,
@@ -208,8 +209,9 @@ export interface ScenarioMetadata extends z.infer<typeof headSchema> {
 }
 
 /**
- * Lists built-in scenarios without parsing their steps. The steps come last in each file and account for most
- * of the parsing time, and parsing blocks other requests.
+ * Lists the built-in scenarios without parsing their steps. The steps account for most of the parsing time,
+ * and the process cannot serve other requests while it parses. They are easy to skip because they come last
+ * in each file.
  */
 export function listScenarioMetadata(within: 'bugs/' | ''): ScenarioMetadata[] {
   return namesIn(within).map((name) => {

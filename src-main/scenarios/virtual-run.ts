@@ -33,9 +33,15 @@ export interface VirtualRunPlan {
   /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
   readonly environment?: SimulatedEnvironment;
   readonly signal?: AbortSignal;
-  /** The virtual time after which the run is stopped, or the duration of a soak test. */
+  /**
+   * The amount of virtual time after which the run is stopped. For a soak test, this is how long the steps
+   * are repeated.
+   */
   readonly forMs?: number;
-  /** The forks to apply, in time order. Each one changes the run from its time onwards. */
+  /**
+   * The forks to apply, in time order. A fork changes the options, the seed or the remaining steps from a
+   * given time onwards.
+   */
   readonly forks?: readonly SimulatedForkCommand[];
 }
 
@@ -48,7 +54,7 @@ export interface SimulatedForkCommand {
   readonly seed?: number;
   /** The text of a scenario that replaces the remaining steps. */
   readonly scenario?: string;
-  /** The maximum duration after the fork. */
+  /** The maximum time that the run continues after the fork point. */
   readonly forMs?: number;
 }
 
@@ -76,8 +82,8 @@ export class VirtualRun {
   readonly #live: LiveState;
   readonly #seen: ObservedSnapshot & { notable: ObservedSnapshot['notable'] };
   /**
-   * True if events have occurred since the cluster state was last published that could unblock a waiting
-   * step.
+   * True if an event that could unblock a waiting step has occurred since the cluster state was last
+   * published.
    */
   #hasChanges = false;
   #isWoken = true;
@@ -110,7 +116,8 @@ export class VirtualRun {
         event: (event) => this.#take(event),
         woken: () => (this.#isWoken = true),
         failed: (node, error) => {
-          // Failures are expected with a planted bug. The node stays down, as a real process would.
+          // A node is expected to fail when a bug has been planted, so the run does not count as failed. The
+          // node stays down, as a real process would.
           if (bug !== undefined) return;
           this.#failure ??= `${node} violated an internal invariant: ${getErrorMessage(error)}`;
         },
@@ -120,10 +127,10 @@ export class VirtualRun {
   }
 
   /**
-   * Runs the scenario. Virtual time advances only while every step is waiting. Rejects with a RangeError if
-   * the run ends before a fork.
+   * Runs the scenario. Virtual time advances only while all running steps are waiting. Rejects with a
+   * RangeError if the run ends before the time of a requested fork.
    *
-   * @returns The outcome and the last scenario that ran.
+   * @returns The outcome of the steps and the last scenario that ran (a fork can replace the original one).
    */
   async perform(): Promise<{ scenario: Scenario; performed: StepsOutcome; reason: string }> {
     const { scenario, forMs, forks = [] } = this.#plan;
@@ -167,7 +174,7 @@ export class VirtualRun {
     const performing =
       before === undefined
         ? runSteps(play, this.cluster, this.#live)
-        : // Start the steps asynchronously, so that the events so far are published first.
+        : // Start the steps asynchronously, so that they see the cluster state only after the events recorded so far have been published.
           Promise.resolve().then(() => runSteps(play, this.cluster, this.#live));
     const part: ActiveScenario = { scenario, ended, signal, performing, isOver: false };
     this.#part = part;

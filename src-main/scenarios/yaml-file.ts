@@ -10,8 +10,8 @@ const BYTES_MAX = 1024 * 1024;
 export interface ParsedYaml<T> {
   readonly value: T;
   /**
-   * The text to store: the original, with quotes added around keys and values that YAML would convert to
-   * numbers.
+   * The YAML text to store in the trace: the original text, with quotes added around those keys and values of
+   * client calls that YAML would otherwise convert to numbers.
    */
   readonly text: string;
 }
@@ -29,8 +29,8 @@ export function readYaml<T>(file: string, text: string, schema: z.ZodType<T>): P
 }
 
 /**
- * Parses YAML text stored in a trace. Keys and values get YAML's normal conversions, as they did in the
- * recorded run. Throws {@link FileError}.
+ * Parses YAML text stored in a trace. Unlike {@link readYaml}, it lets YAML convert the keys and values of
+ * client calls (`007` becomes 7), as happened in the recorded run. Throws {@link FileError}.
  */
 export function readStoredYaml<T>(file: string, text: string, schema: z.ZodType<T>): T {
   return check(file, text, schema, () => undefined);

@@ -1,4 +1,7 @@
-/** Converts the actions of a schedule into a scenario, for a fork that has to continue on real processes. */
+/**
+ * Converts the actions of a simulation schedule into a scenario, so that a run forked from a simulation can
+ * continue on real processes.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import { resolveFaultTargets } from '../../simulation/engine/resolve-fault-targets.ts';
 import { FORK_EXTRA_RUN_TIME_NS } from '../../simulation/fork/fork-schedule.ts';
@@ -8,11 +11,11 @@ import { ForkRejectedError, type PreparedFork } from '../fork.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
 
 /**
- * Builds a scenario from the actions. Relative node references such as `@0` are resolved once, at the fork
- * time.
+ * Builds a scenario from the actions of a simulation schedule. Node references that are relative to the
+ * leader, such as `@0`, are resolved once, at the time of the fork.
  *
- * @param actions The actions after the fork time, timed from the start of the original run.
- * @param forNs The minimum duration of the fork.
+ * @param actions The actions after the fork point. Their times are relative to the start of the original run.
+ * @param forNs The minimum duration of the forked run.
  * @throws ForkRejectedError if an action is only available in the simulation.
  */
 export function convertActionsToScenario(

@@ -9,8 +9,8 @@ import type { SimulatedForkCommand } from '../virtual-run.ts';
 import type { SimulateRequest } from './simulate-from-start.ts';
 
 /**
- * A request to replay the header's scenario, apply the fork, and verify that the new trace matches the
- * original up to the fork point.
+ * A request to replay the scenario stored in the run header, apply the fork, and verify that the new trace
+ * matches the original up to the fork point.
  */
 export interface ForkScenarioRequest {
   kind: 'fork-scenario';
@@ -32,7 +32,10 @@ export interface ForkScenarioResult {
   result: ScenarioResult;
 }
 
-/** A request to the fork process, which handles exactly one. */
+/**
+ * A request to the child process that runs and forks simulations. Each child process handles exactly one
+ * request.
+ */
 export type ForkWorkerRequest = SimulationForkRequest | ForkScenarioRequest | SimulateRequest;
 export type ForkWorkerReply =
   | { kind: 'forked'; result: SimulationForkResult }

@@ -32,8 +32,8 @@ export async function forkScenario(request: ForkScenarioRequest): Promise<ForkSc
   const run = await recordSimulatedScenario({ ...plan, forks: [...earlier, fork] }).catch(
     async (error: unknown) => {
       if (error instanceof EndedBeforeForkError) {
-        // Either the recorded run also ended before the fork, or the replay diverged. Record the replay to find
-        // out which.
+        // The replay ended before the fork point. Either the recorded run also ended that early, or the
+        // replay diverged from it. Write a trace of the replay and compare the two to find out which.
         await recordSimulatedScenario({ ...plan, forks: earlier }).catch(asMismatch);
         assertSamePrefix(traceFile, file, atNs);
       }
@@ -45,8 +45,8 @@ export async function forkScenario(request: ForkScenarioRequest): Promise<ForkSc
 }
 
 /**
- * Reports a replay that ended before a fork as a mismatch. The recorded run did reach every fork listed in
- * its trace, so the replay must have diverged.
+ * Turns an `EndedBeforeForkError` into a `ReplayMismatchError`. The recorded run reached every fork point
+ * listed in its trace, so a replay that ends earlier must have diverged from it.
  */
 function asMismatch(error: unknown): never {
   if (!(error instanceof EndedBeforeForkError)) throw error;

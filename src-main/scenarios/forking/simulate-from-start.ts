@@ -10,7 +10,10 @@ import { runSimulatedScenario } from '../run-simulated.ts';
 import { readStoredScenario } from '../scenario.ts';
 import { replacePlantedBug } from '../with-bug.ts';
 
-/** A request to run the schedule or, if there is none, the scenario in the header. */
+/**
+ * A request to simulate a run from the start. It runs `schedule` if one is given, and otherwise the scenario
+ * stored in `header`.
+ */
 export interface SimulateRequest {
   kind: 'simulate';
   schedule?: Schedule;

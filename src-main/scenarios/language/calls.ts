@@ -37,7 +37,10 @@ export const compareAndSetStepSchema = z
 export const readStepSchema = z
   .strictObject({
     key,
-    /** The read mode. Defaults to the cluster's option. `stale` returns whatever the contacted node has. */
+    /**
+     * The read mode. Defaults to the mode set in the cluster's options. A `stale` read returns the contacted
+     * node's local value, which may be out of date.
+     */
     read: z
       .enum(['log', 'read-index', 'lease', 'stale'], 'expected log, read-index, lease or stale')
       .optional(),
@@ -45,7 +48,8 @@ export const readStepSchema = z
     /** The expected value. Null means that the key does not exist. */
     value: z.union([value, z.null()]).optional(),
     /**
-     * Whether the read is expected to return the value of this scenario's last acknowledged write to the key.
+     * The expected result of the read: `current` if it must return the value of this scenario's last
+     * acknowledged write to the key, or `stale` if it must not.
      */
     answer: z.enum(['current', 'stale'], 'the answer must be current or stale').optional(),
   })

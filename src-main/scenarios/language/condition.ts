@@ -1,6 +1,7 @@
 /**
- * Parses condition phrases such as `n2 is leader`, `entry 100 committed`, `n2 truncates` and `cut is over`.
- * The Paxos names for terms and entries also work: `ballot 201 reached`, `slot 1 chosen`.
+ * Parses condition phrases such as `n2 is leader`, `entry 100 committed`, `n2 truncates` and `cut is over`
+ * (where `cut` is the name of a fault). The Paxos words for Raft's terms and log entries also work:
+ * `ballot 201 reached`, `slot 1 chosen`.
  */
 import { z } from 'zod';
 import type { NodeTarget } from './names.ts';
@@ -190,8 +191,8 @@ const PHRASE_RULES: readonly PhraseRule[] = [
 const PATTERNS = PHRASE_RULES.map(([form, , read]) => [new RegExp(`^${form}$`), read] as const);
 
 /**
- * Conditions that count events since the last step that took an action. All other conditions test the current
- * state.
+ * The kinds of condition that test the events since the last step that took an action. All other kinds test
+ * the current state of the cluster.
  */
 const EVENT_CONDITION_KINDS: ReadonlySet<Condition['kind']> = new Set([
   'elected',

@@ -1,4 +1,7 @@
-/** Describes parsed conditions in plain English, so that users never see the phrases of the file format. */
+/**
+ * Describes parsed conditions in plain English, so that the UI does not have to show the condition syntax of
+ * scenario files.
+ */
 import { getVocabulary } from '../../trace/model/protocols.ts';
 import type { ParsedCondition, Condition } from './condition.ts';
 
@@ -15,7 +18,10 @@ export function describeCondition(condition: ParsedCondition, lookup?: AliasLook
   return toClause(condition, usesPaxosTerms(condition), lookup);
 }
 
-/** Returns the words that follow "waiting": `for round 8`, `until n2 is the leader`. */
+/**
+ * Describes a condition as text that can follow the word "waiting", for example `for round 8` or
+ * `until n2 is the leader`.
+ */
 export function describeAwaitedCondition(condition: ParsedCondition, lookup?: AliasLookup): string {
   return condition.kind === 'term' && condition.where === undefined
     ? `for ${describeTerm(condition.term, usesPaxosTerms(condition))}`
@@ -40,8 +46,8 @@ function usesPaxosTerms({ sentence }: ParsedCondition): boolean {
 
 function describeTerm(term: number, isPaxos: boolean): string {
   if (!isPaxos) return `term ${term}`;
-  // Node n1 has the lowest ballot number in each round, so waiting for that ballot is the same as waiting for
-  // the round.
+  // A ballot is `round * 100 + node number`, so n1's ballot is the lowest of its round. Waiting for that
+  // ballot is therefore the same as waiting for the round.
   const startsRound = term % BALLOTS_PER_ROUND <= 1;
   return startsRound ? `round ${Math.floor(term / BALLOTS_PER_ROUND)}` : getVocabulary('paxos').named(term);
 }

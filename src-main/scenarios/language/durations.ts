@@ -2,7 +2,10 @@
 import { z } from 'zod';
 import { DURATION_MS_MAX, parseDuration } from '../duration.ts';
 
-/** The raw input. Numbers are accepted here only so that the error can say that the unit is missing. */
+/**
+ * The schema for a duration before it is parsed. It accepts bare numbers only so that the later error message
+ * can say that the unit is missing.
+ */
 export const durationInputSchema = z.union([z.string(), z.number()], {
   error: 'expected a duration such as 250ms or 2s',
 });

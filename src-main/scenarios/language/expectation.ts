@@ -1,4 +1,7 @@
-/** The schema for expectations, which apply either at a step or to the whole run. */
+/**
+ * The schema for expectations (assertions), which are checked either at a particular step or for the whole
+ * run.
+ */
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
 import { LINEARIZABILITY_CHECK_ID, RULE_IDS } from '../../checks/model/rule-book.ts';
@@ -100,7 +103,10 @@ const shape = {
       terms: z.array(z.int(createRangeErrorOptions('a term')).min(0)).max(200),
     })
     .optional(),
-  /** At least one of these rules is violated. Violations of the other listed rules are allowed. */
+  /**
+   * Expects at least one of the listed rules to be violated. The run also passes if several of them are
+   * violated.
+   */
   finding: z
     .union([z.literal('any'), ruleId, z.array(ruleId).min(1)], {
       error: `expected any, or one or more of ${FINDINGS.join(', ')}`,
@@ -117,7 +123,7 @@ const shape = {
   /** For basic Paxos: bounds on the number of ballots preempted by a higher ballot. */
   ballotsOutbid: bounds.optional(),
   gaps: z.literal(0, 'the only valid value is 0').optional(),
-  /** No process of the run ever used this much memory. */
+  /** Expects the memory use of every process to stay below this size for the whole run. */
   memoryUnder: byteSizeSchema.optional(),
   /** The node is down, and its last error message contains the text given in the `saying` field. */
   nodeDown: z.strictObject({ node: singleNodeTargetSchema, saying: z.string().min(1).optional() }).optional(),

@@ -1,7 +1,7 @@
 /**
- * Schemas for the faults in scenario steps. Symbolic targets, such as the leader or a random half, are
- * resolved when the step runs. `fault: { type: … }` takes a fault in the trace model's format, and is used by
- * scenarios generated from interactive runs.
+ * Schemas for the faults in scenario steps. Symbolic targets, such as the leader or a random half of the
+ * nodes, are resolved when the step runs. The generic form `fault: { type: … }` takes a fault exactly as it
+ * is recorded in a trace, and is used by scenarios that are generated from interactive runs.
  */
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';

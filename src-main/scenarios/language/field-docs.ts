@@ -1,6 +1,6 @@
 /**
- * Reference text for the top-level fields of a scenario and for the nemesis. A field that is missing here
- * causes a compile error.
+ * The manual's reference text for the top-level fields of a scenario and for the fields of the nemesis (the
+ * random fault injector). A field that is missing here causes a compile error.
  */
 import type { Scenario } from '../scenario.ts';
 import type { NemesisPlan } from './nemesis.ts';

@@ -77,8 +77,8 @@ export const nemesisSchema = z
     /** If set, only the listed kinds are used. */
     weights: weights.optional(),
     /**
-     * After the last fault, a majority of the nodes is made healthy. This field says what happens to the
-     * remaining nodes. With `healed`, they are made healthy too.
+     * What happens to the minority of the nodes after the last fault, when a majority is made healthy. With
+     * `healed`, the minority is made healthy too.
      */
     stable: z
       .enum(['random', 'crash', 'cut', 'bridge', 'healed'], 'expected random, crash, cut, bridge or healed')

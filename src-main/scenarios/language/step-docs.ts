@@ -8,7 +8,10 @@ export interface FieldDoc {
   readonly says: string;
 }
 
-/** Fields that modify a step's single action. */
+/**
+ * The step fields that modify the step's action (its timing or name, for example) and are not actions
+ * themselves.
+ */
 type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition' | 'awaited' | 'refused';
 
 export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
@@ -48,8 +51,8 @@ const CALL =
   'sends one client operation. With `node: n2`, the client tries n2 first; add `only: true` to try no other node. `outcome` states the expected result (`ok`, `fail` or `unknown`), and `awaited: false` continues without waiting for the reply';
 
 /**
- * The documentation of each action, keyed by field name. Null means that the previous entry also covers this
- * field.
+ * The documentation of each step action, keyed by field name. A null value means that the field is documented
+ * together with the preceding one.
  */
 export const STEP_DOCS: Readonly<
   Record<Exclude<keyof ScenarioStep, FaultFieldName | Qualifier>, FieldDoc | null>

@@ -58,9 +58,9 @@ const releaseForm = z
     messages: z.array(z.enum(MESSAGE_TYPES)).min(1).optional(),
     /** How many messages to release, oldest first. Defaults to all. */
     count: z.int(createRangeErrorOptions('a number of messages')).min(1).max(200).optional(),
-    /** How many of the oldest messages to keep holding. */
+    /** The number of oldest messages to skip. They stay held. */
     skip: z.int(createRangeErrorOptions('a number of messages')).min(0).max(200).optional(),
-    /** Releases the newest messages instead, so that they overtake the others. */
+    /** If set, releases the newest held messages instead of the oldest, so that they overtake the others. */
     newest: z.literal(true, 'the only valid value is true').optional(),
     how: z.enum(['deliver', 'drop', 'twice'], 'expected deliver, drop or twice').default('deliver'),
   })
@@ -78,7 +78,7 @@ const stableForm = z.strictObject({
   /** The healthy nodes, which must be a connected majority of the voters. */
   healthy: z.array(singleNodeTargetSchema).min(1).max(9),
   commitWithin: durationSchema,
-  /** No new leader may be elected for this long after the commit. If absent, elections are allowed. */
+  /** How long after the first commit no new leader may be elected. If absent, elections are allowed. */
   noLeaderChange: durationSchema.optional(),
 });
 export type StablePhaseSpec = z.infer<typeof stableForm>;
@@ -141,13 +141,13 @@ const actions = {
     .strictObject({
       exercise: nameOfExercise,
       /**
-       * The name of the scripted attempt (from the exercise file) that the following steps perform. Absent if
-       * a real student is in control.
+       * Set if the following steps replay a scripted solution attempt: the name of that attempt in the
+       * exercise file. Absent if a real student is in control.
        */
       played: z.string().trim().min(1).max(80).optional(),
       /**
-       * Which variant of the exercise is in use, that is, the position of the selected bug in its list,
-       * starting at 1.
+       * The variant of the exercise that is in use: the 1-based position of the selected bug in the
+       * exercise's list of bugs.
        */
       drawn: z.int().min(1).max(20).optional(),
     })
@@ -214,11 +214,14 @@ const blocks = {
     .strictObject({
       times: z.int(createRangeErrorOptions('a number of times')).min(1).max(10_000).optional(),
       for: durationSchema.optional(),
-      /** The interval between the starts of two rounds. A round that takes longer delays the next one. */
+      /**
+       * The interval between the starts of two iterations of the block. An iteration that takes longer delays
+       * the next one.
+       */
       every: durationRangeSchema.optional(),
       /**
        * Makes the block a soak test. It repeats until the run's duration (`quorum-lab run --for 10m`) has
-       * elapsed, or runs once if no duration is given. In the last round, the period of random faults is
+       * elapsed, or runs once if no duration is given. In the last iteration, the period of random faults is
        * shortened so that the run ends on time.
        */
       soak: z.literal(true, 'the only valid value is true').optional(),

@@ -51,8 +51,8 @@ export function explainUnsupportedNemesisAction(
 }
 
 /**
- * Returns the first step or expectation that the protocol does not support. Steps whose `refused` field
- * anticipates a rejection are skipped.
+ * Returns the first step or expectation that the protocol does not support. Steps that expect or allow a
+ * rejection (with the `refused` field) are skipped.
  */
 export function findStepUnsupportedByProtocol(
   protocol: ProtocolId,
@@ -62,9 +62,10 @@ export function findStepUnsupportedByProtocol(
 }
 
 /**
- * Returns the first step that real processes cannot perform on this operating system. The simulation has no
- * such limits. A nemesis (random fault injector) with default weights is accepted even where pausing is
- * unsupported: if it picks a pause, the rejection is recorded and it picks another fault.
+ * Returns the first step that real processes cannot perform on this operating system. (The simulation can
+ * perform every such step.) A `nemesis` step (random fault injection) with default weights is accepted even
+ * where processes cannot be paused: if the nemesis picks a pause, it records the rejection and picks another
+ * fault.
  */
 export function findStepUnsupportedByPlatform(
   steps: readonly ScenarioStep[],

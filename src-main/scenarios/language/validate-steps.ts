@@ -266,8 +266,8 @@ class StepValidator {
   }
 
   /**
-   * Removes nodes from the tracked cluster. With the `joint-explicit` transition, they remain members until a
-   * later step leaves the joint configuration.
+   * Removes nodes from the tracked membership. With the `joint-explicit` transition, the nodes remain members
+   * until a later step ends the joint configuration.
    */
   #depart(names: readonly string[], transition: ScenarioStep['transition']): void {
     if (transition === 'joint-explicit') {

@@ -17,8 +17,8 @@ import type { FaultNameRegistry } from './fault-names.ts';
 import { EventReductionCache } from './event-fold-cache.ts';
 
 /**
- * The starting position for conditions that wait for something to happen. Only later events and
- * acknowledgements count.
+ * The point in the run at which a wait started. A condition that waits for something to happen counts only
+ * the events and acknowledged operations after this point.
  */
 export interface ConditionBaseline {
   /** An index into the list of events recorded so far. */
@@ -31,9 +31,9 @@ export function getCurrentBaseline(live: ClusterObserver): ConditionBaseline {
 }
 
 /**
- * Returns the baseline with its count of acknowledged operations corrected to the count at the `wait` event,
- * if that is known. Cluster snapshots arrive with a delay, so the count that was read when the wait started
- * may be too low.
+ * Returns a corrected baseline, whose count of acknowledged operations is the count at the time of the
+ * recorded `wait` event, if that is known. The count that was read when the wait started may be too low,
+ * because updates of the cluster state arrive with a delay.
  */
 export function alignBaselineWithWaitEvent(
   since: ConditionBaseline,
@@ -59,7 +59,7 @@ type EventCondition = Extract<
 interface Candidacies {
   /** The nodes whose latest candidacy was triggered by their own election timeout. */
   readonly timedOut: Set<SourceId>;
-  /** True if the latest winner is in `timedOut`. */
+  /** True if the most recently elected leader started its election because of its own election timeout. */
   wonByTimeout: boolean;
 }
 
@@ -153,8 +153,8 @@ export class ConditionEvaluator {
   }
 
   /**
-   * True if a matching event has occurred since the baseline. The caller resolves `node` again for every
-   * call, because a target such as `leader` can refer to different nodes over time.
+   * True if an event that matches the condition has occurred since the wait started. The caller resolves
+   * `node` again for every call, because a target such as `leader` can refer to different nodes over time.
    */
   #happened(condition: EventCondition, { position }: ConditionBaseline, node: string | undefined): boolean {
     const sources = this.#happenings.nodes(condition, position, (event) =>
@@ -241,8 +241,8 @@ const STATUS: Record<'up' | 'down' | 'paused', readonly NodeState['status'][]> =
 };
 
 /**
- * True if the entry at `index` has reached this stage on the node. A Paxos log can have gaps, so comparing
- * `index` with the last log index is not enough.
+ * True if the node has appended, persisted, committed or applied the entry at `index`, depending on `stage`.
+ * A Paxos log can have gaps, so comparing `index` with the last log index is not enough.
  */
 function has(
   node: NodeState,

@@ -2,9 +2,9 @@
 import type { NodeState } from '../../trace/model/state.ts';
 
 /**
- * True if a basic Paxos cluster is ready for writes: every active node is a connected proposer. Only a
- * majority has to be active, because in a forked run some nodes may start out down, paused, or as learners
- * with an empty disk.
+ * True if a basic Paxos cluster is ready for writes: every active node is a proposer and is connected to the
+ * others. Only a majority of the nodes has to be active, because in a forked run some nodes may start out
+ * down, paused, or as learners with an empty disk.
  */
 export function canAllNodesPropose(nodes: readonly NodeState[]): boolean {
   const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');

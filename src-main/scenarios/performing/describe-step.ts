@@ -1,4 +1,4 @@
-/** Formats a step for messages, in nearly the same syntax as the file. */
+/** Formats a step for use in messages to the user, in nearly the same syntax as the scenario file. */
 import { describeFault } from '../../trace/model/faults/describe-fault.ts';
 import { getStepFault, type ScenarioStep } from '../language/step.ts';
 

@@ -39,9 +39,9 @@ export class EventReductionCache {
   }
 
   /**
-   * Returns the nodes affected by a matching event.
+   * Returns the nodes affected by the matching events from position `from` onwards.
    *
-   * @param toWhom Returns the affected node, or undefined if the event does not match.
+   * @param toWhom Returns the node that an event affects, or undefined if the event does not match.
    */
   nodes(
     condition: object,

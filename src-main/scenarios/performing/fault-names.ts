@@ -5,9 +5,9 @@ import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 export class FaultNameRegistry {
   readonly #cluster: ControllableCluster;
-  /** For each name, the ids of the faults that most recently received it. */
+  /** Maps each fault name to the ids of the faults that were most recently given that name. */
   readonly #ids = new Map<string, readonly FaultId[]>();
-  /** For each name, the ids of all faults that have ever had it. */
+  /** Maps each fault name to the ids of all faults that have ever had that name. */
   readonly #ever = new Map<string, FaultId[]>();
 
   constructor(cluster: ControllableCluster) {
@@ -31,7 +31,8 @@ export class FaultNameRegistry {
   }
 
   /**
-   * For each name, the ids of all faults that have ever had it. Used to evaluate expectations after the run.
+   * Maps each fault name to the ids of all faults that have ever had that name. Used to evaluate expectations
+   * after the run.
    */
   get every(): Readonly<Record<string, readonly FaultId[]>> {
     return Object.fromEntries(this.#ever);
