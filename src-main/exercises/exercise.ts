@@ -28,10 +28,16 @@ const id = z
   .regex(/^[a-z][a-z0-9-]{0,40}$/, 'expected a short name made of lowercase letters, digits and hyphens');
 const line = z.string().trim().min(1).max(400);
 
-/** Wraps the schema of a field that is passed through to the generated scenario. */
+/**
+ * Wraps the schema of an exercise field, such as `cluster`, whose value is copied into the scenario that is
+ * generated from the exercise.
+ */
 type SchemaWrapper = (schema: z.ZodType) => z.ZodType<unknown>;
 
-/** Validates a field but keeps its raw value, because the generated scenario is parsed again as a whole. */
+/**
+ * Validates a field but keeps its raw value, because the value is copied into a generated scenario and parsed
+ * there.
+ */
 const asWritten: SchemaWrapper = (schema) =>
   z.unknown().superRefine((value, context) => {
     const checked = schema.safeParse(value);
@@ -45,8 +51,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
   /** A step that clicks one of the exercise's buttons. */
   const press = z.strictObject({ offer: id, at, after, when, within });
   /**
-   * A step that answers a question correctly. It names only the question, because the correct choice can
-   * depend on which bug is selected.
+   * A script step that answers a question correctly. The step names the question but not the choice, because
+   * the correct choice can depend on which planted bug is selected.
    */
   const answer = z.strictObject({ answer: id, at, after, when, within });
   const steps = as(z.array(z.union([press, answer, stepSchema])).min(1, 'at least one step is required'));
@@ -67,7 +73,10 @@ function buildExerciseSchema(as: SchemaWrapper) {
     misconception: line,
     /** A reference for further reading. */
     source: line,
-    /** The engines that can run the exercise. The simulation does not support disk corruption. */
+    /**
+     * The engines (real processes or the simulation) that can run the exercise. An exercise that corrupts a
+     * disk needs real processes.
+     */
     engines: scenarioSchema.shape.engines,
     /** A scenario without an `end` step. The student takes control after its last step. */
     setup: z
@@ -79,8 +88,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
       })
       .optional(),
     /**
-     * An alternative to `setup`: a list of planted bugs. One is selected according to the student's seat
-     * number, and that bug's built-in scenario serves as the setup.
+     * An alternative to `setup`: a list of planted bugs. One bug is selected according to the student's seat
+     * code (the random id of their computer), and that bug's built-in scenario serves as the setup.
      */
     bugs: z
       .array(
@@ -110,8 +119,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
           label: line,
           do: as(stepSchema.or(z.array(stepSchema).min(1).max(10))),
           /**
-           * Enables the button only while one of these objectives is current. At other times it could ruin
-           * the attempt.
+           * Enables the button only while the student is working on one of these objectives, because clicking
+           * it at another time could ruin the attempt.
            */
           during: id
             .transform((one) => [one])
@@ -167,7 +176,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
     hints: z.array(line).max(3).default([]),
     explain: z.string().trim().min(1).max(4_000),
     solution: steps,
-    /** Steps that follow the solution and meet the bonus objectives. */
+    /** Steps that run after the solution and meet the bonus objectives. */
     further: steps.optional(),
     /** Wrong solutions, each with the objectives that it must leave unmet. */
     decoys: z.array(z.strictObject({ name: line, unmet: z.array(id).min(1), steps })).default([]),
@@ -282,13 +291,16 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
     }
 }
 
-/** The exercise schema with the full scenario sub-schemas, for generating the JSON Schema. */
+/**
+ * The exercise schema, including the full schemas of its embedded scenario fields. Used to generate the JSON
+ * Schema.
+ */
 export const exerciseFileSchema: z.ZodType = buildExerciseSchema((schema) => schema);
 
 export interface Exercise extends ExerciseFields {
   /** Derived from the file name. */
   readonly id: string;
-  /** The number of the selected bug, starting at 1. Defaults to the first. */
+  /** The position of the selected planted bug in the exercise's list, starting at 1. Defaults to 1. */
   readonly drawn?: number;
 }
 

@@ -12,8 +12,8 @@ interface Found {
   readonly event: EventId;
   readonly atNs: Nanoseconds;
   /**
-   * The event that the node was handling when it misbehaved, such as a message delivery. Any other event
-   * triggered by it is also accepted as a correct answer.
+   * The event that the node was handling when it misbehaved, such as a message delivery. The student may also
+   * submit any other event that this event triggered.
    */
   readonly of: EventId;
 }
@@ -26,8 +26,8 @@ type Match = 'exact' | 'reworded' | undefined;
 
 export class FaultyEventFinder {
   /**
-   * One search for each of the exercise's bugs. All run at once, because the trace records which bug was
-   * selected only after the setup events in which the bug occurs.
+   * One search for each of the exercise's planted bugs. All searches run at once, because the faulty event
+   * occurs during setup, before the trace records which bug was selected.
    */
   readonly #searches: { readonly wanted: EventPattern | string; exact?: Found; reworded?: Found }[];
 
@@ -77,8 +77,8 @@ function foundIn(event: TraceEvent): Found {
 }
 
 /**
- * Returns the local event that triggered this one, such as a message delivery, a timer or a command. Returns
- * the event's own id if there is none.
+ * Returns the id of the event in the same process that triggered the given event, such as a message delivery,
+ * a timer or a command. Returns the given event's id if there is no such trigger.
  */
 export function getTriggeringEventId(event: TraceEvent): EventId {
   const own = `${event.source}/${event.incarnation}/`;

@@ -1,4 +1,4 @@
-/** Grades an exercise attempt from its trace, using any trace reader. */
+/** Grades an exercise attempt from its trace. The caller supplies the function that queries the trace. */
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { Exercise } from './exercise.ts';
@@ -71,7 +71,10 @@ export class IncrementalGrader {
     return this.#grader.answerTo(offer);
   }
 
-  /** The label of an exercise button that was used while it was unavailable, if there was one. */
+  /**
+   * The label of an exercise button that a script used while the button was unavailable. Undefined if that
+   * never happened.
+   */
   get untimely(): string | undefined {
     return this.#grader.untimely;
   }

@@ -42,7 +42,7 @@ export class Grader {
   readonly #questions: QuestionTracker;
   readonly #help = new HelpUsageTracker();
   readonly #culprit: FaultyEventFinder;
-  /** The number of the selected bug, starting at 1. */
+  /** The position of the selected planted bug in the exercise's list, starting at 1. */
   #drawn: number | null = null;
   /** The time and event position at which the student took control. Undefined during setup. */
   #handedOver: (ConditionBaseline & Pick<EventLocation, 'atNs'>) | undefined;
@@ -53,15 +53,16 @@ export class Grader {
   /** True once the run is shutting down. Later events are not the student's actions. */
   #isOver = false;
   #failed: (EventLocation & { readonly reason: string }) | undefined;
-  /** One entry per objective that has been met, in order. */
+  /** The objectives that have been met so far, in order. */
   readonly #met: { readonly place: EventLocation; readonly overNs: Nanoseconds }[] = [];
   /** The index of the checkpoint that the student must reach next within the current objective. */
   #at = 0;
-  /** The event and time at which the previous checkpoint was completed. */
+  /** The event and time at which the student completed the previous checkpoint (one part of an objective). */
   #begun: EventLocation = { event: '', atNs: 0 };
   #since: ConditionBaseline = { position: 0, acknowledged: 0 };
   /**
-   * How many times the condition has been met so far, for a checkpoint that requires it to be met repeatedly.
+   * How many times the current checkpoint's condition has been met so far. Used for checkpoints that must be
+   * met several times.
    */
   #times = 0;
   /** The event and time since which the current checkpoint's condition has been true without interruption. */
@@ -89,13 +90,16 @@ export class Grader {
    */
   untimely: string | undefined;
 
-  /** Applies the next event. Events that do not change the state may be omitted. */
+  /**
+   * Processes the next event of the attempt. The caller may skip events that do not change the cluster's
+   * state.
+   */
   take(event: TraceEvent): void {
     if (this.#isOver || !isStateChange(event.kind)) return;
     this.passTo(event.atNs);
     const { leader } = this.#attempt;
-    // Only user commands (`operator` events) can come from a button, so skip sorting the buttons for other
-    // events.
+    // `#offers` sorts the exercise's buttons to find the one that issued a command. Only `operator` events
+    // record commands, so skip the sorting for other events.
     const offers = event.kind === 'operator' ? this.#offers : this.#exercise.offers;
     this.#attempt.take(event, offers);
     if (event.kind === 'gap' && this.#handedOver !== undefined) this.#isIncomplete = true;
@@ -125,8 +129,8 @@ export class Grader {
   }
 
   /**
-   * Advances time without an event. This can satisfy a condition that must hold for some duration, or make a
-   * checkpoint miss its deadline.
+   * Advances the grader's clock when no event has occurred. As time passes, a condition can reach its
+   * required duration, or a checkpoint can miss its deadline.
    */
   passTo(atNs: Nanoseconds): void {
     this.#help.passTo(atNs);
@@ -185,8 +189,8 @@ export class Grader {
   }
 
   /**
-   * When and where the last required (non-bonus) objective was met. Undefined if it is not met yet or the
-   * attempt has failed.
+   * The event and time at which the last required (non-bonus) objective was met. Undefined if that objective
+   * is not met yet or the attempt has failed.
    */
   get #solved() {
     const { objectives } = this.#exercise;
@@ -196,8 +200,8 @@ export class Grader {
   }
 
   /**
-   * The exercise's buttons, with the currently available ones first. If two buttons issue the same command,
-   * it is then attributed to the available one.
+   * The exercise's buttons, with the currently available ones first. This order ensures that a command that
+   * matches two buttons is attributed to the available one.
    */
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
@@ -224,8 +228,8 @@ export class Grader {
   }
 
   /**
-   * Handles a recorded command. Returns an action if the student answered a question correctly or submitted
-   * the correct event.
+   * Handles a recorded command. If the student answered a question correctly or submitted the correct event,
+   * returns that action so that it can count towards the objective.
    */
   #onOperator(event: Operator): PerformedAction | undefined {
     const command = event.command as Fields;
@@ -254,8 +258,7 @@ export class Grader {
   #point({ event, of }: Fields): PerformedAction | undefined {
     const culprit = this.#drawn === null ? undefined : this.#culprit.of(this.#drawn);
     if (culprit === undefined || this.#moment?.did !== 'point') return undefined;
-    // A scripted attempt may submit without naming an event, which counts as correct. A student must name
-    // one.
+    // A script may submit without naming an event, and that counts as correct. A student must name the event.
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
     const [node = 'That node'] = String(event).split('/');
@@ -271,8 +274,8 @@ export class Grader {
   }
 
   /**
-   * Tests whether an event completes the current checkpoint. Returns true if it does and the same event
-   * should also be tested against the next checkpoint.
+   * Tests whether an event completes the current checkpoint (one part of an objective). Returns true if the
+   * event completes it and should also be tested against the next checkpoint.
    */
   #tryAdvance(
     event: TraceEvent,
@@ -295,7 +298,7 @@ export class Grader {
       this.#next(done.place ?? placeOf(event), event.atNs);
       const command = JSON.stringify((event as Operator).command);
       this.#lastDone = { command, again: 0, goneOnTo: this.#place, before: { at, begun, since } };
-      // One action completes at most one checkpoint.
+      // A single action by the student may not complete more than one checkpoint.
       return false;
     }
     if (!isMeanwhile) {

@@ -9,8 +9,8 @@ export class HelpUsageTracker {
   #nowNs: Nanoseconds = 0;
 
   /**
-   * Applies a recorded command: `hint` (the student opened a hint) or `stuck` (the student started or stopped
-   * waiting for a teacher).
+   * Processes a recorded command: `hint` (the student opened a hint) or `stuck` (the student started or
+   * stopped waiting for a teacher).
    */
   applyCommand(command: Readonly<Record<string, unknown>>, atNs: Nanoseconds): void {
     this.passTo(atNs);

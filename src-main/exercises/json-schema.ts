@@ -6,7 +6,10 @@ import { toJsonSchema } from '../scenarios/language/json-schema.ts';
 import { exercisePackFileSchema } from './course.ts';
 import { exerciseFileSchema } from './exercise.ts';
 
-/** Returns the JSON Schema for exercise files. Rules that span steps are checked only by the parser. */
+/**
+ * Returns the JSON Schema for exercise files. Constraints that involve several steps are checked only by the
+ * parser.
+ */
 export function buildExerciseJsonSchema(): object {
   return {
     ...toJsonSchema(exerciseFileSchema),

@@ -13,8 +13,8 @@ export interface LegacyEventDescription {
   /** The part that is generated from the event's fields. */
   readonly head: string;
   /**
-   * The free text that followed, such as the reason. Its wording depends on the version that recorded the
-   * event.
+   * The free text that came after the generated part of the description, such as a reason. Its wording
+   * depends on the version that recorded the event.
    */
   readonly tail?: string;
 }

@@ -50,7 +50,10 @@ export class QuestionTracker {
     this.passTo(atNs);
   }
 
-  /** Advances time. The first choice whose condition has held for long enough becomes the correct one. */
+  /**
+   * Advances the tracker's clock. For each question, the first choice whose condition has held for its
+   * required duration becomes the correct answer.
+   */
   passTo(atNs: Nanoseconds): void {
     if (this.#heldNs.size === 0) return;
     for (const { id, choices } of this.#asked) {
@@ -83,8 +86,9 @@ export class QuestionTracker {
   }
 
   /**
-   * True if the question currently accepts an answer. An opening question accepts only one. A question that
-   * is unlocked by an objective (its `after` field) accepts answers until one is correct.
+   * True if the question currently accepts an answer. A question asked at the start of the exercise accepts
+   * only one answer. A question that is unlocked by an objective (its `after` field) accepts answers until
+   * one is correct.
    */
   #isOpen(question: Question): boolean {
     if (question.after === undefined) return this.#answersTo(question).length === 0;

@@ -98,7 +98,7 @@ const OFFER_STATUS_TEXT: Readonly<Record<ButtonOperationStatus, string>> = {
 /**
  * Describes an exercise condition as a clause for students. Buttons are referred to by their labels.
  *
- * @param named The node aliases that the attempt has bound so far.
+ * @param named Maps the node aliases defined so far in the attempt to their nodes.
  */
 export function describeExerciseCondition(
   condition: ParsedExerciseCondition,

@@ -28,7 +28,7 @@ const RENAMED: Readonly<Record<string, ExerciseAction>> = {
   'replace-node': 'replace',
   'add-node': 'add',
   'remove-node': 'remove',
-  // In a membership change, a new node starts as a learner.
+  // New nodes join as learners, so adding a learner is the `add` action and adding a voter is `promote`.
   'add-learner': 'add',
   'add-voter': 'promote',
 };
@@ -70,7 +70,10 @@ export function findMatchingButton(
   )?.[0];
 }
 
-/** Returns the part of a command that holds its kind and target node. */
+/**
+ * Returns the object that holds a command's kind and target node: its fault, its first membership change, or
+ * the command itself.
+ */
 function partIn(command: Fields): Fields {
   const [change] = Array.isArray(command['changes']) ? (command['changes'] as Fields[]) : [];
   return faultIn(command) ?? change ?? command;
@@ -80,16 +83,16 @@ function faultIn(command: Fields): Fields | undefined {
   return command['kind'] === 'inject' ? (command['fault'] as Fields | undefined) : undefined;
 }
 
-/** Returns the nodes that every blocked link starts or ends at, that is, the nodes being isolated. */
+/** Returns the nodes being isolated, that is, the nodes that are an endpoint of every blocked link. */
 function cutOff(links: unknown): NodeId[] {
   if (!Array.isArray(links)) return [];
   const ends = links.map((link) => String(link).split('>'));
   return (ends[0] ?? []).filter((node) => ends.every((pair) => pair.includes(node)));
 }
 
-/** Step fields that have a different name in the recorded command. */
+/** Maps the fields of a scenario step to their names in the recorded command, where the names differ. */
 const COMMAND_FIELD_NAMES: Readonly<Record<string, string>> = { from: 'expected', to: 'value' };
-/** The read mode, which a command may omit. */
+/** The field that holds the read mode. A recorded command that omits this field still matches the step. */
 const OPTIONAL_FIELD = 'read';
 
 function matchesCommand(step: Fields, command: Fields): boolean {

@@ -25,7 +25,8 @@ export const IDLE_SCRIPT_NAME = 'nothing';
 export const BONUS_SCRIPT_NAME = 'bonus';
 
 /**
- * How long the do-nothing script waits on real processes. It is short because the user waits in real time.
+ * How long the script that takes no action waits when it runs on real processes. The wait is short because it
+ * takes real time.
  */
 const IDLE_ON_PROCESSES = '10s';
 
@@ -41,7 +42,7 @@ export function getBonusScript(exercise: Exercise): AttemptScript | undefined {
 
 /**
  * Returns the scripts to test: the solution, a script that only waits, and every deliberately wrong solution
- * (`decoys`). In the simulation, the waiting script lasts twice as long as the exercise.
+ * (`decoys`). In the simulation, the script that only waits runs for twice the exercise's expected duration.
  */
 export function listAttemptScripts(
   { minutes, solution, decoys }: Exercise,
@@ -94,7 +95,8 @@ export function planScriptedAttempt(
 }
 
 /**
- * Combines the grade with any failure. A solution also fails if it uses a button that was not available.
+ * Combines a scripted attempt's grade with the failure of any of its steps. The solution script also fails if
+ * it used a button that was not available.
  *
  * @param failure Describes the step that failed and why.
  */

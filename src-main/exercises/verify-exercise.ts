@@ -35,13 +35,13 @@ export interface ExerciseVerification {
   readonly problems: readonly string[];
 }
 
-/** Step fields that only annotate or observe. */
+/** The step fields that do not act on the cluster, but only annotate or observe it. */
 const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 
 /**
  * Verifies an exercise with the given seeds. The solution is always recorded and graded from its trace, as in
- * `quorum-lab exercise run`. With the `process` engine, so are the wrong solutions and the bonus script. The
- * remaining runs are simulated without a trace, if the exercise supports the simulation.
+ * `quorum-lab exercise run`. With the `process` engine, the wrong solutions and the bonus script are recorded
+ * too. All other runs are simulated without a trace, if the exercise supports the simulation.
  */
 export async function verifyExercise(
   exercise: Exercise,
@@ -76,7 +76,7 @@ export async function verifyExercise(
     }
     if (failure !== null) problems.push(`The solution stops with seed ${seed}: ${failure}`);
   }
-  // Runs of the do-nothing script are long and vary little, so a quarter of the seeds is enough.
+  // The script that takes no action has long runs that vary little, so a quarter of the seeds is enough.
   const idleSeeds = seeds.slice(0, Math.ceil(seeds.length / 4));
   const { met: metWhenIdle } = await metWith(nothing, idleSeeds, gradeSimulated);
   if (metWhenIdle.length > 0)
@@ -126,7 +126,7 @@ type Grade = (part: AttemptScript, seed: number) => Promise<ScriptResult>;
 const allOf = ({ objectives, bonus }: ScriptResult): GradedObjective[] => [...objectives, ...bonus];
 const hasBonus = ({ bonus }: ScriptResult): boolean => bonus.every(({ verdict }) => verdict === 'met');
 
-/** Returns the objectives that a script met with any seed, and its first failure. */
+/** Runs a script with each seed. Returns the objectives that at least one run met, and the first failure. */
 async function metWith(
   part: AttemptScript,
   seeds: readonly number[],

@@ -50,7 +50,8 @@ export interface HelpUsage {
 export interface AttemptGrade {
   readonly exercise: string;
   /**
-   * The number of the selected bug, starting at 1. Null if the exercise has no bugs or is still being set up.
+   * The position of the selected planted bug in the exercise's list, starting at 1. Null if the exercise has
+   * no planted bugs or is still being set up.
    */
   readonly drawn: number | null;
   readonly solved: boolean;

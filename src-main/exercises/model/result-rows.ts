@@ -76,8 +76,8 @@ function isNamed(student: StudentSubmission): boolean {
 }
 
 /**
- * True if the results file belongs to this student. An anonymous file is matched by its runs, because a
- * student's later file contains all the runs of their earlier one.
+ * True if the results file belongs to the given student. A file without a student name is matched by its run
+ * ids, because each export repeats all the runs of the student's earlier exports.
  */
 function isSameStudent(known: StudentSubmission, file: StudentSubmission): boolean {
   if (known.seat !== file.seat) return false;
@@ -87,7 +87,9 @@ function isSameStudent(known: StudentSubmission, file: StudentSubmission): boole
   return runs.size <= Math.max(known.attempts.length, file.attempts.length);
 }
 
-/** Merges two files. If a run is in both, keeps the attempt that got further. */
+/**
+ * Merges two results files of one student. If both contain the same run, keeps the copy with more progress.
+ */
 function merged(known: StudentSubmission, file: StudentSubmission): StudentSubmission {
   const runs = new Map<string, GradedRun>();
   for (const attempt of [...known.attempts, ...file.attempts]) {

@@ -25,9 +25,9 @@ export interface StudentResultRow {
   /** The Quorum Lab version that graded the attempts. */
   readonly version: string;
   readonly solved: boolean;
-  /** The objectives of the attempt that got furthest. */
+  /** The objectives of the attempt in which the student made the most progress. */
   readonly objectives: readonly ObjectiveResult[];
-  /** The bonus objectives of the same attempt. */
+  /** The bonus objectives of the attempt in which the student made the most progress. */
   readonly bonus: readonly ObjectiveResult[];
   readonly asked: number;
   /** The number of questions answered correctly on the first try. */

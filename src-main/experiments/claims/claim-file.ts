@@ -38,7 +38,7 @@ const claimMetricSchema = z
     /** The name of the experiment to use. Defaults to the claim's first experiment. */
     of: z.string().optional(),
     measure: measureNameSchema,
-    /** The statistic to compute over the trials of a grid point. */
+    /** The statistic to compute over the trials of each grid point (parameter combination). */
     take: z.enum(['median', 'p10', 'p90', 'max', 'min', 'mean']).default('median'),
     /**
      * Reports the percentage of trials whose value is within these bounds, instead of the statistic chosen by
@@ -47,7 +47,7 @@ const claimMetricSchema = z
     shareWithin: bounds.optional(),
     /** Defaults to the measure's unit. */
     unit: z.string().max(30).optional(),
-    /** Restricts the metric to grid points with these parameter values. */
+    /** Restricts the metric to the grid points (parameter combinations) that have these parameter values. */
     at: points.optional(),
     /**
      * Reports the metric as a ratio to a baseline. The baseline is the grid point (parameter combination)
@@ -55,7 +55,7 @@ const claimMetricSchema = z
      */
     timesThat: points.optional(),
     /**
-     * Reports how the metric scales with a parameter: the single exponent k such that it grows as
+     * Reports how the metric scales with a parameter, as the exponent k for which the metric grows like
      * (`parameter` - `less`)^k.
      */
     exponentOver: z.strictObject({ parameter: z.string(), less: z.number().default(0) }).optional(),
@@ -207,8 +207,8 @@ export interface RequiredMetricRange {
 }
 
 /**
- * Returns the bounds required at a grid point, with parameters substituted. Returns null if there is no
- * requirement, or an error message if a parameter is invalid.
+ * Returns the range that a claim requires of a metric, after substituting the given parameter values into its
+ * bounds. Returns null if the claim requires no range, or an error message if a parameter is invalid.
  */
 export function resolveRequiredBounds(
   { is }: Pick<MetricDefinition, 'is'>,

@@ -15,7 +15,9 @@ import {
   type MetricDefinition,
 } from './claim-file.ts';
 
-/** The trials of one of a claim's experiments, grouped by grid point in grid order. */
+/**
+ * The trials of one of a claim's experiments, with one list per grid point (parameter combination), in order.
+ */
 export interface ExperimentTrialResults {
   readonly engine: ClaimMetric['engine'];
   readonly trials: readonly (readonly TrialResult[])[];
@@ -34,8 +36,8 @@ interface Estimate {
 }
 
 /**
- * Computes a metric for each grid point (parameter combination). A metric that is a growth exponent yields a
- * single value for the whole grid.
+ * Computes a claim's metric for each grid point (parameter combination). A metric that describes growth with
+ * a parameter (`exponentOver`) has only one value, computed from all grid points.
  */
 export function computeClaimMetrics(
   form: MetricDefinition,
@@ -138,8 +140,8 @@ function estimateOf(
 }
 
 /**
- * Divides two estimates, using the widest interval that their own intervals allow. The result is unknown if
- * the divisor is unknown or zero.
+ * Divides one estimate by another. The confidence interval of the ratio is the widest that the two input
+ * intervals allow. The result is unknown if the divisor is unknown or zero.
  */
 function ratioOf(one: Estimate, other: Estimate): Estimate {
   if (!Number.isFinite(other.value) || other.value === 0) return UNKNOWN;

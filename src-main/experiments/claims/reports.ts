@@ -35,7 +35,7 @@ export function readClaimReport(folder: string, id: string): ClaimReport | undef
     return {
       ...report,
       traces: report.traces.map((trace) => path.join(folder, trace)),
-      // Older reports have no noise data and use the old `lab` command.
+      // Upgrade older reports, which have no data on machine noise and call the CLI by its old name, `lab`.
       measured: report.measured.map((figure) => ({ ...figure, noise: figure.noise ?? null })),
       command: report.command.replace(/^lab (.*)/, (_, command: string) => formatCliCommand(command)),
     };
@@ -96,7 +96,7 @@ function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
 }
 
 /**
- * Returns the command that measures a claim again when run in the Quorum Lab folder.
+ * Returns the CLI command that tests a claim again. The command must be run in the Quorum Lab folder.
  *
  * @param engine The engine, if it overrides the one in the claim's file.
  */

@@ -23,7 +23,10 @@ export interface ClaimTestOptions {
   /** The output folder, which gets a subfolder for each experiment. */
   readonly folder: string;
   readonly threads: number;
-  /** The engine to use wherever it is supported. By default, each experiment uses the engine in its file. */
+  /**
+   * The engine to use for every experiment that supports it. By default, each experiment uses the engine
+   * named in its file.
+   */
   readonly engine?: Engine | undefined;
   readonly signal?: AbortSignal;
   /** Called with an experiment's results folder when the experiment starts. */
@@ -49,8 +52,8 @@ export function applyEngineOverride(claims: readonly ClaimFile[], engine: Engine
 }
 
 /**
- * Runs the claims, skipping those that already have a report. Resolves to the reports completed before any
- * interruption.
+ * Runs the experiments of each claim, skipping claims that already have a report. Resolves to the reports
+ * completed before any interruption.
  */
 export async function runClaimExperiments(run: ClaimTestOptions): Promise<ClaimReport[]> {
   const reports: ClaimReport[] = [];
@@ -63,7 +66,7 @@ export async function runClaimExperiments(run: ClaimTestOptions): Promise<ClaimR
   return reports;
 }
 
-/** Runs one claim. Resolves to undefined if it is interrupted. */
+/** Runs the experiments of one claim and returns its report, or undefined if they are interrupted. */
 async function runClaim(run: ClaimTestOptions, claimed: ClaimFile): Promise<ClaimReport | undefined> {
   const { id } = claimed.claim;
   const trialsOf = new Map<string, ExperimentTrialResults>();

@@ -45,15 +45,15 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
   }
 
   /**
-   * Returns the last leaderless period caused by a fault, with the phases of the election that ended it. If
-   * the period had not ended, its length so far is a lower bound.
+   * Returns the duration of the last leaderless period caused by a fault, and of each phase of the election
+   * that ended it. If the trial ended during that period, the duration is reported as a lower bound.
    */
   read(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasuredValue> {
     const periods = this.#detector.leaderless();
     const lastLossNs = periods.at(-1)?.fromNs ?? 0;
     const faultNs = this.#faultsNs.findLast((atNs) => atNs <= lastLossNs) ?? 0;
-    // Measure the first leaderless period after the fault. If the new leader is also lost later, that period
-    // is not included.
+    // Measure only the first leaderless period after the fault. Any later period, in which the new leader is
+    // also lost, is ignored.
     const period = periods.find(({ fromNs }) => fromNs >= faultNs);
     if (period === undefined) return NOTHING;
     const { fromNs, toNs } = period;

@@ -59,8 +59,8 @@ const EVIDENCE: Readonly<Record<MeasureId, MeasureRequirements>> = {
 };
 
 /**
- * Adjusts a measured value for data that is missing from the trace (`coverage`). Returns the value unchanged,
- * as a lower bound, or as null if it cannot be trusted.
+ * Adjusts a measured value for data that is missing from the trace (`coverage`). Depending on what is
+ * missing, the value is returned unchanged, turned into a lower bound, or replaced by null.
  */
 export function adjustForMissingTraceData(
   id: MeasureId,

@@ -1,4 +1,6 @@
-/** Computes measures from a trial's trace with SQL. */
+/**
+ * Computes measures (the quantities that an experiment reports) by running SQL queries on a trial's trace.
+ */
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS_SQL } from './sql.ts';

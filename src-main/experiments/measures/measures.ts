@@ -28,7 +28,10 @@ export interface MeasureDefinition {
   readonly id: MeasureId;
   readonly title: string;
   readonly unit: 'ms' | 'count' | 'bytes' | 'per second';
-  /** For counts only: the name of the derived rate, which is the fraction of trials with a count above 0. */
+  /**
+   * For a measure that is a count, the name under which to report the fraction of trials whose count is above
+   * 0.
+   */
   readonly rate?: string;
   /** Returns the reason why a scenario cannot produce this measure, or undefined if it can. */
   readonly missing: (scenario: Scenario) => string | undefined;
@@ -225,7 +228,10 @@ export class MeasureCollector {
     return new Set<EventKind>(['operator', ...this.#gauges.flatMap(({ kinds }) => [...kinds])]);
   }
 
-  /** Processes the next event. Events after the last step belong to the shutdown and are ignored. */
+  /**
+   * Processes the next event. Events after the scenario's last step belong to the cluster's shutdown and are
+   * ignored.
+   */
   feed(event: TraceEvent): void {
     if (this.#isOver) return;
     this.#endNs = event.atNs;
@@ -234,7 +240,7 @@ export class MeasureCollector {
   }
 
   /**
-   * Returns the readings, keyed by measure id.
+   * Returns the measured values, keyed by measure id.
    *
    * @param trace The trial's trace. Without it, measures that are computed with SQL are null.
    */

@@ -1,8 +1,8 @@
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 
 /**
- * A trial's result for one measure: a value, a lower bound if the trial ended first, or null if there is
- * none.
+ * A trial's result for one measure: a value, a lower bound if the trial ended before the measurement was
+ * complete, or null if there is no result.
  */
 export type MeasuredValue = number | { readonly atLeast: number } | null;
 
@@ -11,6 +11,6 @@ export interface IncrementalMetricCollector {
   /** The event kinds that must be passed to `feed`. */
   readonly kinds: ReadonlySet<EventKind>;
   feed(event: TraceEvent): void;
-  /** Returns the readings, keyed by measure id. `endNs` is the time at which the trial ended. */
+  /** Returns the measured values, keyed by measure id. `endNs` is the time at which the trial ended. */
   read(endNs: Nanoseconds): Readonly<Record<string, MeasuredValue>>;
 }

@@ -1,6 +1,9 @@
 /** The SQL that defines the measures, using the trace's tables and the views below. */
 
-/** Views shared by the measure queries. They exclude the shutdown that follows the last step. */
+/**
+ * SQL views shared by the queries that compute measures. The views exclude the cluster's shutdown after the
+ * scenario's last step.
+ */
 export const MEASURE_VIEWS_SQL = `CREATE TEMP VIEW trial_time AS SELECT
   coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns,
   coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started'), 0) AS calm_ns

@@ -5,7 +5,7 @@
 
 /** The experiment's name and start time, such as `election-latency/2026-03-01T09-12-44`. */
 export type ResultsId = string;
-/** The maximum number of trials per grid point. */
+/** The maximum number of trials per grid point (parameter combination). */
 export const TRIALS_MAX = 1_000_000;
 
 export type TrialEngine = 'simulation' | 'process';
@@ -28,9 +28,9 @@ export interface ExperimentSummary {
   readonly description: string;
   readonly engine: TrialEngine;
   readonly engines: readonly TrialEngine[];
-  /** The number of grid points for each supported engine. */
+  /** The number of grid points (parameter combinations) for each supported engine. */
   readonly points: Readonly<Partial<Record<TrialEngine, number>>>;
-  /** The maximum number of trials per grid point. */
+  /** The maximum number of trials per grid point (parameter combination). */
   readonly trials: number;
   readonly measures: readonly MeasureSummary[];
   readonly isOwn: boolean;
@@ -70,7 +70,7 @@ export interface RunningExperiment {
   readonly stopping: boolean;
 }
 
-/** A 95% confidence interval. A bound is null if it is beyond all observed values. */
+/** A 95% confidence interval. A bound is null if it falls outside the range of the observed values. */
 export interface ConfidenceInterval {
   readonly from: number | null;
   readonly to: number | null;
@@ -78,8 +78,8 @@ export interface ConfidenceInterval {
 
 /**
  * A statistical comparison of the values at one grid point (parameter combination) with those at the
- * reference grid point. The p-values assume independent samples. Simulated trial n uses the same seed at
- * every grid point, so in the simulation they are upper bounds.
+ * reference grid point. The p-values assume independent samples. Simulated samples are not independent,
+ * because every grid point uses the same seeds, so their p-values are upper bounds.
  */
 export interface StatisticalComparison {
   /**
@@ -116,13 +116,16 @@ export interface MeasureStatistics {
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
   /**
-   * The comparison with the reference grid point. Null for the reference itself, if either side has no
-   * values, or until the experiment is complete.
+   * The comparison with the reference grid point (the baseline parameter combination). Null for the reference
+   * itself, if either grid point has no values, or if the experiment is not complete.
    */
   readonly comparison: StatisticalComparison | null;
 }
 
-/** Machine noise during trials on real processes, as medians over the trials. */
+/**
+ * Interference from the host machine, such as late timers, during trials on real processes. Each value is the
+ * median over the trials.
+ */
 export interface MachineNoiseMetrics {
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
@@ -137,8 +140,8 @@ export interface MachineNoiseMetrics {
 }
 
 /**
- * The key under which the predicted split-vote rate is reported next to the measured `splitVoteRate`, and a
- * description of the prediction's assumptions.
+ * Metadata for the predicted split-vote rate, which is reported next to the measured `splitVoteRate`: its key
+ * in the results, and the assumptions behind the prediction.
  */
 export const PREDICTED_SPLIT_VOTE_RATE_INFO = {
   rate: 'splitVoteRateExpected',
@@ -153,7 +156,7 @@ export interface QuantileCurve {
   readonly max: number;
 }
 
-/** The results of the trials at one grid point. */
+/** The results of the trials at one grid point (parameter combination). */
 export interface GridPointResults {
   /** The index of the grid point, starting at 0. */
   readonly point: number;
@@ -183,7 +186,7 @@ export interface ExperimentResults extends ResultsSummary {
   readonly quantiles: readonly number[];
   /** The reported measures. The first one is the primary measure. */
   readonly measures: readonly MeasureSummary[];
-  /** The grid points that have trials. */
+  /** The results of each grid point (parameter combination) that has at least one trial. */
   readonly points: readonly GridPointResults[];
   /** The index of the grid point that the others are compared with. Null if there is only one. */
   readonly reference: number | null;
@@ -199,7 +202,10 @@ export interface GridPointTrials {
   readonly trials: readonly number[];
   /** The values, keyed by measure. Null if the trial produced none. */
   readonly values: Readonly<Record<string, readonly (number | null)[]>>;
-  /** The indexes of trials that timed out, whose value for the first measure is a lower bound. */
+  /**
+   * The indexes of the trials that timed out. For these trials, the value of the primary measure is only a
+   * lower bound.
+   */
   readonly open: readonly number[];
   /** The indexes of trials whose traces were kept. */
   readonly recorded: readonly number[];

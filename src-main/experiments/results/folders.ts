@@ -6,7 +6,8 @@ import { getResultsFilePath } from '../trials/results-location.ts';
 
 const PART = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 /**
- * An id consists of the experiment, a timestamp and, if one command runs several experiments, a part name.
+ * The maximum number of path segments in a results id: the experiment's name, a timestamp and, if one command
+ * runs several experiments, the name of the individual experiment.
  */
 const LEVELS_MAX = 3;
 

@@ -63,8 +63,8 @@ export function getMeasureSummary(id: string): MeasureSummary {
 }
 
 /**
- * Returns a set of published reference curves, or undefined if it is missing. Saved results may use a name
- * that has since changed.
+ * Returns the named set of published reference curves, or undefined if there is no such set. That can happen
+ * if the set was renamed after the results were saved.
  */
 function known(name: string): PublishedCurveSet | undefined {
   try {

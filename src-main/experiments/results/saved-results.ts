@@ -27,7 +27,10 @@ const headSchema = z.object({
 });
 const labelsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
-/** The maximum number of individual trials per grid point that are sent to the UI. */
+/**
+ * The maximum number of individual trial results that are sent to the UI for each grid point (parameter
+ * combination).
+ */
 const TRIALS_LISTED_MAX = 20_000;
 
 export class SavedResults {
