@@ -24,7 +24,10 @@ import type { ScheduleAction, ClientPlan, PlannedCall, Schedule } from './schedu
 const MS = 1e6;
 const NODES = 5;
 const CLIENTS = 8;
-/** Lower bounds on the number of events per operation and per second, regardless of faults. */
+/**
+ * Lower bounds on the number of trace events that the run produces per client operation and per second,
+ * whichever faults are active.
+ */
 const EVENTS_PER_OPERATION_MIN = 12;
 const EVENTS_PER_SECOND_MIN = 2_000;
 

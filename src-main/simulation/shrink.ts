@@ -132,8 +132,8 @@ function withItems(schedule: Schedule, items: readonly Item[]): Schedule {
 }
 
 /**
- * Keeps only the given calls. The pauses of removed calls are carried over, so that the remaining calls keep
- * their timing.
+ * Returns only those calls of a client that are in `kept`. The pause before a removed call is added to the
+ * next remaining call, so that the remaining calls keep their timing.
  */
 function withCalls({ id, calls }: ClientPlan, kept: ReadonlySet<OperationId>): PlannedCall[] {
   const left: PlannedCall[] = [];

@@ -49,8 +49,8 @@ export class SimulatedSpools {
   }
 
   /**
-   * Returns the spool file for this incarnation of the process. If the process has restarted, it closes the
-   * previous file first.
+   * Returns the spool (per-process event file) for the given incarnation, that is, one lifetime of the
+   * process. If the process has restarted, the previous incarnation's file is closed first.
    */
   #spool(source: string, incarnation: number): OpenSpool {
     const known = this.#open.get(source);

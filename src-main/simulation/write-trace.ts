@@ -10,10 +10,10 @@ import type { Schedule } from './schedule/schedule.ts';
 import { SimulatedSpools } from './spools.ts';
 
 /**
- * Runs the schedule again with full recording. The schedule is stored in the trace as its scenario, so that
- * the run can be forked.
+ * Runs the schedule again with full recording and writes the trace. The schedule is stored in the trace in
+ * place of a scenario, so that the run can be forked.
  *
- * @param folder The folder for the temporary spools.
+ * @param folder The folder for the temporary per-process event files (spools).
  * @throws Error with a user-facing message if the file cannot be written.
  */
 export async function writeSimulatedTrace(

@@ -95,7 +95,10 @@ export class FaultStepRunner {
     await this.#ask({ kind: 'stepping', on });
   }
 
-  /** Delivers `count` messages one at a time, waiting for each to be held first. */
+  /**
+   * Delivers `count` held messages one at a time. Before each delivery, waits until some node has a held
+   * message.
+   */
   async step(count: number, msMax: number, signal?: AbortSignal): Promise<void> {
     for (let done = 0; done < count; done++) {
       await this.#live.until(
@@ -198,7 +201,7 @@ export class FaultStepRunner {
     return [...links.values()];
   }
 
-  /** Waits until all targets can be resolved. */
+  /** Waits until each node reference (such as `leader`) can be resolved to a node. */
   async #settle(targets: readonly (string | undefined)[]): Promise<void> {
     for (const target of targets) if (target !== undefined) await this.#cast.resolve(target);
   }

@@ -1,6 +1,6 @@
 /**
- * Changes the membership while faults are active. Only one change runs at a time, and each ends with the
- * original number of voters.
+ * Makes membership changes while the nemesis (the random fault injector) is active. Only one change runs at a
+ * time, and each restores the original number of voters when it finishes.
  */
 import { isJointConfiguration } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -41,7 +41,8 @@ export class MembershipChurn {
   }
 
   /**
-   * The node whose disk is being replaced, or whose replacement failed. It cannot start from its old disk.
+   * The node whose disk is being replaced, or whose disk replacement failed. That node cannot be restarted
+   * from its old disk.
    */
   get replaced(): NodeId | undefined {
     return this.#replaced;

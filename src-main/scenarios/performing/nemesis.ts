@@ -42,7 +42,7 @@ export class Nemesis {
   readonly #ask: ExecuteCommand;
   readonly #signal: AbortSignal | undefined;
   readonly #exchange: MembershipChurn;
-  /** Until this time, a clock that was set back may still be stalled. */
+  /** The time until which a node's clock may still be stalled by a fault that set it back. */
   #stalledUntilMs = 0;
 
   constructor(
@@ -165,8 +165,8 @@ export class Nemesis {
   }
 
   /**
-   * Extends the time until which a clock that was set back may be stalled. To be safe, assumes that all
-   * backward jumps hit the same clock and add up.
+   * Updates `#stalledUntilMs` after a clock jump. A clock that is set back stalls until it catches up. To be
+   * safe, this assumes that all backward jumps hit the same clock, so their durations add up.
    */
   #noteStep(byMs: number): void {
     if (byMs < 0) this.#stalledUntilMs = Math.max(this.#stalledUntilMs, this.#live.clock.nowMs()) - byMs;
@@ -226,8 +226,8 @@ export class Nemesis {
   }
 
   /**
-   * Keeps a random majority healthy and connected. The other nodes are crashed, isolated, or connected to
-   * only part of the majority.
+   * Starts the stable phase, in which a random majority of the nodes is healthy and connected. The other
+   * nodes are crashed, isolated, or connected to only part of that majority.
    */
   async #stablePhase(
     generator: NemesisActionGenerator,

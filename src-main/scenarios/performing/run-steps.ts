@@ -34,7 +34,7 @@ export class ScenarioFailedError extends Error {}
 
 /** How long to wait for the nodes to start and elect the first leader. */
 const FIRST_LEADER_MS_MAX = 60_000;
-/** The minimum pause between rounds of a `repeat` block. */
+/** The minimum pause between iterations of a `repeat` block. */
 const ROUND_MS_MIN = 1;
 
 /** The outcome of running a scenario's steps. */
@@ -49,8 +49,8 @@ export interface StepsOutcome {
   /** Results of the expectations that were evaluated while the cluster was running. */
   readonly met: readonly ExpectationResult[];
   /**
-   * The time at which the steps finished, since the start of the run. Absent if the caller did not wait for
-   * them.
+   * The time at which the steps finished, in milliseconds since the start of the run. Absent if the caller
+   * did not wait for the steps to finish.
    */
   readonly overMs?: number;
   /** Fault ids, keyed by the name that a step gave the fault. */
@@ -101,7 +101,8 @@ class StepSequencer {
       }
       this.#begunMs = this.#nowMs;
       await this.#steps(scenario.steps, '');
-      // A scripted attempt at an exercise ends with its last step, even if calls are still in flight.
+      // Wait for client calls that are still in flight, unless the scenario is a scripted attempt at an
+      // exercise, which ends with its last step.
       if (!hasScriptedAttempt(scenario.steps)) await this.#actor.settled();
     } catch (error) {
       if (!(error instanceof ScenarioFailedError)) throw error;
@@ -150,9 +151,9 @@ class StepSequencer {
           this.#hasEnded = true;
           return true;
         }
-        // Normally a step's conditions count only events from now on. A step that only observes, or that
-        // starts a client call without waiting, also counts events since the previous action, which may still
-        // be taking effect.
+        // A step's conditions normally count only the events after the step starts. The exceptions are steps
+        // that only observe and steps that start a client call without waiting: they also count the events
+        // since the previous action, because that action may still be taking effect.
         if (!onlyObserves(step) && !isUnawaitedCall(step)) since = getCurrentBaseline(this.#live);
         if (await this.#step(step, place, since)) return true;
       } catch (error) {

@@ -1,13 +1,19 @@
-/** Plans the rounds of a soak test, adjusting the last round's faults so that it ends on time. */
+/**
+ * Plans the iterations (rounds) of a soak test. The fault injection period of the last round is adjusted so
+ * that the test ends on time.
+ */
 import type { ScenarioStep } from '../language/step.ts';
 
-/** The minimum duration of a round's faults. Shorter rounds are not useful. */
+/**
+ * The minimum duration of the fault injection period in one round of a soak test. Shorter periods are not
+ * useful.
+ */
 const FAULTS_MS_MIN = 5_000;
 
 export class SoakTestPlanner {
   readonly #steps: readonly ScenarioStep[];
   readonly #endsMs: number;
-  /** The duration of the previous round, excluding its faults. */
+  /** The time that the previous round spent outside its fault injection period. */
   #restMs = 0;
   #begun: { readonly atMs: number; readonly faultsMs: number } | undefined;
 
@@ -33,8 +39,8 @@ export class SoakTestPlanner {
   }
 
   /**
-   * Returns the step unchanged unless this is the last round that fits, in which case its random faults
-   * (`nemesis`) last for all the remaining time.
+   * Returns the step to run in this round. If there is no time for another round, a `nemesis` (random fault
+   * injection) step is adjusted to use all the remaining time. Otherwise the step is returned unchanged.
    */
   #within(step: ScenarioStep, leftMs: number): ScenarioStep {
     const { nemesis } = step;

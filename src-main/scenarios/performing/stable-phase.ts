@@ -9,8 +9,9 @@ import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
 
 /**
- * Resolves when the cluster has made the progress that the stable phase requires, or when the deadline for it
- * has passed. Injects no faults: any unhealthy nodes are the result of earlier steps.
+ * Runs a stable phase, a period in which a healthy majority must make progress. Resolves when the cluster has
+ * made that progress or the deadline has passed. It injects no faults: any unhealthy nodes are the result of
+ * earlier steps.
  */
 export async function runStablePhase(
   { healthy, commitWithin: boundMs, noLeaderChange: calmMs }: StablePhaseSpec,
@@ -35,8 +36,8 @@ async function waitForNewCommit(
   live: ClusterObserver,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  // Cluster snapshots arrive with a delay, so take the starting commit index from the first snapshot made
-  // after the phase began.
+  // Updates of the cluster state arrive with a delay, so take the starting commit index from the first update
+  // made after the phase began.
   let before: number | undefined;
   await live.until(
     ({ atNs, state }) => {

@@ -111,9 +111,10 @@ export class StepExecutor {
   }
 
   /**
-   * Waits for a condition, and rejects with `CommandTimeoutError` on timeout. Events are counted from
-   * `position`, and operations from the start of the wait. Cluster snapshots arrive with a delay, so this
-   * records a `wait` event and tests only snapshots made after it.
+   * Waits for a condition, and rejects with `CommandTimeoutError` on timeout. The condition counts events
+   * from `position` onwards, and acknowledged operations from the start of the wait. Updates of the cluster
+   * state arrive with a delay, so the method records a `wait` event and tests only the updates made after
+   * that event.
    */
   async waitForCondition(
     condition: ParsedCondition,
@@ -274,7 +275,7 @@ export class StepExecutor {
     return signal === undefined ? {} : { signal };
   }
 
-  /** True if this rejection has already been recorded in the trace. */
+  /** True if the given rejection of a command has already been recorded in the trace. */
   hasRecorded(refusal: RejectedError): boolean {
     return this.#performer.hasRecorded(refusal);
   }

@@ -161,7 +161,10 @@ export class StepExpectationChecker {
     return { text: `the log of ${id} has entries with terms ${wanted || '–'}`, met, measured: found };
   }
 
-  /** Waits for a new commit and acknowledgement, ignoring operations that were already in flight. */
+  /**
+   * Checks that a new write is committed and acknowledged within `withinMs`. Operations that were already in
+   * flight do not count.
+   */
   async #commitWithin(withinMs: number): Promise<ExpectationResult> {
     const text = `a commit within ${withinMs} ms`;
     const begunNs = this.#cluster.nowNs;
@@ -243,9 +246,9 @@ export class StepExpectationChecker {
   }
 
   /**
-   * Waits for `forMs` and returns what was recorded in that interval. Events are recorded with a delay, so
-   * this waits for the recording to reach first the start and then the end of the interval. Resolves to
-   * undefined if the recording does not catch up.
+   * Waits for `forMs` and returns what was recorded during that interval. Events are recorded with a delay,
+   * so the method waits for the recording to catch up, both at the start and at the end of the interval.
+   * Resolves to undefined if the recording does not catch up.
    */
   async #observeInterval(forMs: number, text: string): Promise<ObservedInterval | undefined> {
     const begun = await this.#recorded(this.#cluster.nowNs, text);
@@ -259,9 +262,10 @@ export class StepExpectationChecker {
   }
 
   /**
-   * Calls `look` on the cluster snapshots of the next `forMs` milliseconds, including snapshots that arrive
-   * late. Returns its first defined result and how long that took to appear. `look` also receives the nodes
-   * elected so far. Resolves to undefined if the snapshots do not catch up with the run.
+   * Calls `look` on each update of the cluster state for the next `forMs` milliseconds, including updates
+   * that arrive late. `look` also receives the nodes elected so far. Resolves to the first result of `look`
+   * that is not undefined and the time it took to appear, or to undefined if the updates do not catch up with
+   * the run.
    */
   async #findWithin<T>(
     forMs: number,
@@ -293,8 +297,8 @@ export class StepExpectationChecker {
   }
 
   /**
-   * Waits until the recording reaches `fromNs` and returns its time and write count. If the run is stopping,
-   * returns the latest values instead.
+   * Waits until events have been recorded up to `fromNs`, then returns the time reached and the number of
+   * acknowledged writes. If the run is stopping, returns the latest values instead.
    */
   async #recorded(
     fromNs: Nanoseconds,
@@ -312,8 +316,8 @@ export class StepExpectationChecker {
   }
 
   /**
-   * Calls `look` on each new cluster snapshot and resolves to its first defined result, or to undefined on
-   * timeout.
+   * Calls `look` on each new update of the cluster state. Resolves to the first result that is not undefined,
+   * or to undefined on timeout.
    */
   #awaitRecording<T>(text: string, look: (seen: ObservedSnapshot) => T | undefined): Promise<T | undefined> {
     // Record an event so that the recording advances even if the cluster is idle.

@@ -10,13 +10,13 @@ export interface StepRunConfig {
   /** The seed for all random choices. */
   readonly seed: number;
   /**
-   * Returns a random number generator for the given purpose. A fork sets this to switch to a new seed. By
-   * default, generators are derived from `seed`.
+   * Returns a random number generator for the given purpose. A forked run provides this function so that it
+   * can switch to a new seed. By default, generators are derived from `seed`.
    */
   readonly stream?: (purpose: string, number: number) => () => number;
   /** Set if the cluster is already running, so the first step starts immediately. */
   readonly isAlreadyRunning?: true;
-  /** The duration of a soak test, from the first step. If absent, the soak steps run once. */
+  /** The duration of a soak test, measured from the first step. If absent, the soak steps run once. */
   readonly forMs?: number;
   readonly signal?: AbortSignal;
 }

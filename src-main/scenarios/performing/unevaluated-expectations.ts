@@ -1,4 +1,7 @@
-/** Lists the expectations that were not evaluated because the run stopped early. They never count as met. */
+/**
+ * Lists the expectations that were not evaluated because the run stopped early. Such expectations are
+ * reported as not met.
+ */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
 import { getClientCallName, type ScenarioStep } from '../language/step.ts';
@@ -56,7 +59,7 @@ function checksReply(step: ScenarioStep): boolean {
   );
 }
 
-/** Formats an expectation in nearly the same syntax as the file. */
+/** Formats an expectation in nearly the same syntax as the scenario file. */
 function nameOf({ under: _, ...expectation }: Expectation): string {
   return Object.entries(expectation)
     .filter(([, value]) => value !== undefined)

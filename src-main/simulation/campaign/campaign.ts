@@ -33,13 +33,13 @@ export interface CampaignListener {
 
 export interface CampaignResult {
   /**
-   * The number of schedules that were run and counted. This is all of them, unless the campaign stopped
+   * The number of schedules included in the result. It is lower than planned only if the campaign stopped
    * early.
    */
   readonly schedules: number;
   readonly messages: number;
   readonly violations: readonly SeedResult[];
-  /** A hash over the hashes of all schedules, in seed order. */
+  /** A combined hash of the event hashes of all simulated runs, in seed order. */
   readonly traceHash: string;
   readonly wallSeconds: number;
 }
@@ -123,8 +123,8 @@ class Tally {
   #done = 0;
   #reportedMs: number;
   /**
-   * The number of seeds, counted from the first, whose results have all arrived. `#violations` lists the
-   * violations among them.
+   * The number of consecutive seeds, starting from the first, whose results have arrived. `#violations` lists
+   * the violations found with those seeds.
    */
   #contiguous = 0;
   readonly #violations: SeedResult[] = [];

@@ -2,7 +2,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { SimulationViolation } from '../engine/finding.ts';
 import type { ScheduleRequest } from '../schedule/generate.ts';
 
-/** The result of one schedule. */
+/** The result of simulating the schedule generated from one seed. */
 export interface SeedResult {
   readonly seed: number;
   readonly hash: string;

@@ -1,5 +1,6 @@
 /**
- * Locates the entry files of worker threads. This is the only place that distinguishes sources from a bundle.
+ * Locates the entry files of worker threads. Their paths depend on whether the program runs from source or
+ * from a bundle, and only this module needs to know that.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';

@@ -32,14 +32,17 @@ export interface ActionEnvironment {
   readonly join: (id: NodeId, cause: EventId) => void;
   /** Changes the options of all nodes. */
   readonly setOptions: (changes: OptionChanges, cause: EventId) => void;
-  /** Switches all randomness to a new seed. */
+  /** Switches all random number generators to a new seed. */
   readonly reseed: (seed: number) => void;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
 }
 
 type Of<K extends ScheduleAction['kind']> = ScheduleAction & { readonly kind: K };
 
-/** How many times, and at what interval, an operator command is tried while its target is unavailable. */
+/**
+ * The maximum number of attempts for an operator command whose target node is unavailable, and the interval
+ * between attempts.
+ */
 const ATTEMPTS_MAX = 8;
 const RETRY_NS = 40e6;
 
@@ -55,7 +58,10 @@ export class ActionScheduler {
     for (const action of actions) this.#world.timeline.at(action.atNs, () => this.#act(action));
   }
 
-  /** Stops executing the schedule's actions. A run that is forked from this one can resume them. */
+  /**
+   * Stops executing the schedule's actions. A run that is forked from this run can still execute the
+   * remaining actions.
+   */
   close(): void {
     this.#isClosed = true;
   }
@@ -132,8 +138,8 @@ export class ActionScheduler {
   }
 
   /**
-   * Converts a planned membership change to an operator command's form, with a concrete node id. An added
-   * node is registered with the id of its current disk.
+   * Converts a membership change from the schedule into the format of an operator command, resolving its node
+   * reference to a node id. A node that is being added is registered with the id of its current disk.
    */
   #change({
     kind,

@@ -34,8 +34,8 @@ export class SimulatedClients {
   }
 
   /**
-   * Creates a session that connects to every node, including nodes that join later. `name` identifies its
-   * links.
+   * Creates a client session that connects to every node, including nodes that join later. `name` is the
+   * client's name, which identifies its simulated network links.
    */
   connect(name: string, plan: ClientSessionSettings, random: RandomStream): ClientSession {
     const { timeline, links, recorder, nodes } = this.#world;

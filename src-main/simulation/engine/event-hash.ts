@@ -1,6 +1,7 @@
 /**
- * Adds the content of one event to a hash. Frequent events have their own code for speed, and the rest are
- * hashed field by field. Human-readable text is excluded, so rewording it does not change the hash of a run.
+ * Adds the content of one event to a hash. Frequent event kinds have specialized hashing code for speed, and
+ * all other kinds are hashed field by field. Human-readable text is excluded, so rewording it does not change
+ * the hash of a run.
  */
 import type { AppendEntriesReplyBody } from '../../consensus/raft/messages.ts';
 import type { LogEntriesSummary } from '../../node/host/recorded-body.ts';
@@ -29,7 +30,7 @@ const PROSE_FIELDS: ReadonlySet<string> = new Set([
   'shape',
 ]);
 
-/** Nested objects that may contain such fields. */
+/** Fields that hold nested objects, which may in turn contain human-readable text (see `PROSE_FIELDS`). */
 const NESTED_FIELDS: ReadonlySet<string> = new Set(['command', 'fault', 'parameters']);
 
 export function hashEvent(
@@ -61,7 +62,7 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.text(event.message);
       return;
     case 'deliver':
-      // The event's cause already identifies the message.
+      // Nothing more to hash: the event's `cause` field already identifies the message.
       return;
     case 'persist-begun':
       for (const id of event.ids) hash.word(id);
@@ -102,7 +103,7 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.number(event.lateNs);
       return;
     case 'process-exited':
-      // This reason is a code, not human-readable text.
+      // Unlike other `reason` fields, this one is a code rather than human-readable text, so it is hashed.
       hash.text(event.reason);
       hashFields(hash, event);
       return;

@@ -8,7 +8,10 @@ import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/fault
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
-/** Undoes a fault's direct effect on a node. Link filters and clocks are updated separately. */
+/**
+ * Undoes a fault's direct effect on a node. It does not update the node's inbound message filter or its
+ * clock; the caller does that separately.
+ */
 export type UndoFault = () => void;
 
 /** About 95% of the values of a standard normal variable are within this distance of 0. */
@@ -23,7 +26,8 @@ export function applyNodeFault(
 ): UndoFault | undefined {
   switch (fault.type) {
     case 'kill':
-      // If the fault has a crash point, the node kills itself when it gets there.
+      // Kill the node now, unless the fault names a crash point (a place in the node's code). In that case,
+      // the node kills itself when it reaches that point.
       if (fault.point === undefined) node.kill(false, cause);
       return undefined;
     case 'stop':
@@ -55,7 +59,7 @@ export function applyNodeFault(
     case 'cpu-stall':
       return repeatEvery(timeline, fault.everyMs * 1e6, () => node.stall(fault.busyMs * 1e6));
     default:
-      // The node handles the other faults itself, through `setFaults`.
+      // The node handles the other fault types itself, when it receives them through `setFaults`.
       return undefined;
   }
 }
@@ -76,7 +80,7 @@ export function explainUnsupportedFault(fault: NodeFault): string | undefined {
 /**
  * Converts a connection-level fault to a message-level fault with the same effect on the protocol, because
  * the simulation has no real connections. Corruption becomes message loss, a half-open connection delivers
- * nothing, and `slice` becomes a bandwidth limit.
+ * nothing, and a `slice` fault (data sent in small pieces) becomes a bandwidth limit.
  */
 export function toMessageLevelFault(fault: LinkFault): MessageFault | undefined {
   switch (fault.type) {

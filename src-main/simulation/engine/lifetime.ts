@@ -11,8 +11,8 @@ class Died extends Error {
 const DIED = new Died('the process has died');
 
 /**
- * Tracks whether a simulated process is running, paused or dead. All of its work goes through this class.
- * While it is paused, tasks queue up, as data would in its socket buffers.
+ * Tracks whether a simulated process is running, paused or dead. Every task of the process is run through
+ * this class. While the process is paused, its tasks queue up, as data would in its socket buffers.
  */
 export class ProcessLifetime {
   #alive = true;
@@ -34,7 +34,10 @@ export class ProcessLifetime {
     return this.#alive && this.#paused;
   }
 
-  /** Runs `task` in the process: now, after it resumes, or never if it is dead. */
+  /**
+   * Runs `task` in the simulated process. The task is queued if the process is paused or stalled, and dropped
+   * if the process is dead.
+   */
   run(task: SimulationTask): void {
     if (!this.#alive) return;
     if (this.#paused || this.#stalled) {

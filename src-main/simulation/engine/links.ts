@@ -15,7 +15,7 @@ export class SimulatedLink {
   readonly #faults: LinkQuality[] = [];
   #cuts = 0;
   #calm = false;
-  /** When the connection was last reset. `#brokenBy` is the reason. */
+  /** The time at which the connection was last reset. The reason for the reset is stored in `#brokenBy`. */
   #brokenNs: Nanoseconds = -1;
   #brokenBy = '';
   /**
@@ -54,8 +54,8 @@ export class SimulatedLink {
   }
 
   /**
-   * Blocks the link until it is healed. Only legacy (version 1) schedules use this. Newer faults are applied
-   * by the receiver's inbound filter.
+   * Blocks the link until it is healed. Only legacy (version 1) schedules use this method. In newer
+   * schedules, the receiving node's inbound message filter blocks the link instead.
    */
   cut(): void {
     this.#cuts++;

@@ -1,6 +1,6 @@
 /**
- * Determines whether a set of nodes can make progress. It needs a quorum in every configuration that may be
- * active, and nodes whose disk was replaced do not count.
+ * Determines whether a set of nodes can make progress. To do so, the set must contain a quorum of every
+ * configuration that may be active. Nodes whose disk was replaced do not count.
  */
 import { isJointConfiguration } from '../../consensus/members.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
@@ -8,7 +8,10 @@ import type { SimNode } from './sim-node.ts';
 
 type Nodes = ReadonlyMap<NodeId, SimNode>;
 
-/** Returns how many of the given number of voters guarantee progress. This is usually a majority. */
+/**
+ * Given the number of voters, returns how many of them are needed to guarantee progress. This is usually a
+ * majority.
+ */
 export type QuorumSizeFunction = (voters: number) => number;
 
 /**

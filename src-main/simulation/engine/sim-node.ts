@@ -41,14 +41,16 @@ export interface SimNodeEnvironment {
   readonly links: SimulatedLinks;
   readonly environment: SimulatedEnvironment;
   readonly protocol: ProtocolId;
-  /** Returns the options for a node that starts now. */
+  /** Returns the current protocol options, which a node receives when it starts. */
   readonly options: () => ProtocolOptions;
   /** True if the state machine uses client sessions. */
   readonly sessions: boolean;
   readonly bug: ProtocolBug | undefined;
   readonly isNode: (id: NodeId) => boolean;
   readonly receive: MessageArrivalHandler;
-  /** Records an event with the supervisor as its source. */
+  /**
+   * Records an event on behalf of the supervisor (the process that controls the cluster) rather than a node.
+   */
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   /** Called when a node's process has exited. */
   readonly wentDown: (node: NodeId, cause: EventId | undefined) => void;
@@ -134,8 +136,8 @@ export class SimNode implements ConnectionTarget {
   }
 
   /**
-   * The active configuration and the entry that introduced it. It is read from the disk while the node is
-   * down.
+   * The node's active configuration and the log entry that introduced it. While the node is down, they are
+   * read from its disk.
    */
   get configuration(): ConfigurationEntry {
     const held = this.status?.configuration ?? this.#disk.configuration;
@@ -232,7 +234,10 @@ export class SimNode implements ConnectionTarget {
     this.#end('stopped', false, cause);
   }
 
-  /** Sets the faults on the node itself. They stay in effect across restarts. */
+  /**
+   * Sets the faults that affect the node itself, as opposed to its links. They stay in effect across
+   * restarts.
+   */
   setFaults(faults: readonly InjectedFault[]): void {
     this.#faults = faults;
     this.#points.set(faults);
@@ -267,8 +272,8 @@ export class SimNode implements ConnectionTarget {
   }
 
   /**
-   * Kills the node the `nth` time that it reaches a crash point from a legacy (version 1) schedule, and then
-   * calls the `died` callback.
+   * Kills the node the `nth` time that it reaches the crash point `point`, and then calls `died`. Only legacy
+   * (version 1) schedules use this method.
    */
   killAt(point: LegacyCrashPoint, nth: number, power: boolean, died: () => void): void {
     this.#points.armLegacy(point, nth, () =>
@@ -347,7 +352,7 @@ export class SimNode implements ConnectionTarget {
     life?.lifetime.run(() => life.host.operator(command, cause));
   }
 
-  /** Called on each commit. Returns the power loss to apply, if one is due. */
+  /** Called on each disk transaction commit. Returns the power loss to simulate, if one is due. */
   #powerLoss(): SimulatedPowerLoss | undefined {
     if (this.#diskFaults.committed() !== 'power-lost') return undefined;
     // The last transaction survives the power loss only if the fault keeps all unsynced bytes, because a

@@ -49,9 +49,12 @@ export interface FaultEnvironment {
 interface Acting extends InjectedFault {
   /** How long the node stays down, if specified. */
   readonly downNs: Nanoseconds | undefined;
-  /** For a link fault, the part that applies to each receiver. */
+  /** For a link fault, maps each receiving node to the part of the fault that affects its inbound links. */
   readonly inbound: ReadonlyMap<NodeId, InjectedFault> | undefined;
-  /** Undoes the fault's direct effect. Link filters and clocks are updated separately. */
+  /**
+   * Undoes the fault's direct effect. It does not update the nodes' inbound message filters or clocks, which
+   * are updated separately.
+   */
   effect: UndoFault | undefined;
 }
 
@@ -108,8 +111,8 @@ export class SimulatedFaults {
     const healed = new Set<string>();
     const onLinks = [...this.#acting.values()].filter(({ fault }) => isLinkFault(fault));
     for (const { fault } of onLinks) for (const link of getFaultTargets(fault)) healed.add(link);
-    // End all link faults at once, as on real nodes, so that a partition does not drop messages that another
-    // fault releases.
+    // End all link faults at once, as on real nodes. Otherwise, messages released by the end of one fault
+    // could be dropped by a partition that is still active.
     this.#lift(onLinks, cause);
     for (const node of this.#world.nodes.values()) {
       if (node.paused || !node.alive || this.#on(node.id).length > 0) healed.add(node.id);
@@ -165,7 +168,7 @@ export class SimulatedFaults {
     for (const { id } of this.#on(node)) this.#over(id, cause);
   }
 
-  /** Applies the relevant faults to a new node before it starts. */
+  /** Applies the active faults that affect a newly added node, before the node starts. */
   joined(node: SimNode): void {
     node.setFaults(this.#on(node.id));
     node.setLinkFaults(this.#inboundFaults(node.id));
@@ -237,7 +240,10 @@ export class SimulatedFaults {
     if (this.#acting.delete(id)) this.#world.record({ kind: 'fault-ended', fault: id }, cause);
   }
 
-  /** Sends each affected node its current faults once, after the given faults have started or ended. */
+  /**
+   * Called after the faults in `changed` have started or ended. Sends each affected node a single update with
+   * its current faults.
+   */
   #notifyNodes(changed: readonly Acting[]): void {
     const { nodes } = this.#world;
     const themselves = new Set<NodeId>();
@@ -276,7 +282,10 @@ export class SimulatedFaults {
   }
 }
 
-/** Splits a link fault by receiver, because each receiver's filter applies its own part. */
+/**
+ * Splits a link fault into one fault per receiving node, because faults are applied by each receiver's
+ * inbound message filter.
+ */
 function inboundOf(id: FaultId, fault: LinkFault): ReadonlyMap<NodeId, InjectedFault> {
   const atDoor = toMessageLevelFault(fault);
   if (atDoor === undefined) return new Map();

@@ -131,10 +131,10 @@ export class Simulation {
 
   /**
    * Adds a client with its own connections. The client tries another node after `attemptNs` without a reply,
-   * and an operation times out after `attemptsMax` times that long.
+   * and an operation times out after `attemptsMax * attemptNs`.
    *
-   * @param ring The nodes that the client tries in a legacy (version 1) schedule. Defaults to the initial
-   *   voters.
+   * @param ring The nodes that the client tries in turn. Used only for legacy (version 1) schedules. Defaults
+   *   to the initial voters.
    */
   addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | LegacyClient {
     const random = this.streams.of(`client ${plan.id}`);
@@ -169,7 +169,7 @@ export class Simulation {
     this.links.calm();
   }
 
-  /** The options for a node that starts now. */
+  /** The current protocol options, which a node receives when it starts. */
   get options(): ProtocolOptions {
     return this.#options;
   }
@@ -177,7 +177,10 @@ export class Simulation {
   readonly votersNeeded = (voters: number): number =>
     this.protocol.options.votersNeeded(this.#options, voters);
 
-  /** The unpaused node with the highest term that believes it is the leader. */
+  /**
+   * The current leader: of the unpaused nodes that believe they are the leader, the one with the highest
+   * term.
+   */
   get leader(): SimNode | undefined {
     let leader: SimNode | undefined;
     let term = -1;
@@ -203,7 +206,9 @@ export class Simulation {
 
   #lastLab = { source: 'lab', incarnation: 1, seq: 0, atNs: 0, step: 0 };
 
-  /** Records an event with the supervisor as its source. */
+  /**
+   * Records an event on behalf of the supervisor (the process that controls the cluster) rather than a node.
+   */
   readonly record = (payload: EventPayload, cause?: EventId): EventId => {
     const head = this.#lab.record(payload, 0, cause);
     this.#lastLab = head;

@@ -11,8 +11,9 @@ export const LIVENESS_PROBE_CLIENT_ID = 'probe';
 
 /**
  * Checks liveness in the final, stable phase of a simulated run. A write must commit within `commitWithinNs`.
- * Elections must end within `settleWithinNs`, and the leader must then remain unchanged for `calmNs`. If the
- * protocol allows some node to disrupt the leader, only the commit is required.
+ * Elections must end within `settleWithinNs`, and the leader must then remain unchanged for `calmNs`. If some
+ * node could legitimately disrupt the leader under the protocol's rules, only the first requirement is
+ * checked.
  */
 export class LivenessChecker {
   readonly #plan: LivenessCheckPhase;

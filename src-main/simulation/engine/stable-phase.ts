@@ -16,13 +16,17 @@ import type { Simulation } from './simulation.ts';
 
 export interface StablePhaseSetup {
   readonly healthy: readonly NodeId[];
-  /** True if no node may legitimately disrupt an elected leader. */
+  /**
+   * True if the protocol's rules give no node a way to disrupt an elected leader, so the leader is expected
+   * to stay unchanged.
+   */
   readonly isCalm: boolean;
 }
 
 /**
- * Starts the stable phase. Returns undefined if liveness cannot be required, because no quorum has intact
- * disks or elections have no time bound.
+ * Starts the stable phase, in which a healthy majority must make progress. Returns undefined if progress
+ * cannot be required, either because no quorum has intact disks or because elections could take arbitrarily
+ * long.
  */
 export function beginStablePhase(
   simulation: Simulation,
@@ -78,8 +82,8 @@ function agree(nodes: ReadonlyMap<NodeId, SimNode>, healthy: ReadonlySet<NodeId>
 }
 
 /**
- * Picks a random quorum. It removes nodes in random order while a quorum remains, and may stop early at
- * random.
+ * Picks a random set of nodes that contains a quorum. Starting from all nodes, it removes nodes in random
+ * order as long as a quorum remains. It may stop early at random, so the set is not always minimal.
  */
 function pickMajority(
   dice: RandomChoices,

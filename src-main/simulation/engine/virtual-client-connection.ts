@@ -9,7 +9,7 @@ import type { VirtualClientLink } from './virtual-network.ts';
 export interface ConnectionTarget {
   readonly id: NodeId;
   readonly alive: boolean;
-  /** The connections to notify when the process starts or exits. */
+  /** The client connections to notify when the node's process starts or exits. */
   readonly callers: Set<ProcessObserver>;
   request(request: IncomingClientRequest): void;
 }

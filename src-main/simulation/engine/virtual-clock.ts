@@ -52,9 +52,9 @@ export class MachineClock {
 export interface ReadableClock {
   now(): Milliseconds;
   /**
-   * Returns the earliest simulation time, not before now, at which the clock reads at least `at`. If the
-   * clock will jump before then, it may return an earlier time, at which the caller should ask again. Returns
-   * Infinity while the clock is frozen.
+   * Returns the earliest simulation time, now or later, at which the clock reads at least `at`. If the clock
+   * will jump before then, the result may be an earlier time, and the caller should call this method again at
+   * that time. Returns Infinity while the clock is frozen.
    */
   whenShows(at: Milliseconds): Nanoseconds;
 }
@@ -71,7 +71,7 @@ export class VirtualClock implements Clock {
   #deadline: Milliseconds | undefined;
   /** When the earliest pending alarm fires. */
   #alarmNs = Infinity;
-  /** The deadline for which the earliest pending alarm was set. */
+  /** The deadline for which the earliest pending alarm was set, as a reading of the node's clock. */
   #alarmFor: Milliseconds = Infinity;
   #turnAsked = false;
   /**
@@ -102,8 +102,8 @@ export class VirtualClock implements Clock {
   }
 
   /**
-   * Sets the deadline. If it moves later, as it does on every heartbeat, the existing alarm is kept and
-   * re-armed when it fires.
+   * Sets the time at which the main loop must next run. If this deadline moves later, as it does on every
+   * heartbeat, the existing alarm is kept and is re-armed when it fires.
    */
   alarm(at: Milliseconds | undefined): void {
     this.#deadline = at;
@@ -141,8 +141,8 @@ export class VirtualClock implements Clock {
     this.#alarmNs = Infinity;
     this.#alarmFor = Infinity;
     if (this.#deadline === undefined) return;
-    // Rounding can make the alarm slightly early. Advance by at least 1 ns, or a drifting clock would give
-    // the same answer forever.
+    // Rounding can make the alarm fire slightly early. Re-arm it at least 1 ns later, or with a drifting
+    // clock it would keep firing at the same virtual time forever.
     if (this.now() < this.#deadline)
       this.#set(this.#deadline, Math.max(this.#timeline.nowNs + 1, this.#machine.whenShows(this.#deadline)));
     else this.#turn();

@@ -19,7 +19,10 @@ export class VirtualDisk {
   readonly #protocol: ProtocolId;
   #facts: DiskSummaryTracker;
   #spaces = new Map<string, Map<number, StorageRow>>();
-  /** The rows that are really synced, while a fault makes fsync do nothing. Otherwise undefined. */
+  /**
+   * While a fault makes fsync do nothing, the rows that had actually been synced before the fault started.
+   * Undefined if no such fault is active.
+   */
   #synced: readonly StorageRow[] | undefined;
 
   constructor(storageId: StorageId, protocol: ProtocolId) {
@@ -32,7 +35,7 @@ export class VirtualDisk {
     return this.#facts;
   }
 
-  /** Stops syncing, while still reporting writes as durable. */
+  /** Starts the lying-disk fault: writes are no longer synced but are still reported as durable. */
   lie(): void {
     this.#synced ??= this.rows;
   }
@@ -59,7 +62,10 @@ export class VirtualDisk {
     return rows.sort((left, right) => compare(left.space, right.space) || left.key - right.key);
   }
 
-  /** The index of the latest snapshot, which the log depends on, or 0 if there is none. */
+  /**
+   * The index of the latest snapshot, which replaces the compacted part of the log, or 0 if there is no
+   * snapshot.
+   */
   get snapshotIndex(): LogIndex {
     return indexOfMark(this.#spaces.get('snapshot')?.get(0));
   }

@@ -11,7 +11,10 @@ const IMAGES_KEPT = 2;
  */
 export class PersistentStateMachineData {
   readonly images = new Map<LogIndex, Uint8Array>();
-  /** The state with its applied index. It is not synced, so a power loss discards it. */
+  /**
+   * The key-value data and the index of the last applied entry. They are not synced to disk, so a power loss
+   * discards them.
+   */
   store: KeyValueStore;
   readonly #sessions: boolean;
 
@@ -20,7 +23,10 @@ export class PersistentStateMachineData {
     this.store = new KeyValueStore(sessions);
   }
 
-  /** Restores the snapshot at `index`, which the log depends on, if the process died before doing so. */
+  /**
+   * Restores the state from the snapshot at `index` if the state is older than that snapshot. This happens if
+   * the process died after saving the snapshot but before restoring it.
+   */
   catchUp(index: LogIndex): void {
     if (this.store.applied < index) this.loseStore(index);
   }
@@ -111,8 +117,8 @@ export class VirtualStateMachine implements StateMachine {
   }
 
   /**
-   * Stores an image and prunes the oldest. A few older images are kept for transfers in progress, and one
-   * that is ahead of the state is kept until it is restored.
+   * Stores a snapshot image and deletes the oldest ones. A few older images are kept for snapshot transfers
+   * in progress. An image that is newer than the applied state is kept until it has been restored.
    */
   #keep(index: LogIndex, image: Uint8Array): void {
     const { images, store } = this.#stored;

@@ -7,7 +7,10 @@ import type { RandomStream } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
 import type { VirtualDisk } from './virtual-disk.ts';
 
-/** A power loss during a commit. `kept` is true if the commit had already reached the disk. */
+/**
+ * A power loss during the commit of a disk transaction. `kept` is true if the transaction had already reached
+ * the disk.
+ */
 export interface SimulatedPowerLoss {
   readonly kept: boolean;
   readonly die: () => void;

@@ -1,6 +1,6 @@
 /**
- * Builds a schedule that matches another up to a fork point and then diverges. Later actions cannot affect
- * earlier events, so the two runs are identical up to that point.
+ * Builds a schedule that is identical to the original schedule up to a fork point and differs after it. Later
+ * actions cannot affect earlier events, so the two runs are also identical up to that point.
  */
 import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import { getProtocol, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
@@ -14,11 +14,14 @@ import type { ScheduleAction, ForkOrigin, Schedule, LivenessCheckPhase } from '.
  */
 export interface ForkChanges {
   readonly options?: OptionChanges;
-  /** Replaces the actions after the fork point. Each must come after that point. */
+  /**
+   * The actions that replace the original run's actions after the fork point. Each one must be scheduled
+   * after the fork point.
+   */
   readonly actions?: readonly ScheduleAction[];
   /** The new seed for all randomness. */
   readonly seed?: number;
-  /** The minimum duration after the fork point. */
+  /** The minimum time that the forked run continues after the fork point. */
   readonly forNs?: Nanoseconds;
 }
 
@@ -83,9 +86,9 @@ function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolO
 }
 
 /**
- * Returns the final, stable phase of the forked run, in which liveness is checked. It returns null if one of
- * the fork's actions falls within that phase. The phase's time limits grow if the fork raises the election
- * timeout.
+ * Returns the final, stable phase of the forked run, in which liveness is checked, or null if one of the
+ * fork's actions falls within that phase. The phase's time limits are extended if the fork raises the
+ * election timeout.
  */
 function stableAfter(
   { stable, options: before }: Schedule,
