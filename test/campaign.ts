@@ -19,7 +19,7 @@ const root = path.resolve(import.meta.dirname, '..');
 const rounds = Number(process.argv[2] ?? '50');
 const asked = process.argv.slice(3);
 
-/** Runs the tests of a file for this many rounds, and returns true if they passed. */
+/** Runs a test file with the given number of rounds (repetitions), and returns true if it passed. */
 function hold(file: string, times: number): boolean {
   const { status } = spawnSync(process.execPath, ['test/run.ts', 'full', file], {
     cwd: root,

@@ -19,7 +19,10 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 const root = path.resolve(import.meta.dirname, '..');
 const moments = Number(process.argv[2] ?? '10');
-/** Child processes may still be exiting. The next start of the lab cleans up after them. */
+/**
+ * How long to keep retrying the cleanup check. Child processes may still be exiting, and only a later start
+ * of the lab can remove their files.
+ */
 const TIDY_MS_MAX = 12_000;
 
 const base = mkdtempSync(path.join(tmpdir(), 'ended-commands-'));
@@ -27,12 +30,12 @@ const at = (...parts: string[]): string => path.join(base, ...parts);
 const older = path.join(root, 'test/golden/traces/v4.qlab');
 const text = at('text.ndjson');
 const out = at('mine', 'run.qlab');
-/** The user's own files and the requested outputs, which may remain. */
+/** The files that may remain after cleanup: the user's own files and the outputs that the user requested. */
 const MINE = ['notes.txt', 'results', 'run.qlab'];
 
 interface Command {
   readonly args: readonly string[];
-  /** The approximate duration of the command, so that the interruptions cover all of it. */
+  /** The approximate duration of the command, used to spread the interruptions over its whole run time. */
   readonly ms: number;
 }
 const commands: readonly Command[] = [
@@ -66,7 +69,7 @@ async function lab(
   return ended;
 }
 
-/** Starts the lab again and returns any leftovers. The list is empty if cleanup succeeded. */
+/** Starts the lab again so that it cleans up, and returns any temporary files that remain. */
 async function leftBehind(): Promise<string[]> {
   const lastMs = performance.now() + TIDY_MS_MAX;
   for (;;) {

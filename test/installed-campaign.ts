@@ -14,7 +14,7 @@ import { checkNoLeftovers } from './installed/leftovers.ts';
 import { reportCheck, Machine, USER } from './installed/machine.ts';
 import { checkUpgradeWhileRunning, checkInstalledApp } from './installed/user-journey.ts';
 
-/** The packages that every desktop has for its menu, file types and links. */
+/** The Debian packages that any desktop system has for its application menu, file types and URL handlers. */
 const OF_A_DESKTOP = ['libglib2.0-bin', 'shared-mime-info', 'desktop-file-utils'];
 const USAGE = 'As root: npm run campaign:installed -- PACKAGE.deb [STARTS] [--bare]';
 

@@ -1,9 +1,15 @@
-/** Lets a test on Linux notice what Windows refuses: moving or deleting a file, or its folder, while a process has the file open. */
+/**
+ * Lets tests on Linux detect an operation that would fail on Windows: moving or deleting a file, or its
+ * folder, while a process has the file open.
+ */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 
-/** Returns the files at or below `place` that some process has open. Only Linux lists them; on other systems the result is empty. */
+/**
+ * Returns the files at or below `place` that some process has open. This works only on Linux; on other
+ * systems the result is empty.
+ */
 function openFilesIn(place: string): string[] {
   if (process.platform !== 'linux') return [];
   const pids = fs.readdirSync('/proc').filter((name) => /^\d+$/.test(name));
@@ -15,7 +21,7 @@ function openFilesIn(place: string): string[] {
     .filter((file) => file === place || file.startsWith(place + path.sep));
 }
 
-/** A process may exit, or close a file, between two calls. */
+/** Returns an empty list on error, because a process may exit or close a file while `/proc` is being read. */
 function ignoringErrors(list: () => string[]): string[] {
   try {
     return list();

@@ -1,8 +1,9 @@
 /**
- * `npm test`, `npm run test:slow` and `npm run campaign:full`, each with optional stages or paths. Prints one line per stage and a closing count.
+ * The entry point of `npm test`, `npm run test:slow` and `npm run campaign:full`. Optional arguments select
+ * stages or paths. Prints one line per stage, followed by the totals.
  *
- * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing. Tests that this machine cannot run are
- * skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it.
+ * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing.
+ * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it.
  */
 import { select, SelectionError, type Selection, type Suite } from './runner/selection.ts';
 import { root, runTests, runTools } from './runner/stages.ts';

@@ -36,7 +36,10 @@ const folder = path.resolve(values.keep);
 const places = Number(values['at-once']);
 const [rounds = '10', ...asked] = positionals;
 
-/** This many clients keep a cluster's processes busy. */
+/**
+ * A run with at least this many clients keeps the cluster's processes busy, so it counts as two parallel
+ * runs.
+ */
 const MANY_CLIENTS = 4;
 
 interface Run {
@@ -44,7 +47,7 @@ interface Run {
   readonly engine: Engine;
   readonly seed: number;
   readonly protocol: ProtocolId;
-  /** True to run without the bug that the scenario names. */
+  /** True to run the scenario without its planted bug. */
   readonly sound: boolean;
   readonly places: number;
 }
@@ -92,7 +95,7 @@ async function complaintsOfTrace(trace: string, found: readonly string[]): Promi
     : [`the saved trace violates ${violated.join(', ') || 'no rule'} and is ${linearizability.verdict}`];
 }
 
-/** Performs a run, prints one line followed by any problems, and returns true if it passed. */
+/** Runs one scenario, prints a result line followed by any problems, and returns true if the run passed. */
 async function held({ name, engine, seed, protocol, sound }: Run): Promise<boolean> {
   const startedAt = performance.now();
   const title = `${name.replace('/', '-')}-${protocol}${sound ? '-sound' : ''}-${engine}-${seed}`;
@@ -115,8 +118,8 @@ async function held({ name, engine, seed, protocol, sound }: Run): Promise<boole
 }
 
 /**
- * Lists a scenario's runs for each protocol: one per round on real processes, each with its own seed, and one
- * in the simulation.
+ * Lists the runs of a scenario. Each protocol gets one run on real processes per repetition, each with its
+ * own seed, and one run in the simulation.
  */
 function runsOf({ name, scenario }: BuiltInScenario, sound = false): Run[] {
   const { engines, workload } = scenario;
@@ -156,7 +159,7 @@ if (waiting.length === 0 || !(places >= 1)) {
 }
 mkdirSync(folder, { recursive: true });
 
-/** The number of passed and total runs for each combination. */
+/** The number of passed runs and the total number of runs, for each row of the final summary. */
 const tally = new Map<string, { held: number; runs: number }>();
 const running = new Set<Promise<void>>();
 let free = places;

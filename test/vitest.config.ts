@@ -13,7 +13,10 @@ const mocked = 'test/unit/**/*.mocked{,.slow}.test.ts';
  * by them.
  */
 const live = 'test/e2e/gallery-live.campaign.test.ts';
-/** These files measure times to the millisecond, or kill and restart many nodes. */
+/**
+ * These test files measure times to the millisecond, or kill and restart many nodes, so they must run one at
+ * a time.
+ */
 const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.*.test.ts';
 /** By default Vitest leaves one CPU free, which is half of a small machine. */
 const maxWorkers = '100%';
@@ -21,8 +24,8 @@ const maxWorkers = '100%';
 /** These files import components and pages of the manual, which only Vite can load. */
 const ofWindow = 'test/unit/window/**/*.test.ts';
 /**
- * Node runs the sources directly, using its compile cache. Under Vite, every call of an imported function
- * costs an extra lookup.
+ * Lets Node run the sources directly, using its compile cache. This is faster than Vite's module runner,
+ * which adds a lookup to every call of an imported function.
  */
 const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } } as const;
 
@@ -85,7 +88,8 @@ export default defineConfig({
           exclude: [alone],
           maxWorkers: FILES_AT_ONCE,
           sequence: { groupOrder: 2 },
-          // Reloading the lab's sources would cost half a second per file.
+          // Share loaded modules between test files, because reloading the lab's sources would cost half a
+          // second per file.
           isolate: false,
           // This limits only the tests that are marked as concurrent.
           maxConcurrency: 2,
@@ -118,7 +122,8 @@ export default defineConfig({
           include: [slowInWindows],
           exclude: [live],
           maxWorkers: windowsAtOnce(),
-          // Reloading the driver would cost half a second per file.
+          // Share loaded modules between test files, because reloading the window driver would cost half a
+          // second per file.
           isolate: false,
           ...inWindows,
         },

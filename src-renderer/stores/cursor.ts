@@ -6,15 +6,18 @@ import type { PlaybackDirection } from './playback.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * The minimum time between cursor moves during playback. It is longer in a live run, so that drawing does not
- * take CPU time from the cluster.
+ * The minimum time between cursor moves during playback. The interval is longer in a live run, so that
+ * drawing does not take CPU time from the cluster.
  */
 const LIVE_FRAME_MS_MIN = 30;
 const FRAME_MS_MIN = 10;
 
-/** A part of the run that is played at its own speed. */
+/** A time range of the run that is played back at a speed of its own, such as an election in slow motion. */
 export interface Replay {
-  /** The range of the replay. The replay ends when the cursor leaves this range. */
+  /**
+   * The replay ends when the cursor leaves the range from `sinceNs` to `untilNs`. Playback starts at
+   * `fromNs`.
+   */
   readonly sinceNs: Nanoseconds;
   readonly untilNs: Nanoseconds;
   readonly fromNs: Nanoseconds;
@@ -40,8 +43,8 @@ export const useCursorStore = defineStore('cursor', () => {
   const behindNs = computed(() => (run.live && !atEdge.value ? run.endNs - atNs.value : 0));
 
   /**
-   * True if the user has not moved the cursor since the run was opened or, for a run that was watched live,
-   * since it ended.
+   * True if the user has not moved the cursor since the run was opened. For a run that was watched live, only
+   * moves after the end of the run count.
    */
   let isUntouched = true;
   let frame = 0;
@@ -74,7 +77,10 @@ export const useCursorStore = defineStore('cursor', () => {
     }
   }
 
-  /** Starts playback. At the end of a saved trace, it restarts from the beginning. */
+  /**
+   * Starts playback. If the cursor is at the end of a saved trace, forward playback restarts from the
+   * beginning.
+   */
   function play(towards: PlaybackDirection = 1): void {
     if (atEdge.value && towards === 1 && rate.value >= 1) return;
     const from = atNs.value;
@@ -164,7 +170,7 @@ export const useCursorStore = defineStore('cursor', () => {
   }
 
   watch(() => run.runId, reset);
-  // Also reset the speed when the open run is opened again, for example from Home.
+  // Also reset the playback speed when the user reopens the current run, for example from Home.
   watch(() => run.openings, resetSpeed, { flush: 'sync' });
   watch(
     () => run.live,

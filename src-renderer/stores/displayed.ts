@@ -5,7 +5,10 @@ import { useClusterState } from './cluster-state.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
-/** The minimum time between text updates: while live or playing, and while the user moves the cursor. */
+/**
+ * The minimum time between updates of displayed text. `RUNNING_MS` applies in a live run or during playback,
+ * and `MOVING_MS` while the user moves the cursor.
+ */
 const RUNNING_MS = 200;
 const MOVING_MS = 100;
 

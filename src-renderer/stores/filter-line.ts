@@ -10,7 +10,10 @@ export type ParsedFilter = { filter: TimelineFilter; error: null } | { filter: n
 /** The facts about a run that a filter is validated against. */
 export interface FilterContext {
   nodes: readonly NodeId[];
-  /** Only Raft's message types are all known. For any other protocol, every type name is accepted. */
+  /**
+   * The run's protocol. With Raft, message type names in the filter are validated. With any other protocol,
+   * every type name is accepted.
+   */
   protocol: string;
 }
 
@@ -149,7 +152,10 @@ function typesOf(known: FilterContext): readonly string[] {
   ];
 }
 
-/** Resolves a filter key. `term` works for every protocol, and Paxos also accepts `ballot`. */
+/**
+ * Resolves the name of a filter key. The key `term` works for every protocol, and `ballot` is an alias for it
+ * in Paxos.
+ */
 function keyNamed(text: string, { protocol }: FilterContext): Key | undefined {
   return text === getVocabulary(protocol).term ? 'term' : KEYS.find((key) => key === text);
 }

@@ -5,8 +5,8 @@ import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * How long before the first candidate appears an election's replay starts. The UI treats the election as the
- * current one from that time on.
+ * The replay of an election starts this long before the first node becomes a candidate. From that time on,
+ * the UI treats the election as the current one.
  */
 export const REPLAY_LEAD_IN_NS = 3e6;
 
@@ -29,8 +29,8 @@ export const useRunHistoryStore = defineStore('history', () => {
     return [...askedLeaderless.value.filter(({ fromNs }) => fromNs < firstLiveNs), ...live];
   });
   /**
-   * The latest election that started before the cursor. If there is no leader at the cursor, it is instead
-   * the election that will end that period (if known), because that is the one the user is interested in.
+   * The latest election that started before the cursor. If the cursor is in a leaderless period, this is
+   * instead the election that will end the period (if known), because the user is waiting for that one.
    */
   const latest = computed(() => {
     const { atNs } = cursor;
@@ -44,8 +44,9 @@ export const useRunHistoryStore = defineStore('history', () => {
     );
   });
   /**
-   * The latest leaderless period before the cursor, provided that no election belongs to it or follows it. It
-   * may still be in progress. Null otherwise.
+   * The latest leaderless period that started before the cursor, if it involves no election (for example, a
+   * temporary loss of quorum) and no election has started since. Otherwise null. The period may still be in
+   * progress.
    */
   const interruption = computed(() => {
     const last = leaderless.value.findLast(({ fromNs }) => fromNs <= cursor.atNs);

@@ -11,7 +11,8 @@ import { makeStoreAppWide } from './scope.ts';
 export type AlignmentKeys = Record<'a' | 'b', string | null>;
 
 /**
- * The run that is being compared with the open run, and the other comparison state that appears in the URL.
+ * The state of the Compare view that appears in the URL: which run is compared with the open run, and how the
+ * two are aligned.
  */
 export const useComparisonRunStore = makeStoreAppWide(
   defineStore('other-run', () => {

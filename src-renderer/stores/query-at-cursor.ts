@@ -7,7 +7,7 @@ import { useRunStore } from './run.ts';
 
 /**
  * Runs a trace query that depends on the playback cursor, which may move faster than queries complete. Only
- * one query is in flight at a time. Its result is shown even if the cursor has moved on, and the latest
+ * one query is in flight at a time. Its result is shown even if the cursor has moved since, and the latest
  * position is then queried. If `params` returns null, no query is made.
  * @param runningMs The minimum time between queries in a live run or during playback.
  */

@@ -4,11 +4,11 @@ import { getElectionEndNs } from '../drawing/spans.ts';
 import type { useCursorStore } from './cursor.ts';
 import { REPLAY_LEAD_IN_NS } from './history.ts';
 
-/** Slow enough to watch an election that takes a few milliseconds. */
+/** The playback speed of a replay. It is slow enough to watch an election that takes a few milliseconds. */
 const RATE = 1 / 200;
 /**
- * How long a replay continues after its last event. At the replay speed this lasts one second, enough to see
- * the outcome.
+ * How much recorded time a replay shows after its last event. In slow motion this takes one second, enough to
+ * see the outcome.
  */
 const TAIL_NS = 5e6;
 
@@ -33,8 +33,8 @@ export function replayBallot(
 }
 
 /**
- * The target duration of a replay in real time. A long time range may take longer, because it is always
- * played at half speed or slower.
+ * The target wall-clock duration of a replay. Replaying a long time range may take longer, because playback
+ * is always at half speed or slower.
  */
 const SHOWN_NS = 30e9;
 const TIMES_SLOWER = { min: 2, max: 200 } as const;

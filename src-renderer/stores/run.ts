@@ -26,17 +26,24 @@ export const useRunStore = defineStore('run', () => {
   const openings = ref(0);
   const summary = computed(() => (runId.value ? (runs.byId.get(runId.value) ?? null) : null));
   const protocol = computed(() => info.value?.protocol ?? summary.value?.protocol ?? 'raft');
-  /** The protocol's terminology for terms, votes and so on. */
+  /**
+   * The words that this run's protocol uses for shared concepts, such as "term" in Raft and "ballot" in
+   * Paxos.
+   */
   const words = computed(() => getVocabulary(protocol.value));
-  /** What the trace records and what it does not. */
+  /** Which aspects of the run the trace records, such as client operations and exact times. */
   const coverage = computed(() => info.value?.coverage ?? FULL_COVERAGE);
-  /** True if the trace records client operations. If it does not, their counts are meaningless zeros. */
+  /**
+   * True if the trace records client operations. Otherwise all operation counts are zero and mean nothing.
+   */
   const hasClients = computed(() => coverage.value.clients !== 'none');
   /** True if the timestamps come from server clocks, in which case users look for events by time of day. */
   const hasServerClocks = computed(() => coverage.value.times === 'approximate');
   /** True if this Quorum Lab instance started the cluster and it is still running. */
   const live = computed(() => summary.value?.status === 'live');
-  /** The live position, or the duration of a saved trace, in nanoseconds. */
+  /**
+   * The end of the recording in nanoseconds: the latest time of a live run, or the duration of a saved trace.
+   */
   const endNs = computed(() => snapshot.value?.atNs ?? info.value?.durationNs ?? 0);
   /** All nodes seen so far. Nodes that join a live run are discovered from its snapshots. */
   const nodesKey = computed(() => {

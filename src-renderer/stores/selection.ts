@@ -15,8 +15,8 @@ export type SelectionKind =
 export interface SelectedItem {
   kind: SelectionKind;
   /**
-   * Depending on `kind`: a node id, a list of directed links (`n1>n2,n2>n1`), an event, message, fault or
-   * operation id, or an election or ballot number.
+   * Identifies the item. Depending on `kind`, this is the id of a node, event, message, fault or operation,
+   * the number of an election or ballot, or a list of directed links (`n1>n2,n2>n1`).
    */
   id: string;
 }
@@ -32,7 +32,7 @@ const KINDS: readonly string[] = [
   'operation',
 ];
 
-/** The selected item, which the inspector explains. */
+/** The selected item, whose details the inspector panel shows. */
 export const useSelectionStore = defineStore('selection', () => {
   const item = ref<SelectedItem | null>(null);
   const nodeId = computed(() => (item.value?.kind === 'node' ? item.value.id : null));
@@ -60,7 +60,7 @@ export const useSelectionStore = defineStore('selection', () => {
   return { item, nodeId, links, select, selectLinks, toggleLinks, clear };
 });
 
-/** Formats a selection as it appears in links, such as `node:n3`. */
+/** Formats a selection as it appears in URLs, such as `node:n3`. */
 export function formatSelection(item: SelectedItem): string {
   return `${item.kind}:${item.id}`;
 }

@@ -26,7 +26,7 @@ export const useTimelineFilterStore = defineStore('timeline-filter', () => {
   const asked = computed<{ filter?: TimelineFilter }>(() => (active.value ? { filter: filter.value } : {}));
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Applies the filter immediately, as pressing Enter does. */
+  /** Applies the typed filter without waiting for the debounce delay, as when the user presses Enter. */
   function apply(): void {
     clearTimeout(timer);
     const next = parsed.value.filter;

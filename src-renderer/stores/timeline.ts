@@ -30,7 +30,7 @@ export const useTimelineStore = defineStore('timeline', () => {
   /** The zero point of the relative ruler, or null to use the cursor. */
   const originNs = ref<number | null>(null);
 
-  /** Shows exactly this range, as saved in a bookmark or a link. */
+  /** Shows exactly the given time range, for example one that was saved in a bookmark or a URL. */
   function showExactly(fromNs: number, toNs: number): void {
     viewpoint.place();
     viewpoint.look({ fromNs, toNs });

@@ -21,11 +21,11 @@ export function useTraceQuery<Q extends QueryName>(
   const answer: ShallowRef<QueryResult<Q> | null> = shallowRef(null);
   const error = ref<string | null>(null);
   const asking = ref(false);
-  /** Incremented on every change of the parameters, whether or not it leads to a query. */
+  /** Incremented on every change of the parameters, even if the change does not trigger a query. */
   let generation = 0;
   /**
-   * Identifies the query loop of the open run. A newly opened run starts its own loop without waiting for the
-   * old one.
+   * Identifies the loop that is currently sending queries for the open run. When another run is opened, a new
+   * loop starts without waiting for the old one.
    */
   let activeLoop: symbol | null = null;
 

@@ -29,7 +29,7 @@ export const useViewStore = defineStore('view', () => {
   const renaming = ref(false);
   /** Where Help should open. Null keeps its current page. */
   const helpAt = ref<HelpLocation | null>(null);
-  /** Incremented whenever a view is requested, even if it is already shown. */
+  /** Incremented whenever a view is requested, even if that view is already shown. */
   const choices = ref(0);
   const needsRun = computed(() => (RUN_VIEWS as readonly string[]).includes(name.value));
 

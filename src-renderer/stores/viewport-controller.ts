@@ -19,8 +19,8 @@ import {
 } from '../drawing/viewport.ts';
 
 /**
- * With `none`, the view stays where it is. With `edge`, it follows the live position. With `whole`, it always
- * shows the entire run.
+ * How the viewport follows a growing recording. With `none`, it stays where it is. With `edge`, it follows
+ * the live position. With `whole`, it always shows the entire run.
  */
 export type FollowMode = 'none' | 'edge' | 'whole';
 
@@ -43,7 +43,7 @@ export interface ViewportController {
   readonly follow: Ref<FollowMode>;
   /** Returns the viewport for the current follow mode when the recording ends at `edgeNs`. */
   viewAt(edgeNs: number): Viewport;
-  /** Moves to a range that the user chose, and stops following. */
+  /** Moves the viewport to a range that the user chose, and stops following the recording. */
   look(next: Viewport): void;
   zoom(factor: number, aroundNs?: number): void;
   /** Pans by a fraction of the width. Positive values move later in time. */
@@ -52,14 +52,14 @@ export interface ViewportController {
   followLive(): void;
   show(fromNs: number, toNs: number, margin?: number): void;
   /**
-   * Sets the initial viewport of a run, once: the live position of a live run, the whole of a short
-   * recording, or the area around the cursor in a long one.
+   * Sets the initial viewport, once per run. It shows the live position of a live run, the whole of a short
+   * recording, or the time around the cursor in a long recording.
    */
   place(): void;
   /**
-   * Call this when the timeline becomes visible. The first time, it sets the initial viewport unless a time
-   * range was already chosen. After that, it keeps the previous range if that range still contains the
-   * cursor, or if it was requested while the timeline was hidden.
+   * Call this when the timeline becomes visible. The first call sets the initial viewport, unless a time
+   * range was already chosen. Later calls keep the previous range if it still contains the cursor, or if it
+   * was requested while the timeline was hidden.
    */
   appear(): void;
   /** Call this when the timeline is hidden. */
@@ -78,7 +78,10 @@ export function createViewportController(
 ): ViewportController {
   const view = shallowRef<Viewport>(fitViewportToRun(0));
   const follow = ref<FollowMode>('none');
-  /** The width of the view while following live. The view is narrower until the run is this long. */
+  /**
+   * The time span that the viewport shows while following a live run. A run that is still shorter than this
+   * gets a narrower viewport.
+   */
   let followSpanNs = LIVE_SPAN_NS;
   /** The id of the run whose initial viewport has been set. */
   let placedFor: string | null = null;
@@ -186,7 +189,8 @@ export function createViewportController(
       // the view may still be at the last drawn position.
       if (!cursor.playing || follow.value === 'edge')
         view.value = scrollTimeIntoView(view.value, atNs, atNs >= before, run.endNs);
-      // During playback, scroll only if the cursor is visible. A user who has panned away is not pulled back.
+      // During playback, scroll only if the cursor is visible, so that the view does not jump back after the
+      // user has panned away.
       else if (viewportContains(view.value, before))
         view.value = scrollWithCursor(view.value, before, atNs, run.endNs);
     },

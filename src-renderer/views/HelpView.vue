@@ -65,7 +65,7 @@ async function prepare(): Promise<void> {
   }
 }
 
-/** Opens the best search result, for the Enter key. */
+/** Opens the best search result when the user presses Enter. */
 function openFirst(): void {
   const [first] = hits.value;
   if (first) void show(first.page, first.section);

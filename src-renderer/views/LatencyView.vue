@@ -74,8 +74,8 @@ function showElection(at: number): void {
   if (election) timeline.showElection(election);
 }
 /**
- * Returns a cell value. An exact value stays a number. A bound or an unknown value becomes text, both in the
- * table and in its CSV file.
+ * Returns the content of a table cell. An exact value stays a number. A value that is unknown, or known only
+ * as a bound, becomes text, both in the table and in its CSV export.
  */
 function cell(
   measure: RunMeasure,

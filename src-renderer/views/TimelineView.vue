@@ -35,8 +35,8 @@ const checks = useChecksStore();
 const plotPx = ref(0);
 const { data: asked, error } = useTimelineData(useTimelineScope(), plotPx);
 /**
- * Prefer the violations found by checking the whole trace, which may include more than were recorded during
- * the run.
+ * If the whole trace has been checked, show the violations from that check. It may find more than were
+ * recorded during the run.
  */
 const data = computed(() =>
   asked.value === null || checks.check === null ? asked.value : { ...asked.value, findings: checks.findings },

@@ -21,7 +21,7 @@ const FILES: [ViewName, string][] = [
   ['help', 'HelpView'],
 ];
 
-/** The views in this build. Each is loaded lazily when it is first shown. */
+/** The view components that this build includes. Each is loaded lazily when it is first shown. */
 export const availableViews: ReadonlyMap<ViewName, Component> = new Map(
   FILES.flatMap(([name, file]): [ViewName, Component][] => {
     const component = load(file);

@@ -80,8 +80,8 @@ export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotBallotSum
 }
 
 /**
- * Returns alternative titles for the ballots of one log slot, longest first. Callers use the longest one that
- * fits.
+ * Returns several versions of the title for one log slot's group of ballots, longest first. Callers use the
+ * longest one that fits.
  */
 export function getSlotTitleAlternatives(
   { slot, chosen, outbid }: SlotBallotSummary,

@@ -31,8 +31,8 @@ export function formatElectionHeadline(election: ElectionRow, coverage: Coverage
 }
 
 /**
- * Formats the detection, campaign and first-commit times in milliseconds, without a unit. They are rounded so
- * that they add up to the leaderless time.
+ * Formats the three phases of an election (failure detection, campaign and first commit) in milliseconds,
+ * without a unit. They are rounded so that they add up to the leaderless time.
  */
 export function formatElectionPhases(election: ElectionRow): {
   detection: string;
@@ -68,10 +68,10 @@ export function formatElectionBreakdown(
 }
 
 /**
- * Returns the text for the time from the election to the first commit, or the reason why there is no such
- * time.
+ * Returns the text for the time between a leader's election and its first commit. If that time is
+ * unavailable, the text says why, such as `never` or `unknown`.
  *
- * @param time The formatted duration, which is returned if it applies.
+ * @param time The duration, already formatted. It is returned unchanged if the duration is available.
  */
 export function formatFirstCommit(
   election: ElectionRow,
@@ -84,12 +84,15 @@ export function formatFirstCommit(
   return election.firstCommitNs === null ? 'never' : words.nothingToCommit;
 }
 
-/** Formats an election's term. In an imported trace, term 0 means that no log line gives the term. */
+/**
+ * Formats an election's term. In a trace imported from server logs, term 0 means that the logs do not state
+ * the term, so it is shown as `unknown`.
+ */
 export function formatElectionTerm({ term }: ElectionRow, words: ProtocolVocabulary): string {
   return term === 0 ? 'unknown' : words.number(term);
 }
 
-/** Formats an election's term with its name: `term 5` or `an unknown term`. */
+/** Formats an election's term together with the protocol's word for it: `term 5` or `an unknown term`. */
 export function formatElectionTermWithName({ term }: ElectionRow, words: ProtocolVocabulary): string {
   return term === 0 ? formatEntryTerm(term) : words.named(term);
 }

@@ -21,7 +21,7 @@ const VIA_LABELS: Readonly<Record<EventSourceKind, string>> = {
   log: 'the node’s log',
   derived: 'inferred from other events',
 };
-/** Fields that are too long to list here. The message inspector shows them instead. */
+/** Fields that are too long for an event's field list. The message inspector shows them instead. */
 const LONG = new Set(['body', 'entries', 'log']);
 
 /** Hashes, internal ids and raw commands, which are shown only in the details view. */
@@ -64,8 +64,8 @@ function isTerm({ kind }: TraceEvent, name: string): boolean {
 }
 
 /**
- * Returns the label for a term field. A Paxos value may be accepted in a later ballot than the one in which
- * it was first proposed.
+ * Returns the label for an event's `term` field. Some Paxos events need a more specific label, because a
+ * value may be accepted in a later ballot than the one in which it was first proposed.
  */
 function termName({ kind }: TraceEvent, name: string, words: ProtocolVocabulary): string {
   if (name !== 'term') return name;

@@ -3,7 +3,10 @@ import type { TextFormat, FileTransfer } from '../../src-main/api/index.ts';
 /** The ways to export a run. `other` means one of the formats in `EXPORT_FORMAT_DESCRIPTIONS`. */
 export type ExportMethod = 'qlab' | 'report' | 'link' | 'other';
 
-/** The export options, each with what is needed to open the result. The first is the default. */
+/**
+ * The ways to export a run, each with the software that is needed to open the exported run. The first is the
+ * default.
+ */
 export const EXPORT_METHODS: readonly { way: ExportMethod; title: string; needs: string }[] = [
   {
     way: 'qlab',

@@ -8,9 +8,11 @@ export interface ActiveProblem {
   text: string;
   /** When the fault expires, or null if it lasts until it is healed. */
   untilNs: Nanoseconds | null;
-  /** The id of the fault to select for details, or null if the item is a node. */
+  /**
+   * The id of the fault, used to select it and show its details. Null if this problem is an unavailable node.
+   */
   fault: string | null;
-  /** The action that heals it, such as `Restart n1`, or null if no single command does. */
+  /** The action that heals this problem, such as `Restart n1`, or null if no single command can. */
   remedy: { title: string; command: Command } | null;
 }
 
@@ -95,8 +97,8 @@ export function listActiveProblems(
 }
 
 /**
- * Describes a node that is down or paused: `n1 killed`. Names the fault if it affects more than the process:
- * `n1 down: wiped disk`.
+ * Describes a node that is down or paused: `n1 killed`. If the fault did more than stop the process, the text
+ * names the fault: `n1 down: wiped disk`.
  */
 function nodeText(node: NodeState, cause: ActiveFault | undefined): string {
   const plain = cause === undefined || ['kill', 'stop', 'pause', 'crash'].includes(cause.type);

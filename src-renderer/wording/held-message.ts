@@ -110,7 +110,7 @@ function describeHeartbeat(from: string, { id }: ReceiverState): string {
   return `${id} learns that ${from} is the leader`;
 }
 
-/** True if the node has a conflicting entry at one of these indexes. */
+/** True if the receiver's log has an entry with a different term at any index in the given range. */
 function differs({ first, last, term }: SameTermEntryRange, { log }: ReceiverState): boolean {
   return log.some((held) => held.first <= last && held.last >= first && held.term !== term);
 }

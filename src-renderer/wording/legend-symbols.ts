@@ -34,7 +34,7 @@ export interface LegendSymbol extends LegendItem {
   readonly tone: string;
   readonly path: string;
   /**
-   * The command that causes this symbol to appear. The symbol is hidden for protocols that do not support the
+   * The command that produces this symbol. The legend omits the symbol for protocols that do not support the
    * command.
    */
   readonly command?: Command['kind'];
@@ -146,7 +146,7 @@ export function getLaneLegendSymbols(
   ];
 }
 
-/** The cell styles in the slot grid. `mark` is the CSS class that draws each one. */
+/** The cell styles in the grid of Paxos log slots. `mark` is the CSS class that draws each one. */
 export const SLOT_SYMBOLS: readonly (LegendItem & { readonly mark: string })[] = [
   {
     word: 'accepted',

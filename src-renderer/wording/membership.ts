@@ -25,7 +25,10 @@ export function getClusterConfiguration(nodes: readonly NodeState[]): ActiveConf
   return leader?.configuration ?? newest;
 }
 
-/** Ranks configurations: committed ones highest, then by log index. */
+/**
+ * Returns a sort key for a configuration. Committed configurations rank above uncommitted ones, and then a
+ * higher log index ranks higher.
+ */
 function rank({ index, committed }: ActiveConfiguration): number {
   return (committed === false ? 0 : Number.MAX_SAFE_INTEGER / 2) + (index ?? 0);
 }

@@ -71,14 +71,17 @@ function otherFacts(body: object): LabelledValue[] {
   }));
 }
 
-/** A range of entries with the same term in a message. */
+/** A range of consecutive log entries in a message that all have the same term. */
 export interface SameTermEntryRange {
   readonly first: number;
   readonly last: number;
   readonly term: number;
 }
 
-/** Returns the ranges of entries in a message. A recorded body holds only their indexes and terms. */
+/**
+ * Returns the ranges of log entries in a message. The trace records only the indexes and terms of these
+ * entries, not their contents.
+ */
 export function getMessageEntryRanges(message: MessageDetail): SameTermEntryRange[] {
   const entries = (message.body as MessageBodyFields)['entries'];
   if (typeof entries !== 'object' || entries === null) return [];

@@ -42,8 +42,8 @@ export function listNodeDetails(
     ['durable up to', formatLogIndex(node, 'durableIndex')],
     ['last fsync', node.lastSyncNs === null ? '—' : formatMilliseconds(node.lastSyncNs / 1e6)],
   );
-  // A message from the leader resets a follower's timer without a trace event, so the recorded deadline is
-  // only a lower bound.
+  // A message from the leader resets a follower's election timer, but the trace does not record the reset.
+  // The recorded deadline is therefore only a lower bound.
   const leftNs = (node.electionDeadlineNs ?? 0) - atNs;
   if (node.status === 'running' && node.role !== 'leader' && leftNs > 0)
     facts.push([

@@ -13,8 +13,8 @@ export function formatFaultTargets(targets: readonly string[]): string {
 }
 
 /**
- * Formats the links in both directions between one node and several others: `n1 ⇄ n2, n3, n4`. Returns null
- * for any other shape.
+ * Formats links that form a star, connecting one node with several others in both directions:
+ * `n1 ⇄ n2, n3, n4`. Returns null for any other set of links.
  */
 function formatStar(links: readonly string[]): string | null {
   const all = new Set(links);

@@ -16,15 +16,15 @@ const RULES: Readonly<Record<string, RuleDescription>> = {
   },
 };
 
-/** All rule ids, in the same order as in the manual. */
+/** All rule ids, in the order in which the manual lists the rules. */
 export const RULE_IDS: readonly string[] = Object.keys(RULES);
 
-/** Returns the ids of the rules that apply to a protocol, in the same order. */
+/** Returns the ids of the rules that apply to a protocol, in the order in which the manual lists them. */
 export function listRuleIdsForProtocol(protocol: string): readonly string[] {
   return [...listRulesForProtocol(protocol), LINEARIZABILITY_CHECK_ID];
 }
 
-/** Returns a rule's name, description and source in the terms of the given protocol. */
+/** Returns a rule's name, description and source, using the vocabulary of the given protocol. */
 export function getRuleDescription(id: string, protocol: string): RuleDescription {
   if (Object.hasOwn(RULE_DEFINITIONS, id)) return describeRule(id as keyof typeof RULE_DEFINITIONS, protocol);
   return { name: getRuleName(id), says: RULES[id]?.says ?? '', source: RULES[id]?.source ?? '' };
