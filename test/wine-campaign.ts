@@ -67,7 +67,7 @@ interface Ran {
 class WindowsLab {
   readonly #wine: Wine;
   readonly #node: string;
-  /** The working directory of every command. */
+  /** The working directory in which all commands run. */
   readonly folder: string;
 
   constructor(wine: Wine, node: string) {
@@ -88,7 +88,7 @@ class WindowsLab {
   }
 
   start(args: readonly string[]): ChildProcess {
-    // Under Wine, Node cannot write to a Linux pipe.
+    // Redirect the output to files, because Node under Wine cannot write to a Linux pipe.
     const outputs = ['stdout', 'stderr'].map((name) => openSync(this.path(name), 'w'));
     try {
       return this.#wine.start([this.#node, 'out/main/cli.js', ...args], {
@@ -103,7 +103,10 @@ class WindowsLab {
     }
   }
 
-  /** Runs a command to its end. @throws if it leaves a process behind */
+  /**
+   * Runs a command and waits for it to exit.
+   * @throws if the command leaves a process running
+   */
   async run(...args: string[]): Promise<Ran> {
     const [code] = (await once(this.start(args), 'exit')) as [number | null];
     await this.allExited(args.join(' '));
@@ -225,7 +228,10 @@ async function losePower(lab: WindowsLab): Promise<void> {
   }
 }
 
-/** Windows has no reaper process, so the children must notice by themselves that the lab is gone. */
+/**
+ * On Windows the lab has no reaper (the helper process that kills its children), so the children must detect
+ * on their own that the lab has died.
+ */
 async function killTheLab(lab: WindowsLab): Promise<void> {
   const child = lab.start(['run', 'leader-crash']);
   await until('a leader', () => readFileSync(lab.path('stderr'), 'utf8').includes('is the leader'));

@@ -5,14 +5,17 @@ import { loadavg } from 'node:os';
 /** `USER_HZ`, which Linux fixes at 100 for all values in `/proc`. */
 const TICKS_PER_S = 100;
 
-/** Ticks used so far by each group of processes, and by the whole machine. */
+/** The CPU time used so far, in clock ticks, by each group of processes and by the whole machine. */
 export interface CpuReading {
   readonly atMs: number;
   readonly ticks: ReadonlyMap<string, number>;
   readonly machine: number;
 }
 
-/** The cores used by each group between two readings. `others` covers all other processes on the machine. */
+/**
+ * The average number of CPU cores that each process group used between two readings. `others` covers all
+ * other processes on the machine.
+ */
 export interface CpuUse {
   readonly cores: Readonly<Record<string, number>>;
   readonly others: number;
@@ -67,8 +70,8 @@ function processTicks(pid: number): number | undefined {
 }
 
 /**
- * Returns the fields of `/proc/<pid>/stat`, starting at the state. The process name before it can contain any
- * character.
+ * Returns the fields of `/proc/<pid>/stat` from the process state onwards. The preceding process name is
+ * skipped, because it can contain any character.
  */
 function statFields(pid: number): string[] | undefined {
   try {

@@ -17,11 +17,11 @@ type Part = (typeof PARTS)[number];
 
 export interface FrameWork {
   /**
-   * The thread time of each frame that drew the Timeline. Idle frames are excluded, because they would make
-   * the result look better.
+   * The main-thread CPU time of each frame that drew the Timeline. Idle frames are excluded, because they
+   * would make the result look better.
    */
   readonly workMs: readonly number[];
-  /** The wall-clock time of the same tasks, including waiting. */
+  /** The wall-clock time of the tasks counted in `workMs`, including time spent waiting. */
   readonly clockMs: readonly number[];
   /** The mean work per drawn frame, by category. */
   readonly partsMs: ReadonlyMap<Part, number>;
@@ -52,7 +52,10 @@ interface Span {
 const CATEGORIES = ['toplevel', 'devtools.timeline', 'blink.user_timing'];
 const FRAME = 'FireAnimationFrame';
 
-/** Patterns are tried in order. A span that matches none gets the category of its enclosing span. */
+/**
+ * Maps span names to categories of work. The patterns are tried in order, and a span that matches none gets
+ * the category of its enclosing span.
+ */
 const PART_NAMES: readonly (readonly [Part, RegExp])[] = [
   ['garbage', /GC/],
   ['script', /^(FunctionCall|FireAnimationFrame|EventDispatch|TimerFire|RunMicrotasks|EvaluateScript|v8\.)/],

@@ -22,7 +22,7 @@ export const GESTURE_ENDED = 'gesture ended';
 const STAGE = '[role=img][aria-label^="Timeline"]';
 
 export async function driveFrames(page: Page, gesture: Gesture, frames: number): Promise<Recorded> {
-  // Focus the Timeline, because a focused button would consume Space.
+  // Focus the Timeline, because a focused button would intercept the Space key.
   await page.locator(STAGE).focus();
   await page.keyboard.press('0');
   if (gesture === 'playback') await startPlayback(page);
@@ -50,7 +50,7 @@ async function startPlayback(page: Page): Promise<void> {
   });
 }
 
-/** Runs in the page. */
+/** Performs the gesture and records its frames. This function runs inside the browser page. */
 async function drive(given: {
   gesture: Gesture;
   frames: number;

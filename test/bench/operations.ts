@@ -5,12 +5,12 @@ import type { QueryResult, QueryName, QueryParams } from '../../src-main/trace/m
 export type QueryTrace = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
 
 /**
- * Marks the start and the end of a measurement. This command has no effect on a healthy cluster, but the
- * trace records it with a timestamp.
+ * The command that marks the start and the end of a measurement. It has no effect on a healthy cluster, but
+ * the trace records it with a timestamp.
  */
 export const MARK = { kind: 'heal' } as const;
 
-/** Returns the throughput between each pair of marks, in operations per second. */
+/** Returns the throughput of each measurement, delimited by two `MARK` commands, in operations per second. */
 export async function ratesBetweenMarks(ask: QueryTrace): Promise<number[]> {
   const { events } = await ask('events', {
     fromNs: 0,

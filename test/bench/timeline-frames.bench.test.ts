@@ -24,7 +24,7 @@ const FRAMES_MIN = 600;
 const PRIMITIVES_MIN = 1_500;
 const WAIT_MS = 60_000;
 
-/** The limits that each gesture must meet. */
+/** The performance limits that each gesture (pan, zoom, playback) must meet. */
 const LIMITS = { smoothShareMin: 0.98, smoothMs: 20, longestMs: 100, workMsP95: 8, tilesMsP95: 150 };
 
 function traceFile(): string {
@@ -58,7 +58,10 @@ interface Figures {
   readonly smoothShare: number;
   readonly longestMs: number;
   readonly workMsP95: number;
-  /** The same work in wall-clock time, including waiting for the compositor and for a free CPU. */
+  /**
+   * The 95th percentile of the work per frame in wall-clock time, including waiting for the compositor and
+   * for a free CPU.
+   */
   readonly clockMsP95: number;
   readonly work: FrameWork;
   readonly drawMsP95: number;

@@ -20,8 +20,8 @@ const NODES = 5;
 const CLIENTS = 8;
 const ROUNDS = 3;
 /**
- * How often a run alternates between displayed and hidden. A cluster gets faster as it warms up and slower as
- * its trace grows.
+ * How many times the benchmark alternates between showing and hiding the run. Alternating evens out drift: a
+ * cluster gets faster as it warms up and slower as its trace grows.
  */
 const TURNS = 3;
 /** The time between starting the workload and starting to measure. */
@@ -37,8 +37,8 @@ const CORES_MAX = 0.5;
  */
 const RATE_SHARE_MIN = 0.8;
 /**
- * The clock is redrawn even when the cluster is idle. Without a GPU, each frame takes about 20 ms of CPU time
- * across three processes.
+ * The CPU limit for an idle cluster, in cores. The UI still redraws its clock, and without a GPU each frame
+ * takes about 20 ms of CPU time across three processes.
  */
 const IDLE_CORES_MAX = 0.2;
 
@@ -107,7 +107,8 @@ async function desktop(all: boolean): Promise<Phase[]> {
     await wait(WARM_UP_MS);
     for (let turn = 1; turn <= TURNS; turn++) {
       await measured('Cluster', MEASURED_MS);
-      // Measure the same cluster on the same Node version while it is not displayed.
+      // As a baseline, measure the same cluster on the same Node.js version while the window does not show
+      // it.
       await run.leave();
       await wait(1_000);
       await measured('Home', MEASURED_MS);
@@ -121,7 +122,7 @@ async function desktop(all: boolean): Promise<Phase[]> {
         await measured(view === 'timeline' ? 'Timeline' : 'Latency', SHORT_MS);
       }
       await run.show('cluster');
-      // A hidden window is not measured, because Playwright keeps all of its pages visible.
+      // A hidden window cannot be measured, because Playwright keeps all of its pages visible.
       await run.execute({ kind: 'workload', clients: 0 });
       await wait(2_000);
       await measured('Cluster, idle', SHORT_MS);
@@ -163,7 +164,8 @@ it('A window uses less than half a core, and reduces the throughput of its clust
   const of = (name: string) => phases.filter((phase) => phase.name === name);
   const rate = (name: string) => median(of(name).map((phase) => phase.opsPerSecond));
   const cores = (name: string) => median(of(name).map(windowCores));
-  // Compare with the faster baseline, because the headless cluster may run on a different Node version.
+  // Compare with the faster of the two baselines, because the headless cluster may run on a different Node.js
+  // version.
   const share = rate('Cluster') / Math.max(rate('Home'), rate('headless'));
   console.log(
     `Cluster open: ${cores('Cluster').toFixed(2)} cores, ${share.toFixed(2)} of the baseline throughput (${rate('Home').toFixed(0)} operations per second when not displayed, ${rate('headless').toFixed(0)} headless)`,

@@ -81,7 +81,8 @@ afterAll(() => {
 });
 
 describe('quorum-lab run reports the file, line and problem of an invalid scenario, and leaves no files behind', () => {
-  // The unit tests in `bad-scenarios.test.ts` cover all the parser's error messages.
+  // A sample of invalid scenarios. The unit tests in `bad-scenarios.test.ts` cover all the parser's error
+  // messages.
   const scenarios: [what: string, text: string, sentence: RegExp][] = [
     [
       'an unknown field',
@@ -229,7 +230,8 @@ describe('quorum-lab run, when the nodes cannot start', () => {
   it('leaves the disk folder empty', async () => {
     const disks = path.join(given, 'disks');
     mkdirSync(disks);
-    // A folder at the path of the recorder's write-ahead log prevents the trace from being created.
+    // Create a folder where the trace's SQLite WAL file would go, so that the recorder cannot create the
+    // trace.
     const trace = path.join(given, 'blocked.qlab');
     mkdirSync(`${trace}-wal`);
     const { code, stdout, stderr } = await lab([

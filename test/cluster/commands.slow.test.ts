@@ -100,8 +100,8 @@ describe('a recorder and a load process that keep failing', () => {
     const run = await startCluster(1, 1, { recordingFailed: (error) => (told = error) });
     try {
       await run.leader();
-      // Without the spool folder, both processes start and then fail: the recorder cannot read spools and the
-      // load process cannot write one.
+      // Remove the folder of the spools (per-process event files). The recorder and the load process then
+      // both fail after starting, because they cannot read or write spools.
       rmSync(path.join(run.folder, 'spool'), { recursive: true });
       process.kill(run.cluster.loadPid ?? 0, 'SIGKILL');
       while (told === undefined) await wait(20);

@@ -47,7 +47,7 @@ interface SlowWrite {
   /** When the node appended the entry, and when the entry became durable. */
   readonly begunNs: number;
   readonly durableNs: number;
-  /** The number of messages delivered to the node between those two times. */
+  /** The number of messages delivered to the node between `begunNs` and `durableNs`. */
   readonly heard: number;
 }
 
@@ -75,8 +75,8 @@ function faultsOn(of: TestCluster, node: string): string[] {
 }
 
 /**
- * Asserts that the node rejects its disk and stays down after both a restart and a heal, and that replacing
- * the node recovers it.
+ * Asserts that the node refuses to start from its faulty disk, even after a restart or a heal, and that
+ * replacing the node repairs the cluster.
  */
 async function refusesAndIsReplaced(node: string, sentence: RegExp): Promise<void> {
   const { cluster } = run;
@@ -139,7 +139,8 @@ describe('Disk faults in a running cluster', () => {
     const { acknowledgedNs, begunNs, durableNs, heard } = writeOf(run, node, index);
     expect(durableNs - begunNs).toBeGreaterThan(1.9e9);
     expect(acknowledgedNs).toBeLessThan(durableNs);
-    // The write took longer than an election timeout, and the node kept receiving messages from the leader.
+    // The disk write took longer than an election timeout, but the node kept receiving messages from the
+    // leader meanwhile.
     expect(heard).toBeGreaterThan(3);
     await run.cluster.endFault(id);
     await put(run, 'no longer slow');

@@ -1,5 +1,5 @@
 /**
- * A lab process for a test to kill. It runs five nodes, one of them paused, under load, and prints the pids
+ * A lab process that a test will kill. It runs five nodes under load, pauses one of them, and prints the pids
  * of all its children as JSON.
  */
 import { startCluster } from './test-cluster.ts';

@@ -1,7 +1,7 @@
 /**
- * A lab process for a test to kill together with its recorder. It runs three nodes under load and registers
- * its recording, as `quorum-lab run --trace` does. Once operations have been acknowledged, it prints the pids
- * and paths as JSON.
+ * A lab process that a test will kill together with its recorder. It runs three nodes under load and
+ * registers its recording for crash recovery, as `quorum-lab run --trace` does. Once operations have been
+ * acknowledged, it prints the pids and paths as JSON.
  */
 import { openDataRoot } from '../../src-main/lab/data-root.ts';
 import { RecordingRegistry } from '../../src-main/lab/recording-registry.ts';

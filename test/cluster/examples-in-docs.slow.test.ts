@@ -20,8 +20,8 @@ import { cli, runCli, root } from './run-cli.ts';
 
 const DOCS = path.join(root, 'resources/docs');
 /**
- * Replacements, applied in order. Other tests cover trials, planted bugs and options on real processes, so
- * the suite simulates them here.
+ * Text replacements, applied in order, that make the manual's commands faster. The regular suite also
+ * simulates trials, planted bugs and options, because other tests cover them on real processes.
  */
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['run random', 'run paced-random.yml'],
@@ -58,7 +58,10 @@ const pages = readdirSync(DOCS)
     return commands.length === 0 ? [] : [{ page, text, commands }];
   });
 
-/** Writes the files that a page's commands refer to, as the page shows them but with rate-limited clients. */
+/**
+ * Writes the files that the commands on a manual page refer to. The contents are those shown on the page, but
+ * with rate-limited clients.
+ */
 function writeFiles(folder: string, text: string, commands: readonly string[]): void {
   const names = new Set(commands.flatMap((command) => command.match(/\b[\w-]+\.yaml\b/g) ?? []));
   const [, shown] = /^```yaml\n((?:#.*\n)?format: [^]*?)^```$/m.exec(text) ?? [];

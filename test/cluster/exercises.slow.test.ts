@@ -46,7 +46,8 @@ describe('an exercise on real processes', () => {
     }
   }, 60_000);
 
-  // The verification of each bundled exercise covers this in the simulation.
+  // Runs only in the full test campaign, because the verification of each bundled exercise already covers
+  // this case in the simulation.
   itInCampaign(
     'is not solved by doing nothing, and every objective gives a reason',
     async () => {
@@ -77,7 +78,7 @@ it('grades a folder of traces and results files into one table that contains no 
   expect(stderr).toMatch(/other\.json is not a results file/);
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
-  // The trace takes precedence over the results file.
+  // The grade computed from the trace takes precedence over the grade in the student's results file.
   expect(row).toBe(`K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},`);
   expect(end).toBe('');
 }, 60_000);

@@ -58,7 +58,7 @@ export function driveToFailpoint(point: FailpointName, stage: FailpointSetup): P
 
 let turn = 0;
 
-/** Picks the items in rotation, using a counter that all calls share. */
+/** Picks items from the list in round-robin order, using a counter that all calls share. */
 function each<T>(some: readonly T[]): T {
   const one = some[turn++ % some.length];
   if (one === undefined) throw new Error('The list is empty');
@@ -110,8 +110,8 @@ async function saving({ run, leader, followers, arm }: FailpointSetup): Promise<
 }
 
 /**
- * Makes the leader append entries that no follower receives, and pauses it. When it resumes, a new leader has
- * different entries at those indexes.
+ * Makes the leader append entries that no follower receives, and pauses it. By the time it resumes, a new
+ * leader has written different entries at those indexes.
  */
 async function contradicting(stage: FailpointSetup): Promise<NodeId> {
   const { run, arm } = stage;

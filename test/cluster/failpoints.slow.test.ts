@@ -10,7 +10,7 @@ import { startCluster, type TestCluster } from './test-cluster.ts';
 import { driveToFailpoint, promoteAll } from './failpoint-drivers.ts';
 import { readLogTips } from './log-tips.ts';
 
-/** `npm run campaign` sets more rounds than a normal test run has time for. */
+/** The number of repetitions. `npm run campaign` raises it beyond what a normal test run has time for. */
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
 const ROUND_MS_MAX = 60_000;
 const NODES = ['n1', 'n2', 'n3'] as const;
@@ -33,7 +33,8 @@ afterAll(() => {
 });
 
 describe('A node that crashes at a failpoint', () => {
-  // `test/unit/simulation/crash-points.test.ts` covers every point with the same host loop.
+  // The regular suite tests only a sample of the failpoints. `test/unit/simulation/crash-points.test.ts`
+  // covers all of them, with the same node code.
   it.each(FAILPOINT_NAMES.filter((_, at) => at % sized(3, 1) === 0))(
     'recovers from %s, and the cluster converges',
     async (point) => {

@@ -27,8 +27,8 @@ describe('the measured effect of faults', () => {
     const { messages, meanMs, deviationMs, inOrder, timersLate } = await measureDelay(folder);
     expect(messages).toBeGreaterThan(2_500);
     expect(inOrder).toBe(true);
-    // On a busy machine, three wake-ups are as late as the timers: the sender's, the inbound fault filter's
-    // and the receiving host's.
+    // A busy machine wakes processes late. Allow the measured timer lateness three times: for the sender, the
+    // receiver's fault filter and the receiver's event loop.
     expect(Math.abs(meanMs - 20)).toBeLessThan(Math.min(1 + 3 * timersLate.meanMs, ALLOWED_MS_MAX));
     expect(Math.abs(deviationMs - 5)).toBeLessThan(Math.min(1 + 3 * timersLate.deviationMs, ALLOWED_MS_MAX));
   });

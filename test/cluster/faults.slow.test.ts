@@ -90,7 +90,7 @@ describe('connection faults', () => {
     const test = await start({ preVote: false });
     const leader = await test.leader();
     const [deaf = '', other = ''] = NODES.filter((node) => node !== leader);
-    // Include both links, because leadership may have changed by now.
+    // Inject the fault on the links from both other nodes, because leadership may have changed by now.
     await inject(test, { type: 'half-open', links: [`${leader}>${deaf}`, `${other}>${deaf}`] });
     await test.node(deaf, ({ role }) => role === 'candidate');
     await test.cluster.heal(ask(test, { kind: 'heal' }));
@@ -143,8 +143,8 @@ describe('a slow state machine', () => {
 });
 
 /**
- * Counts the elections that a node started while all faults were active. Any node may start one before that,
- * or after healing begins.
+ * Counts the elections that a node started while all faults were active. Elections before that period, or
+ * after healing begins, are normal and are not counted.
  */
 function candidaciesOf({ traceFile }: TestCluster, node: string): number {
   const database = new Database(traceFile, { readonly: true });
@@ -163,7 +163,10 @@ function candidaciesOf({ traceFile }: TestCluster, node: string): number {
 }
 
 describe('the fault manager', () => {
-  /** Resolves once no fault is active and the node is running in the given incarnation. */
+  /**
+   * Resolves once no fault is active and the node is running with the given incarnation number (which
+   * increases on each restart).
+   */
   async function mended(test: TestCluster, node: string, incarnation: number): Promise<void> {
     const found = await test.live.until(({ state }) => {
       const found = state.nodes.find(({ id }) => id === node);
@@ -215,7 +218,7 @@ describe('the fault manager', () => {
       healed: [],
       refused: [{ node: hung, reason: expect.stringContaining('it has not responded') as string }],
     });
-    // The node has not confirmed either change yet, so both faults are still recorded as active.
+    // The node has not yet confirmed the end of either fault, so both are still recorded as active.
     expect(test.live.latest?.state.faults.map(({ type }) => type)).toEqual(['clog', 'slow-apply']);
     process.kill(pid, 'SIGCONT');
     await mended(test, hung, 1);

@@ -1,4 +1,7 @@
-/** A simulated trace that this version cannot reproduce is forked on real processes instead. */
+/**
+ * Tests the fallback for forks: if this version cannot reproduce a simulated trace, the fork runs on real
+ * processes instead.
+ */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,8 +36,8 @@ afterEach(() => {
 });
 
 /**
- * Records one node for two seconds, but labels the trace with a different seed and a scenario that lasts
- * `claimedMs`.
+ * Records one node for two seconds, but stores a different seed and a scenario that lasts `claimedMs` in the
+ * trace, so that the run cannot be reproduced.
  */
 async function recordScenario(claimedMs: number): Promise<void> {
   const text = (ms: number): string => createWorkloadOnlyScenario('Idle', { clients: 1, perSecond: 50 }, ms);

@@ -16,9 +16,15 @@ import { fork, forkPointAt, withReader, reaper } from './test-fork.ts';
 const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 let folder: string;
 let traceFile: string;
-/** The followers are paused, one node is down, and the leader has unreplicated entries. */
+/**
+ * The cluster state while the followers are paused, one node is down, and the leader has unreplicated
+ * entries.
+ */
 let alone: ClusterState;
-/** The first leader is down with unreplicated entries, and the other nodes continue in a later term. */
+/**
+ * The cluster state after the first leader has gone down with unreplicated entries and the other nodes have
+ * moved to a later term.
+ */
 let later: ClusterState;
 
 /**
@@ -176,7 +182,7 @@ describe('a fork of a run on real processes', () => {
     }
     const again = await fork(await forkPointAt(forked.traceFile, againNs), path.join(folder, 'again'));
     try {
-      // The node never started in the first fork.
+      // The node was never started in the first fork, so it is also down in the fork of that fork.
       expect(again.cluster.node(dead?.id ?? '').alive).toBe(false);
       await again.cluster.restart(dead?.id ?? '');
       const state = await again.node(dead?.id ?? '', ({ status }) => status === 'running');

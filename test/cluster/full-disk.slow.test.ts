@@ -1,4 +1,4 @@
-/** Tests a run in which the disk with the trace and the spools fills up for all processes. */
+/** Tests a run in which the disk that holds the trace and the spools (per-process event files) fills up. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries.ts';
 
-/** `npm run campaign` sets this to 100. */
+/** The number of repetitions. `npm run campaign` sets it to 100. */
 const ROUNDS = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
 const ROUND_MS_MAX = 60_000;
 /** The kill happens at a random time within this interval, while the run is under load. */
@@ -86,8 +86,8 @@ function firstLine(stream: NodeJS.ReadableStream): Promise<Doomed> {
 }
 
 /**
- * Returns the payloads of all events in complete frames, by event id. Deliberately does not use the
- * recorder's code.
+ * Returns the payloads of all completely written events in the spools (per-process event files), by event id.
+ * It deliberately does not use the recorder's code, which is under test.
  */
 function readSpools(folder: string): Map<string, unknown> {
   const events = new Map<string, unknown>();

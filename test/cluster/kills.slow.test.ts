@@ -6,7 +6,9 @@ import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
 import { startCluster } from './test-cluster.ts';
 
-/** `npm run campaign` sets more rounds than a normal test run has time for. */
+/**
+ * Returns the number of repetitions. `npm run campaign` raises it beyond what a normal test run has time for.
+ */
 const rounds = (few: number) => Number(process.env['QUORUM_LAB_ROUNDS'] ?? few);
 const ROUND_MS_MAX = 30_000;
 
@@ -80,7 +82,8 @@ describe('a busy node that is killed', () => {
         run.cluster.setWorkload({ clients: 8, keys: 50, valueBytes: 64, readRatio: 0 });
         for (let round = 0; round < 2 * rounds(3); round++) {
           await run.acknowledged((run.live.latest?.state.operations.acknowledged ?? 0) + 30);
-          // Leaders send the most messages, but the replies of followers must be recorded too.
+          // Usually kill the leader, which sends the most messages. Sometimes pick a fixed node instead,
+          // because the replies of followers must be recorded too.
           const victim = round % 3 === 2 ? `n${1 + (round % 3)}` : await run.leader();
           if (!run.cluster.node(victim).alive) continue;
           await run.cluster.kill(victim);
@@ -144,7 +147,7 @@ function unsentDeliveries(traceFile: string): string[] {
   }
 }
 
-/** Returns the sources whose events are not numbered consecutively from 1. */
+/** Returns the processes whose events are not numbered consecutively from 1. */
 function unnumbered(traceFile: string): string[] {
   const trace = new Database(traceFile, { readonly: true });
   try {

@@ -188,7 +188,7 @@ describe('two labs that share a data folder', () => {
         status: 'recording',
       });
       expect(readdirSync(path.join(home, 'runs', runId))).toContain('spool');
-      // Each lab can have one live run, and the other lab's run does not count.
+      // The limit of one live run is per lab, so the other lab's run does not prevent this one from starting.
       const own = (await lab.call('startRun', { nodes: 1, profile: 'raft-paper' })) as { runId: string };
       await lab.call('stopRun', { runId: own.runId });
       expect(await other.call('stopRun', { runId })).toMatchObject({ status: 'complete' });

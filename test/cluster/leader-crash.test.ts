@@ -9,8 +9,8 @@ import { recompute, type Recomputed } from './recompute.ts';
 import { cli, runCli, root, type CliResult } from './run-cli.ts';
 
 /**
- * Writes a copy of the bundled scenario that allows time for several elections, because election time on a
- * busy machine says nothing about the product.
+ * Writes a copy of the bundled scenario that allows time for several elections, because a slow election on a
+ * busy machine is not a bug.
  */
 function patient(folder: string): string {
   const file = path.join(folder, 'leader-crash.yaml');
@@ -90,7 +90,7 @@ describe('the leader-crash scenario on real processes', () => {
   });
 
   it('runs every node in its own process', () => {
-    expect(independent.pids.length).toBe(6); // Five nodes, plus the restart of the killed one.
+    expect(independent.pids.length).toBe(6); // Expect six processes: one for each of the five nodes, and one more when the killed node restarts.
     expect(new Set(independent.pids).size).toBe(6);
     expect(independent.pids).not.toContain(process.pid);
   });
@@ -156,7 +156,8 @@ describe('a kill from outside the lab', () => {
       child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
       child.stderr.setEncoding('utf8').on('data', (text: string) => {
         stderr += text;
-        // A majority can elect a leader while another node is still starting, and killing that node would fail the start.
+        // Wait until all nodes are up. A majority can elect a leader while another node is still starting,
+        // and killing that node would make the cluster's startup fail.
         const isRunning = stderr.includes('nodes up') && stderr.includes('is the leader of term');
         if (killed === undefined && isRunning && existsSync(trace)) {
           const follower = recompute.runningFollower(trace);

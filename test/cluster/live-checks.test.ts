@@ -66,7 +66,8 @@ describe('a run with a bug', () => {
     expect(frozen?.frozenAt).toEqual(found[0]);
     expect(findingsIn(running.traceFile).map(({ rule }) => rule)).toContain('lease-and-read-index');
 
-    // A rejected attempt to enter step mode must not replace the finding as the reason for the freeze.
+    // The cluster is already frozen because of the finding. A rejected request to enter step mode must not
+    // overwrite that reason.
     const inVain = cluster.recordOperator({ kind: 'stepping', on: true }, 'test');
     await expect(cluster.setStepping(true, inVain)).rejects.toThrow(/already in step mode/);
     await running.recorded();

@@ -102,7 +102,8 @@ describe('the membership scenario on real processes, under load and with all opt
     );
     expect(handedTo.length).toBeGreaterThan(0);
     for (const node of handedTo) expect(leaders).toContain(node);
-    // n6 may also have been elected after n2 left, and so have been the leader before the transfer.
+    // Check only the last leader, because n6 may already have been elected after n2 left, before the
+    // leadership transfer.
     expect(leaders.at(-1)).toBe('n6');
   });
 
@@ -112,8 +113,8 @@ describe('the membership scenario on real processes, under load and with all opt
         1,
       ]);
     }
-    // Other modes can appear too: without a lease, such as during a leader change, a read needs its own
-    // heartbeat round.
+    // Other read modes can appear too. When the leader has no lease, such as during a leader change, a read
+    // needs its own heartbeat round.
     expect(ask("SELECT DISTINCT json_extract(body, '$.mode') FROM event WHERE kind = 'reads'")).toContain(
       'lease',
     );
@@ -154,7 +155,8 @@ expect:
       );
       const ran = await runCli('run', file, '--trace', path.join(folder, 'run.qlab'), '--json');
       const step = 'Step 3 (add: [{ node: n4, as: learner }, { node: n5, as: voter }], remove: n3)';
-      // If n3 was the leader, it does not know that the other nodes are down.
+      // Either error is possible: if n3 was the leader, it does not know that the other nodes are down, and
+      // waits for the change to commit.
       const why = /failed: Timed out after 1 s: (no leader is known|the change on n3 is not committed)\.$/;
       const { ok, failure: told, expectations, trace } = JSON.parse(ran.stdout) as ScenarioResult;
       expect({ code: ran.code, ok }).toEqual({ code: 1, ok: false });

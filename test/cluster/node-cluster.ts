@@ -35,7 +35,7 @@ export const relaxedOptions: RaftOptions = {
   maxEntriesPerMessage: 1024,
 };
 
-/** An event read from a spool by a test. */
+/** An event that a test has read from a spool (per-process event file). */
 export type SpooledPayload = EventPayload & {
   readonly seq: number;
   readonly step: number;
@@ -172,7 +172,10 @@ export class NodeCluster {
     this.#load?.send(message);
   }
 
-  /** Stops the load process, which ends its operations in flight and exits. */
+  /**
+   * Tells the load process (which runs the clients) to end its in-flight operations, and waits for it to
+   * exit.
+   */
   async stopLoad(): Promise<void> {
     if (this.#load === undefined) return;
     const ended = once(this.#load, 'exit');
@@ -230,7 +233,7 @@ export class NodeCluster {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** Returns all events that a source has recorded, across its incarnations. */
+  /** Returns all events that a node or the load process has recorded, across its restarts. */
   events(source: string): SpooledPayload[] {
     const files = readdirSync(this.spoolFolder).filter((file) => file.startsWith(`${source}-`));
     const inOrder = files.sort((left, right) => incarnationOf(left) - incarnationOf(right));
@@ -319,7 +322,10 @@ function incarnationOf(file: string): number {
   return Number(/-(\d+)\.spool$/.exec(file)?.[1]);
 }
 
-/** Reads a spool incrementally and caches its events, because tests poll it repeatedly. */
+/**
+ * Reads a spool (per-process event file) incrementally and caches its events, because tests poll it
+ * repeatedly.
+ */
 class SpoolSoFar {
   readonly #reader: SpoolReader;
   readonly #events: SpooledPayload[] = [];

@@ -52,7 +52,8 @@ describe('a node that is killed and restarted', () => {
       const found = last('node-started', 2);
       expect(found.term).toBe(durable.term);
       expect(found.votedFor).toBe(durable.votedFor);
-      // A write may have reached the disk just before the kill, without being recorded.
+      // The disk may hold more entries than the trace shows, because a write can complete just before the
+      // kill without being recorded.
       expect(found.lastIndex).toBeGreaterThanOrEqual(durable.lastIndex);
       expect(found.lastIndex).toBeGreaterThan(30);
     } finally {

@@ -53,7 +53,7 @@ describe('Reads that bypass the log', () => {
   it('are served by the follower that receives them, or through the log if the call requests it', async () => {
     const { nodes, leader } = await lit('read-index');
     const follower = nodes.members.map(({ id }) => id).find((id) => id !== leader) ?? '';
-    // Retry, because a client that times out tries another node.
+    // Retry until the follower itself replies, because a client that times out tries another node.
     await until('the follower replies', async () => {
       const read = await nodes.call(get, follower);
       expect(read).toMatchObject({ outcome: 'ok', value: 'on' });

@@ -52,7 +52,8 @@ async function behindProxy(): Promise<{ nodes: NodeCluster; wire: ClientProxy; c
 const swap: ClientCall = { call: 'cas', key: 'turn', expected: 'first', value: 'second' };
 
 /**
- * Counts the operation's entries in the log, and how many of them were skipped as duplicates when applied.
+ * Counts the log entries that contain the operation, and how many of them the state machine skipped as
+ * duplicates.
  */
 function applied(nodes: NodeCluster, node: string, operation: string): { entries: number; skipped: number } {
   const at = nodes.logOf(node).flatMap(([index, json]) => {
@@ -79,7 +80,8 @@ describe('An operation whose reply is lost', () => {
     const ended = call('c1/2', swap);
     await until('a node has replied', () => answersOf(nodes, 'c1/2') > 0 && wire.lostBytes > 0);
     wire.losing = false;
-    // If the operation were applied twice, the second attempt would find "second" and fail.
+    // If the operation were applied twice, the second attempt would find the value "second" already stored,
+    // and fail.
     const { outcome, attempts, node } = await ended;
     expect(outcome).toBe('ok');
     expect(attempts).toBeGreaterThan(1);

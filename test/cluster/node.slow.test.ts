@@ -69,7 +69,8 @@ describe('Three node processes', () => {
       const ends = nodes.events('load').filter((event) => event.kind === 'complete');
       return ends.find(({ operation }) => operation === read.operation);
     });
-    // The follower may have become the leader in the meantime.
+    // A follower redirects the client, which takes a second attempt, unless that follower has become the
+    // leader in the meantime.
     expect(attempts).toBeGreaterThan(read.node === follower ? 0 : 1);
   });
 
@@ -93,7 +94,8 @@ describe('Three node processes', () => {
     });
     for (const { id } of nodes.members) await nodes.stop(id);
 
-    // The nodes are stopped one at a time, so the remaining ones may hold another election.
+    // Compare the logs only up to `end`. The nodes are stopped one at a time, so the remaining ones may hold
+    // another election and append more entries.
     const [first, ...others] = nodes.members.map(({ id }) =>
       nodes.logOf(id).filter(([index]) => index <= end),
     );
@@ -111,7 +113,8 @@ describe('Three node processes', () => {
     await until('100 acknowledged writes', () => acknowledgedPuts(nodes).length > 100);
     await nodes.kill(nodes.leader() ?? '');
     const ids = nodes.members.map(({ id }) => id);
-    // Two nodes are still running, so read the received messages before the sent ones.
+    // Two nodes are still running. Read the received messages before the sent ones, so that no message
+    // appears to be received without being sent.
     const received = ids.flatMap((id) =>
       nodes.events(id).flatMap((event) => (event.kind === 'arrive' ? [event.message] : [])),
     );
@@ -176,7 +179,8 @@ describe('A node process', () => {
       votedFor: last?.votedFor,
       lastIndex: last?.lastIndex,
     });
-    // The log spans one term, unless another node was elected first.
+    // Check only the start and the end of the log, because it spans several terms if another node was elected
+    // first.
     expect(started[1]?.log[0]?.first).toBe(1);
     expect(started[1]?.log.at(-1)).toMatchObject({ last: last?.lastIndex, term: appended.at(-1)?.term });
   });

@@ -30,7 +30,7 @@ it.each(['SIGTERM', 'SIGKILL'] as const)('the lab exits when its npm parent rece
     env: { ...process.env, QUORUM_LAB_HOME: home },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  // The pipe closes once every process that inherited it has exited.
+  // The stderr pipe closes only when every process that inherited it has exited.
   const ended = new Promise((resolve) => npm.stderr.on('close', resolve));
   await new Promise<void>((resolve) => {
     npm.stderr.on('data', (text: Buffer) => {

@@ -47,8 +47,8 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     );
     await run.node(follower, ({ compacted }) => compacted > 0);
     await cluster.kill(first);
-    // Acknowledgements from the killed node may be recorded after the kill, so count only those under the
-    // next leader.
+    // Acknowledgements from the killed leader may be recorded after the kill, so count only those recorded
+    // after the next leader is elected.
     let before: number | undefined;
     const busy = await live.until((seen) => {
       const leader = findLeader(seen);
@@ -61,7 +61,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     if (busy === undefined) throw new Error(`No node took over from ${first}`);
     busyNs = busy;
     cluster.setWorkload({ ...workload, clients: 0 });
-    // The load process receives the workload change before this call.
+    // The load process handles requests in order, so the workload change takes effect before this write.
     const last = await run.write('lamp', 'on');
     const calm = await live.until(({ atNs, state: { nodes, operations } }) => {
       const { invoked, acknowledged, failed, unknown } = operations;
@@ -73,7 +73,8 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     }, 30_000);
     if (calm === undefined) throw new Error('The nodes did not become idle');
     calmNs = calm;
-    // Kill all nodes at once, because a node that outlived the leader for long would write a promise.
+    // Kill all nodes at once. A node that outlived the leader for long would start a new ballot and write a
+    // promise to its disk.
     await Promise.all(cluster.nodes.filter(({ alive }) => alive).map(({ id }) => cluster.kill(id)));
     await run.recorded();
     await run.stop();
@@ -158,7 +159,8 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     );
     const dead = (nodes: readonly RestoredNode[]): RestoredNode | undefined =>
       nodes.find(({ status }) => status === 'down');
-    // The node had not started in the first fork at that time.
+    // The killed node had not been restarted in the first fork at that time, so it is also down in the second
+    // fork.
     expect(dead(again.fork.restoration.nodes)).toEqual(dead(forked.restoration.nodes));
   }, 90_000);
 });

@@ -8,7 +8,10 @@ import { explainPauseUnsupported } from '../../src-main/runtime/platform.ts';
 import { listFailures, ScenarioFolder, type ScenarioOutcome } from './scenario-folder.ts';
 import { runCli } from './run-cli.ts';
 
-/** Windows cannot pause a node to copy its disk, so the node is stopped there. */
+/**
+ * The scenario steps that copy a node's disk. Windows cannot pause a node during the copy, so there the node
+ * is stopped and restarted.
+ */
 const COPY_DISK = (
   explainPauseUnsupported() === undefined ? ['copyDisk: n3'] : ['stop: n3', 'copyDisk: n3', 'restart: n3']
 )

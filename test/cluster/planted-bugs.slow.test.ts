@@ -79,9 +79,9 @@ const sound = { ok: true, failure: null, unmet: [], found: [] };
 const broken = { ...sound, found: 'the bug' };
 
 /**
- * A sample of the bugs that the simulation also finds: one that needs a disk, one that stops progress, one in
- * reads, and one in Paxos messages. The suite runs the first, and `npm run campaign:scenarios` runs every bug
- * on real processes.
+ * A sample of the planted bugs that the simulation also finds: a durability bug, a liveness bug, a stale
+ * read, and a bug in Paxos message handling. The regular suite runs only the first, and
+ * `npm run campaign:scenarios` runs every bug on real processes.
  */
 const ON_PROCESSES_TOO: readonly (readonly [string, ProtocolId])[] = [
   ['bugs/vote-not-durable', 'raft'],
@@ -108,8 +108,8 @@ describe('The scenario of a planted bug on real processes', () => {
     },
   );
 
-  // The basic Paxos scenario takes as long as all the others together, and simulated schedules also find its
-  // bug.
+  // The regular suite skips the basic Paxos scenario. It takes as long as all the others together, and
+  // simulated schedules also find its bug.
   it.each(bugs.filter((bug) => !isSimulated(bug) && (isFullSize || bug.protocol !== 'basic-paxos')))(
     '$name with $protocol violates $rule, both live and in the saved trace, and no rule without the bug',
     async (bug) => {

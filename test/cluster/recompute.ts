@@ -1,6 +1,7 @@
 /**
  * Recomputes the results of a run with SQL over the trace's events and the nodes' databases. It does not use
- * the product's reducer, derived tables or reader, so a bug in those shows up as a mismatch.
+ * the lab's own state reducer, summary tables or trace reader, so a bug in any of those shows up as a
+ * mismatch.
  */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';

@@ -4,8 +4,8 @@ import path from 'node:path';
 
 export const root = path.resolve(import.meta.dirname, '../..');
 /**
- * Use the build if there is one: this test stage needs it anyway, and it starts in half the time. The unit
- * tests run the sources.
+ * Use the built CLI if there is one, because it starts in half the time and these tests need the build
+ * anyway. The unit tests cover running the CLI from source.
  */
 const built = process.env['QUORUM_LAB_CHILDREN'];
 export const cli = built ? path.join(built, 'cli.js') : path.join(root, 'src-main/cli/main.ts');
@@ -16,7 +16,10 @@ export interface CliResult {
   stderr: string;
 }
 
-/** Shorter than the test timeout, so that no test leaves a run that continues during the next test. */
+/**
+ * The timeout of a CLI command. It is shorter than the test timeout, so that a command cannot keep running
+ * into the next test.
+ */
 const LAB_MS_MAX = 110_000;
 
 /**
@@ -27,7 +30,7 @@ export function runCli(...args: string[]): Promise<CliResult> {
   return runCliWithTimeout(LAB_MS_MAX, ...args);
 }
 
-/** Like {@link lab}, with a custom timeout in milliseconds. */
+/** Like {@link runCli}, with a custom timeout in milliseconds. */
 export function runCliWithTimeout(timeout: number, ...args: string[]): Promise<CliResult> {
   const options = { cwd: root, maxBuffer: 2 ** 24, timeout, killSignal: 'SIGKILL' } as const;
   return new Promise((resolve, reject) => {

@@ -9,8 +9,8 @@ import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { runCliWithTimeout } from './run-cli.ts';
 
 /**
- * The longest scenario takes a minute when it runs alone, and on a small machine concurrent scenarios compete
- * for the CPU.
+ * The timeout of a scenario run. The longest scenario takes a minute when it runs alone, and longer when
+ * concurrent scenarios compete for the CPU on a small machine.
  */
 export const RUN_MS_MAX = 230_000;
 export const SCENARIO_MS_MAX = RUN_MS_MAX + 10_000;
@@ -68,8 +68,9 @@ export class ScenarioFolder {
 }
 
 /**
- * Client rates in operations per second. If steps wait for a number of operations, a lower rate only makes
- * the run longer. If steps are timed, extra operations are wasted work.
+ * Client rate limits in operations per second. Scenarios whose steps wait for a number of operations get the
+ * higher rate, so that they finish sooner. Scenarios with timed steps get the lower rate, because extra
+ * operations only waste CPU time.
  */
 const COUNTED_PER_SECOND = 100;
 const TIMED_PER_SECOND = 30;

@@ -236,7 +236,8 @@ describe('a run converted to a scenario', () => {
     expect(written.code).toBe(0);
     const { steps } = parseScenario(out, readFileSync(out, 'utf8'));
     expect(steps).toMatchObject([
-      // A transfer to the original first leader, followed by the steps of the scenario.
+      // The first command transfers leadership to the node that led first in the original run. The scenario's
+      // steps follow.
       { transfer: expect.stringMatching(/^n[1-5]$/) as string },
       { workload: { clients: 4 } },
       { transfer: 'n3' },

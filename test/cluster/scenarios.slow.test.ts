@@ -14,7 +14,10 @@ afterAll(() => folder.remove());
 
 /** Other test files run these scenarios. */
 const ELSEWHERE = ['leader-crash', 'membership', ...HEAVY];
-/** Together they cover held messages, partitions and restarts. `examples-in-docs.slow.test.ts` covers the nemesis. */
+/**
+ * The scenarios in the regular suite. Together they cover held messages, partitions and restarts.
+ * `examples-in-docs.slow.test.ts` covers the nemesis (random fault injection).
+ */
 const SAMPLE = ['figure-8', 'partition-and-heal'];
 
 const names = listBuiltInScenarios()

@@ -112,7 +112,7 @@ describe('a cluster in step mode', () => {
     await cluster.setStepping(true, ask(test, { kind: 'stepping', on: true }));
     expect(cluster.stepping).toBe(true);
     await expect(cluster.setStepping(true)).rejects.toThrow('already in step mode');
-    // A restarted node is frozen like the others.
+    // In step mode, a restarted node is frozen like the other nodes.
     await cluster.restart(leader, ask(test, { kind: 'restart', node: leader }));
     const steps = async (): Promise<number> => {
       for (let count = 0; ; count++) {
@@ -124,10 +124,11 @@ describe('a cluster in step mode', () => {
         }
       }
     };
-    // A reply may arrive shortly after its request was delivered.
+    // Repeat until no step is left, because a reply may arrive shortly after its request was delivered.
     do await test.recorded();
     while ((await steps()) > 0);
-    // One of the surviving nodes may have been elected before the freeze.
+    // Pick a candidate that is not the leader, because one of the surviving nodes may have been elected
+    // before the cluster was frozen.
     const left = ['n1', 'n2', 'n3'].filter((node) => node !== leader);
     const candidate = left.find((node) => live.node(node)?.role !== 'leader') ?? '';
     const before = await test.node(candidate, () => true);

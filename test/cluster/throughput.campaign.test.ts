@@ -34,7 +34,8 @@ describe('measuring throughput', () => {
         [1, 0],
         [4, 0],
       ]);
-      // Each operation produces four events of its own, in addition to those it shares with other operations.
+      // Each operation produces four events that belong to it alone, in addition to the events that it shares
+      // with other operations.
       for (const { events, acknowledged } of result.traced) expect(events).toBeGreaterThan(4 * acknowledged);
       expect(readdirSync(folder)).toEqual([]);
     } finally {

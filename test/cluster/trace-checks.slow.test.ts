@@ -1,6 +1,6 @@
 /**
- * Tests the checks that windows request. Each run gets one checker process, which exits when its last watcher
- * leaves. The result is cached until the trace changes.
+ * Tests the trace checks that the UI requests. Each run gets one checker process, which exits when its last
+ * subscriber leaves. The result is cached until the trace changes.
  */
 import { appendFileSync, rmSync } from 'node:fs';
 import path from 'node:path';

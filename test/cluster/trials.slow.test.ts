@@ -58,7 +58,8 @@ it('Trials on real processes record machine noise, keep their traces, and resume
     for (const { failure, readings, noise, trace } of trials) {
       expect(failure).toBeNull();
       expect(readings['election']).toBeGreaterThan(0);
-      // Operations that were due while there was no leader had to wait for the next one.
+      // Operations that were scheduled while there was no leader had to wait for the next leader, so the
+      // election shows in the p99 latency.
       expect(readings['commitLatencyP99']).toBeGreaterThan(Number(readings['election']) / 2);
       expect(noise?.timerLateMsP50).toBeGreaterThanOrEqual(0);
       expect(existsSync(path.join(folder, trace ?? ''))).toBe(true);

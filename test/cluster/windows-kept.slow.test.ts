@@ -1,4 +1,7 @@
-/** Tests a run that keeps only the time windows around findings, so that it can run indefinitely. */
+/**
+ * Tests a run whose trace keeps only the events around findings and deletes the rest, so that the run can
+ * continue indefinitely.
+ */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
@@ -49,7 +52,8 @@ it('A run keeps the events around a finding and discards the rest while it is li
   await readStale(running);
   await cluster.heal(cluster.recordOperator({ kind: 'heal' }, 'test'));
   await until(({ forgotten }) => forgotten.length > 1);
-  // Most events have been deleted from both the trace and the spools.
+  // Returns true once most events have been deleted from both the trace and the spools (per-process event
+  // files).
   const isMostGone = (): boolean => {
     const { events, durationNs } = known.query('info', {});
     return known.query('events', { fromNs: 0, toNs: durationNs, limit: 1 }).total < events / 2;
@@ -73,7 +77,8 @@ it('A run keeps the events around a finding and discards the rest while it is li
   for (const range of known.query('info', {}).forgotten)
     expect(known.query('events', { ...range, limit: 1, filter: { kinds: ['deliver'] } }).total).toBe(0);
 
-  // The trace cannot be checked again, so only the results of the live check are available.
+  // Most events are gone, so the trace cannot be checked again. The command reports the results of the live
+  // check instead.
   const { code, stdout } = await runCli('check', traceFile, '--json');
   expect(code).toBe(1);
   const check = JSON.parse(stdout) as TraceCheckResult;

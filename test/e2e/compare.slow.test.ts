@@ -37,12 +37,15 @@ const killOf = (trace: OpenTrace): FaultRow => {
 async function openBoth(look: ShowTrace): Promise<LabWindow> {
   await look(files.a);
   const window = await look(files.b);
-  // The URL names the run before it has loaded, so wait for the status bar.
+  // The URL contains the run id even before the run has loaded, so wait for the status bar instead.
   await window.page.getByText('complete trace').waitFor({ timeout: WAIT_MS });
   return window;
 }
 
-/** Opens the comparison with the keyboard. Run A is the displayed run, which is the second file. */
+/**
+ * Opens the Compare view with the keyboard. The currently displayed run (the second file opened) becomes run
+ * A.
+ */
 async function compareByKeys(window: LabWindow): Promise<Page> {
   const { page } = window;
   await page.keyboard.press('Shift+D');
@@ -130,7 +133,7 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
     const { runId } = traces.a.query('info', {});
     await expect.poll(() => page.url()).toContain(`with=${runId}`);
 
-    // X goes to the first difference, which is then marked, selected and explained.
+    // The X key jumps to the first difference, which is then marked, selected and explained.
     await page.keyboard.press('X');
     await page.getByTestId('parts-here').first().waitFor({ timeout: WAIT_MS });
     await page.getByRole('heading', { name: 'Event', exact: true }).waitFor({ timeout: WAIT_MS });

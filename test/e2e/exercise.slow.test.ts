@@ -81,7 +81,7 @@ inAnyWindow('an exercise', (open) => {
   });
 });
 
-// Each host saves files in its own way.
+// Run this test in both the desktop app and the browser, because they save files differently.
 inEveryWindow('exercise packs and results', (open) => {
   it('loads a pack, saves results, and combines the results of a group', async () => {
     const window = await open();

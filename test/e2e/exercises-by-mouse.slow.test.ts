@@ -111,8 +111,8 @@ const EXERCISES: readonly Solving[] = [
 ];
 
 /**
- * Together, these two cover held messages, node buttons, an exercise's own buttons and a bonus task. The unit
- * tests solve every exercise.
+ * The exercises in the regular suite. Together they cover held messages, node buttons, exercise-specific
+ * buttons and a bonus task. The unit tests solve every exercise.
  */
 const SAMPLE = ['An election, message by message', 'Ask the old leader'];
 

@@ -18,7 +18,8 @@ async function linkReasons(window: FaultWindow, node: string, fromNs: number): P
 }
 
 inCluster('connection faults', (whole) => {
-  // `test/cluster/faults.slow.test.ts` covers these effects, and the next test covers the forms.
+  // Runs only in the full test campaign, because `test/cluster/faults.slow.test.ts` covers these effects and
+  // the next test covers the fault forms in the UI.
   itInCampaign('cause rejected frames, lost connections and messages that never arrive', async () => {
     const window = await whole(8);
     /** A fault can trigger an election, so look up the current leader before each one. */

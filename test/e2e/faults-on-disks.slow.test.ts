@@ -11,7 +11,8 @@ import { inCluster } from './harness/in-cluster.ts';
 const WAIT_MS = 20_000;
 
 inCluster('disk faults', (whole) => {
-  // `test/cluster/disk-faults.slow.test.ts` covers these effects, and the next test covers the forms.
+  // Runs only in the full test campaign, because `test/cluster/disk-faults.slow.test.ts` covers these effects
+  // and the next test covers the fault forms in the UI.
   itInCampaign(
     'slow a disk, fail an fsync, fill a disk, lose unsynced data, and kill a node during a write',
     async () => {
@@ -76,8 +77,8 @@ inCluster('disk faults', (whole) => {
       expect(found.lastIndex).toBeLessThan(diedWith);
       await window.heal();
 
-      // The current leader believes that the node still has the lost entries. A new leader probes its log
-      // again.
+      // Transfer leadership, because the current leader believes that the node still has the lost entries. A
+      // new leader probes the node's log again.
       const [next = ''] = (await window.followers()).filter((node) => node !== c);
       await window.box(next).click();
       await page.keyboard.press('m');

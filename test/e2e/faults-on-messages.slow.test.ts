@@ -46,8 +46,8 @@ async function cameTwice(
 }
 
 inCluster('message faults', (whole) => {
-  // The unit tests of the inbound fault filters cover these effects, and `faults-drawn.slow.test.ts` covers
-  // the forms.
+  // Runs only in the full test campaign, because the unit tests of the inbound fault filters cover these
+  // effects and `faults-drawn.slow.test.ts` covers the fault forms in the UI.
   itInCampaign('affect the messages on the links that they target', async () => {
     const window = await whole(8);
     const startedNs = await window.now();
@@ -160,7 +160,8 @@ inCluster('message faults', (whole) => {
     await held.getByText(/^\d+ heartbeats/).waitFor({ timeout: 15_000 });
     await page.getByRole('button', { name: 'Expand heartbeats' }).click();
     await expect.poll(() => held.count(), { timeout: 15_000 }).toBeGreaterThan(3);
-    // A follower that receives no heartbeats soon starts an election, and is then in a later term.
+    // Accept either predicted effect, because a follower that receives no heartbeats soon starts an election
+    // and is then in a later term.
     const effect = new RegExp(
       `^${a} (learns that ${leader} is the leader|rejects it: it is already in term)`,
     );

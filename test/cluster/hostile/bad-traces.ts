@@ -1,6 +1,6 @@
 /**
- * Generates 200 damaged or malicious trace files, the same ones on every run. They are derived from one valid
- * trace whose pages are small enough for it to contain every kind of page.
+ * Generates 200 damaged or malicious trace files, the same ones every time. They are derived from one valid
+ * trace, whose SQLite page size is small enough for the file to contain every kind of page.
  */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import Database from 'better-sqlite3';
 import { writeEndlessSchema, writeEndlessTree, writeHugeEvent } from './crafted-pages.ts';
 
 export const BAD_TRACES = 200;
-/** The name of the case that only the time limit can detect. */
+/** The name of the bad trace that can be detected only by the time limit for opening a file. */
 export const ENDLESS = 'an endless schema';
 const PAGE_BYTES = 1024;
 
@@ -379,7 +379,9 @@ function logged(base: Buffer, file: string, log: Buffer): void {
   writeFileSync(`${file}-wal`, log);
 }
 
-/** Writes a valid trace whose write-ahead log contains the malicious changes. */
+/**
+ * Writes a trace whose main database file is valid, and whose SQLite WAL file contains the malicious changes.
+ */
 function lateView(base: Buffer, file: string, share = 1): void {
   const made = `${file}.making`;
   writeFileSync(made, base);

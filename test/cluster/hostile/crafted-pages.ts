@@ -6,8 +6,8 @@ import { closeSync, ftruncateSync, openSync, writeFileSync, writeSync } from 'no
 import Database from 'better-sqlite3';
 
 /**
- * The depth and fan-out of an endless tree. All pointers of an interior page lead to the same page on the
- * next level.
+ * The depth and fan-out of a b-tree that takes practically forever to scan. All pointers of an interior page
+ * lead to the same page on the next level.
  */
 const LEVELS = 7;
 const POINTERS = 100;
@@ -32,8 +32,8 @@ export function writeEndlessTree(base: Buffer, file: string, pageBytes: number):
 }
 
 /**
- * Writes a trace with an endless schema table, which SQLite reads completely before it runs any query. After
- * the valid schema, the same index is listed 10^14 times.
+ * Writes a trace whose schema table takes practically forever to read: after the valid schema, the same index
+ * is listed 10^14 times. SQLite reads this table completely before it runs any query.
  */
 export function writeEndlessSchema(base: Buffer, file: string, pageBytes: number): void {
   writeFileSync(file, base);
@@ -61,7 +61,10 @@ export function writeEndlessSchema(base: Buffer, file: string, pageBytes: number
   writeFileSync(file, bytes);
 }
 
-/** Appends an endless tree to `base`. Every path through the tree ends at the page `leaf`. */
+/**
+ * Appends a b-tree that takes practically forever to scan to `base`. Every path through the tree ends at the
+ * page `leaf`.
+ */
 function withEndlessTree(base: Buffer, pageBytes: number, leaf: number): Buffer {
   const pages = base.length / pageBytes;
   const levels = Array.from({ length: LEVELS }, (_, level) =>

@@ -12,12 +12,12 @@ import { sampleHeader, writeSampleRun } from '../../unit/trace/sample-run.ts';
 import { BAD_TRACES, badTraces, ENDLESS, type BadTrace } from './bad-traces.ts';
 
 const AT_ONCE = 2;
-/** A normal test run tries one in this many files. `npm run campaign` tries all of them. */
+/** A normal test run tries only every Nth bad trace. `npm run campaign` tries all of them. */
 const ONE_OF = sized(4, 1);
 const OPEN_MS_MAX = 2_000;
 /**
- * The margin that the watchdog adds to a deadline: one polling interval, plus the 10 ms resolution of CPU
- * time.
+ * How late the watchdog may notice an exceeded deadline: one polling interval, plus the 10 ms resolution of
+ * CPU time.
  */
 const LOOKS_MS = 100;
 const RSS_KIB_MAX = 256 * 1024;
@@ -109,8 +109,8 @@ class PeakMemory {
 }
 
 /**
- * Returns the problems with an error message. It must be a short sentence that names the file and exposes no
- * internals.
+ * Lists what is wrong with an error message. A good message is a short sentence that names the file and
+ * exposes no internals.
  */
 function complaintsAbout(text: string, file: string): string[] {
   return [
@@ -183,7 +183,7 @@ describe('damaged and malicious traces', () => {
     async () => {
       const list = badTraces(readFileSync(good), badRun);
       expect(list).toHaveLength(BAD_TRACES);
-      // Create all files first, because creating one blocks this process.
+      // Create all files before opening any, because creating a file blocks this process.
       const tried = list.filter(({ name }, number) => number % ONE_OF === 0 || name === ENDLESS);
       const waiting = tried.map((bad, number) => {
         const at = path.join(folder, `bad-${number}`);
