@@ -58,3 +58,8 @@ export function parseIntegerFlag(name: string, text: string, min: number, max: n
   }
   return value;
 }
+
+/** Formats a count with its noun, such as `1 node` or `3 nodes`. */
+export function pluralize(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
