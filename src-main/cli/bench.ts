@@ -15,7 +15,15 @@ import { getProtocolName } from '../trace/model/protocols.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { onInterrupt } from './interruptible.ts';
 import { parseProtocolFlag } from './option-flag.ts';
-import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
+import {
+  print,
+  printJson,
+  printProgress,
+  formatTextTable,
+  UsageError,
+  parseIntegerFlag,
+  pluralize,
+} from './output.ts';
 
 interface BenchFlags {
   nodes: string;
@@ -44,20 +52,28 @@ export function addBenchCommand(program: Command, finish: (code: number) => void
     .description(
       'Benchmark this machine. throughput: puts per second on real processes, with and without tracing. trace: how fast a long trace is recorded, opened and queried. faults: whether delay, loss, partitions and rate limits behave as configured. split-votes: whether the simulated split-vote rate matches the closed-form prediction.',
     )
-    .argument('<name>', 'throughput, trace, faults or split-votes')
-    .option('--nodes <n>', 'number of nodes', '3')
-    .option('--clients <list>', 'numbers of closed-loop clients, each measured separately', '1,16,64,256')
-    .option('--seconds <n>', 'duration of each measurement', '5')
-    .option('--profile <name>', 'timers and options', 'raft-paper')
+    .argument('<name>', 'the benchmark to run: throughput, trace, faults or split-votes')
+    .option('--nodes <n>', 'throughput: number of nodes in the cluster', '3')
+    .option(
+      '--clients <list>',
+      'throughput: comma-separated numbers of closed-loop clients; each number is measured separately',
+      '1,16,64,256',
+    )
+    .option('--seconds <n>', 'throughput: duration of each measurement, in seconds', '5')
+    .option(
+      '--profile <name>',
+      'throughput: the profile (a named set of timers and options) that the nodes use',
+      'raft-paper',
+    )
     .option(
       '--protocol <protocol>',
-      `throughput: ${Object.keys(PROTOCOLS).join(' or ')} (default: the profile's)`,
+      `throughput: the protocol to run: ${Object.keys(PROTOCOLS).join(' or ')} (default: the profile's protocol)`,
     )
-    .option('--events <n>', 'trace: number of events', '1000000')
+    .option('--events <n>', 'trace: number of events to record', '1000000')
     .option('--seed <n>', 'trace: seed of the simulated run', '7')
-    .option('--trials <n>', 'split-votes: number of elections per cluster', '100000')
+    .option('--trials <n>', 'split-votes: number of elections to simulate for each cluster', '100000')
     .option('--keep <file>', 'trace: save the trace to this file')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (name: string, flags: BenchFlags) => finish(await bench(name, flags)));
 }
 
@@ -201,7 +217,7 @@ function makeFolder(): ScratchFolder {
 }
 
 function line(mode: string, { clients, opsPerSecond, p50Ms, p99Ms }: ThroughputMeasurement): string {
-  return `${clients} clients, ${mode}: ${whole(opsPerSecond)} puts/s, p50 ${ms(p50Ms)} ms, p99 ${ms(p99Ms)} ms`;
+  return `${pluralize(clients, 'client')}, ${mode}: ${whole(opsPerSecond)} puts/s, p50 ${ms(p50Ms)} ms, p99 ${ms(p99Ms)} ms`;
 }
 
 function describe(result: ThroughputResult): string {
@@ -219,9 +235,18 @@ function describe(result: ThroughputResult): string {
       bare === undefined ? '-' : (level.opsPerSecond / bare.opsPerSecond).toFixed(2),
     ];
   });
-  const heading = ['clients', 'puts/s', 'p50 ms', 'p99 ms', 'untraced', 'p50 ms', 'p99 ms', 'ratio'];
+  const heading = [
+    'clients',
+    'puts/s',
+    'p50 ms',
+    'p99 ms',
+    'untraced puts/s',
+    'p50 ms',
+    'p99 ms',
+    'traced/untraced',
+  ];
   return [
-    `Puts of ${valueBytes} bytes to ${nodes} ${getProtocolName(protocol)} nodes (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
+    `Puts of ${valueBytes} bytes to ${pluralize(nodes, `${getProtocolName(protocol)} node`)} (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
     '',
     formatTextTable([heading, ...rows]),
   ].join('\n');

@@ -9,7 +9,7 @@ import { createLineError } from '../trace/exchange/json-line.ts';
 import { ExchangeError } from '../trace/exchange/output-file.ts';
 import { formatDuration, formatEventTimestamp } from '../trace/model/time-format.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption } from './model-flags.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 
 interface Flags {
   format?: HistoryFormat;
@@ -24,14 +24,15 @@ export function addCheckHistoryCommand(program: Command, finish: (exit: number) 
     .command('check-history <file>')
     .description('Check whether a recorded history of client operations is linearizable.')
     .addOption(
-      new Option('--format <format>', 'file format (default: detected from the contents)').choices(
-        HISTORY_FORMATS,
-      ),
+      new Option(
+        '--format <format>',
+        'format of the history file (default: detected from the contents)',
+      ).choices(HISTORY_FORMATS),
     )
     .addOption(createModelOption())
     .option(...INITIAL_VALUE_OPTION)
-    .option('--seconds <n>', 'time limit, after which the verdict is unknown', '60')
-    .option('--json', 'print one JSON object')
+    .option('--seconds <n>', 'stop checking after this long and report the verdict as unknown', '60')
+    .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: Flags) => finish(await checkHistory(file, flags)));
 }
 
@@ -56,7 +57,9 @@ async function checkHistory(
     });
   else {
     const by = judged.model === null ? '' : `, using the ${judged.model} model`;
-    print(`${file}: ${verdict}, ${calls} operations on ${keys} keys in ${formatDuration(ms * 1e6)}${by}`);
+    print(
+      `${file}: ${verdict}, ${pluralize(calls, 'operation')} on ${pluralize(keys, 'key')} in ${formatDuration(ms * 1e6)}${by}`,
+    );
     if (reason !== undefined) printProgress(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);
   }
@@ -89,7 +92,7 @@ async function checkFile(
     const line = error.call.line ?? 1;
     const remedy =
       error instanceof MalformedCallError
-        ? 'Write the expected value and the new value, such as [1 2].'
+        ? 'A compare-and-set needs the expected value and the new value, such as [1 2].'
         : 'Remove --model, specify the model that was tested, or fix the line.';
     throw new UsageError(
       createLineError(

@@ -22,7 +22,7 @@ import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
-import { print, printJson, formatTextTable, UsageError } from './output.ts';
+import { print, printJson, formatTextTable, UsageError, pluralize } from './output.ts';
 
 export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
   program
@@ -31,7 +31,7 @@ export function addCheckCommand(program: Command, finish: (exit: number) => void
     .addOption(createModelOption())
     .option(...INITIAL_VALUE_OPTION)
     .option('--write', 'save new findings in the trace')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (trace: string, flags: CheckFlags) => finish(await check(path.resolve(trace), flags)));
 }
 
@@ -135,8 +135,8 @@ function formatCheck({
   return [
     formatTextTable(rows),
     isToldLive
-      ? `${events} events and ${operations} operations on ${keys} keys were checked during the run. The check cannot be repeated, because only time windows of the run were kept.`
-      : `Checked ${events} events and ${operations} operations on ${keys} keys in ${formatDuration(ms * 1e6)}.`,
+      ? `${events} events and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} were checked during the run. The check cannot be repeated, because the trace keeps detailed events only around findings.`
+      : `Checked ${pluralize(events, 'event')} and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} in ${formatDuration(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${describeStaleness(staleness, getVocabulary(protocol))}`]),
     ...groupFindings(findings).flatMap(formatGroup),

@@ -18,7 +18,7 @@ import { ResultsFileError } from '../experiments/trials/results-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 
 export interface ClaimsFlags {
   engine?: string;
@@ -100,7 +100,9 @@ function describe({
     `  "${says}" (${where})`,
     ...measured.map((figure) => `  ${formatMeasurement(figure)}`),
     ...(comment === null ? [] : [`  ${comment}`]),
-    ...(traces[0] === undefined ? [] : [`  ${traces.length} traces, such as ${traces[0]}`]),
+    ...(traces[0] === undefined
+      ? []
+      : [`  ${traces.length === 1 ? '1 trace:' : `${traces.length} traces, such as`} ${traces[0]}`]),
   ].join('\n');
 }
 
@@ -126,7 +128,7 @@ function formatMeasurement({
   const unknown = met === null ? 'unknown' : 'timed out';
   return [
     `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
-    ` [${trials} trials, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
+    ` [${pluralize(trials, 'trial')}, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
     warning === null ? '' : ` ${warning}`,
   ].join('');
 }

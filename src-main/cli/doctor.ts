@@ -33,7 +33,7 @@ export function addDoctorCommand(program: Command, finish: (code: number) => voi
   program
     .command('doctor')
     .description('Check that this machine can run the lab, and suggest fixes.')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (flags: { json?: boolean }) => {
       const findings = await examine();
       const ok = findings.every((finding) => finding.ok || finding.weight === 'optional');

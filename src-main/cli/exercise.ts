@@ -32,8 +32,8 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
   exercise
     .command('list')
     .description('List the available exercises.')
-    .option('--pack <file>', 'list the exercises of this pack')
-    .option('--json', 'print one JSON object')
+    .option('--pack <file>', 'list the exercises in this pack file instead of the built-in ones')
+    .option('--json', 'print the result as one JSON object')
     .action(({ pack, json }: { pack?: string; json?: true }) => {
       list(pack === undefined ? loadBuiltInCourse() : readCourse(pack), json === true);
       finish(0);
@@ -44,13 +44,13 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
     .argument('<exercise>', 'a built-in exercise name, or a file')
     .option(
       '--play <what>',
-      `${SOLUTION_SCRIPT_NAME}, ${BONUS_SCRIPT_NAME} (the solution, then the bonus task), nothing, or the name of a decoy`,
+      `the script to play: ${SOLUTION_SCRIPT_NAME}, ${BONUS_SCRIPT_NAME} (the solution, then the bonus task), nothing, or the name of a decoy (a wrong solution)`,
       SOLUTION_SCRIPT_NAME,
     )
-    .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'process')
+    .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')
     .option('--seed <n>', 'seed for all random choices')
-    .option('--trace <file>', 'write the trace here instead of the data folder')
-    .option('--json', 'print one JSON object')
+    .option('--trace <file>', 'write the trace to this file instead of the data folder')
+    .option('--json', 'print the result as one JSON object')
     .action(async (name: string, flags: EngineFlags & { play: string; trace?: string }) =>
       finish(await run(name, flags)),
     );
@@ -58,10 +58,15 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
     .command('grade')
     .description('Grade attempts from their traces and from students’ results files.')
     .argument('<files...>', 'traces, results files, or folders that contain them')
-    .option('--exercise <file>', 'your own exercise or pack file')
+    .option('--exercise <file>', 'grade attempts against your own exercise or pack file')
     .option('--csv <file>', 'write a CSV table to this file; - for standard output')
-    .addOption(new Option('--each <what>', 'what each CSV row represents').choices(['exercise', 'objective']))
-    .option('--json', 'print one JSON object')
+    .addOption(
+      new Option('--each <what>', 'write one CSV row per exercise or per objective').choices([
+        'exercise',
+        'objective',
+      ]),
+    )
+    .option('--json', 'print the result as one JSON object')
     .action(
       async (files: string[], { exercise: own, ...form }: GradeOutputOptions & { exercise?: string }) => {
         if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
@@ -73,11 +78,15 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
     );
   exercise
     .command('check')
-    .description('Verify that the solution solves an exercise and that the decoys do not.')
+    .description('Verify that an exercise is solved by its solution and not by its decoys (wrong solutions).')
     .argument('<exercise>', 'a built-in exercise name, an exercise or pack file, or all')
-    .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'simulation')
+    .option(
+      '--engine <engine>',
+      'run on real processes (process) or in virtual time (simulation)',
+      'simulation',
+    )
     .option('--seeds <n>', 'number of seeds to try', '20')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (name: string, flags: EngineFlags) => finish(await check(name, flags)));
 }
 

@@ -55,27 +55,39 @@ export function addExperimentCommand(program: Command, finish: (code: number) =>
   program
     .command('experiment')
     .description('Run a scenario many times over a grid of parameters and print statistics.')
-    .argument('<experiment>', 'an experiment file, a built-in experiment name, or claims')
-    .option('--engine <engine>', 'simulation or process (overrides the file)')
-    .option('--trials <n>', 'number of trials per grid point (overrides the file)')
-    .option('--quantiles <list>', 'percentiles to report (overrides the file)')
+    .argument(
+      '<experiment>',
+      'an experiment file, the name of a built-in experiment, or claims to measure the built-in claims',
+    )
+    .option(
+      '--engine <engine>',
+      'run in virtual time (simulation) or on real processes (process); overrides the experiment file',
+    )
+    .option(
+      '--trials <n>',
+      'number of trials for each combination of parameters; overrides the experiment file',
+    )
+    .option('--quantiles <list>', 'percentiles to report, such as 50,90,99; overrides the experiment file')
     .option(
       '--only <parameter=values>',
-      'run only these grid points, such as range=150-300,12-24; may be repeated',
+      'run only these values of a parameter, such as range=150-300,12-24; may be repeated',
       several,
     )
     .option(
       '--timeouts <ranges>',
-      'election-latency: custom election timeout ranges, such as 150-300,150-155',
+      'for the election-latency experiment: the election timeout ranges to compare, in ms, such as 150-300,150-155',
     )
     .option(
       '--against <parameter=value>',
-      'compare all grid points with this one (default: the first); may be repeated',
+      'compare all other results with those for this parameter value (default: the first combination); may be repeated',
       several,
     )
-    .option('--out <folder>', 'folder for results and traces, also used to resume (default: the data folder)')
-    .option('--workers <n>', 'simulation: number of threads (default: one per core)')
-    .option('--json', 'print one JSON object')
+    .option(
+      '--out <folder>',
+      'write results and traces to this folder, and resume an interrupted experiment from it (default: the data folder)',
+    )
+    .option('--workers <n>', 'number of threads that run simulated trials (default: one per core)')
+    .option('--json', 'print the result as one JSON object')
     .action(async (name: string, flags: ExperimentFlags) => finish(await experiment(name, flags)));
 }
 

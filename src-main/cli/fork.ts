@@ -39,7 +39,7 @@ import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.t
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runInterruptibly } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
 import { assertPlatformSupportsScenario } from '../scenarios/cluster-setup.ts';
 
@@ -76,19 +76,22 @@ export function addForkCommand(program: Command, finish: (code: number) => void)
   addOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
     .description('Continue a recorded run from a point in time with different faults, timers or seed.')
     .argument('<trace>', 'the trace of the run')
-    .requiredOption('--at <duration>', 'the fork point, measured from the start of the run (12.4s)')
+    .requiredOption(
+      '--at <duration>',
+      'the time at which to fork, measured from the start of the run, such as 12.4s',
+    )
     .option(
       '--engine <engine>',
-      'process or simulation (default: simulation for a simulated run, otherwise process)',
+      'run the fork on real processes (process) or in virtual time (simulation); by default, only a simulated run is forked in the simulation',
     )
     .option(
       '--scenario <file>',
       'the scenario to run after the fork point; for a simulated schedule, a JSON list of actions',
     )
-    .option('--trace <file>', 'write the new trace here instead of the data folder')
+    .option('--trace <file>', 'write the new trace to this file instead of the data folder')
     .option('--seed <n>', 'a new seed for all random choices after the fork point')
     .option('--for <duration>', 'how long to run (default: 10s, or the length of the scenario or schedule)')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (trace: string, flags: ForkFlags) => finish(await fork(trace, flags)));
 }
 
@@ -318,7 +321,9 @@ async function onProcesses(
       onStarted: (cluster) => {
         place?.started();
         same = cluster.sameCommitted;
-        printProgress(`${header.title}: ${start.restoration.nodes.length} nodes, run ${header.runId}`);
+        printProgress(
+          `${header.title}: ${pluralize(start.restoration.nodes.length, 'node')}, run ${header.runId}`,
+        );
         printProgress(describeCommittedEntries(prepared, same));
       },
     });

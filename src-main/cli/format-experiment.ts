@@ -80,26 +80,29 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
   const isTime = unit === 'ms';
   const larger = isTime ? 'longer' : 'more';
   const there = Object.entries(points[reference]?.labels ?? {}).map(([name, label]) => `${name} ${label}`);
-  const rows = byPoint(['trials', 'median', larger, 'p', 'distance', 'p'], ({ trials, figures: found }) => {
-    const comparison = found[first]?.comparison ?? null;
-    if (comparison === null) return [trials, '-', '-', '-', '-', '-'];
-    const { larger: share, largerP, distance, distanceP } = comparison;
-    const effect = formatEffectSize(comparison, unit === 'count' ? '' : unit) ?? '-';
-    return [
-      trials,
-      effect,
-      formatPercentage(share),
-      formatPValue(largerP),
-      distance.toFixed(2),
-      formatPValue(distanceP),
-    ];
-  });
+  const rows = byPoint(
+    ['trials', 'median', larger, 'p', 'max CDF gap', 'p'],
+    ({ trials, figures: found }) => {
+      const comparison = found[first]?.comparison ?? null;
+      if (comparison === null) return [trials, '-', '-', '-', '-', '-'];
+      const { larger: share, largerP, distance, distanceP } = comparison;
+      const effect = formatEffectSize(comparison, unit === 'count' ? '' : unit) ?? '-';
+      return [
+        trials,
+        effect,
+        formatPercentage(share),
+        formatPValue(largerP),
+        distance.toFixed(2),
+        formatPValue(distanceP),
+      ];
+    },
+  );
   return [
     `Compared with ${there.join(', ')}:`,
     rows,
     'median: the difference between the medians, which is the size of the effect. A small p does not mean a large effect.',
     `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50% means no difference).`,
-    'distance: the largest gap between the two cumulative distributions (0 to 1).\np: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation.',
+    'max CDF gap: the largest gap between the cumulative distribution of these trials and that of the reference trials (0 to 1).\np: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation.',
     'In the simulation, all configurations use the same seeds, so p is an upper bound.',
   ].join('\n');
 }

@@ -7,7 +7,7 @@ import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import { formatTextTable } from './output.ts';
+import { formatTextTable, pluralize } from './output.ts';
 import { countOutcomes } from '../trace/model/rule-outcome.ts';
 
 export function formatScenarioResult(scenario: Scenario, result: ScenarioResult): string {
@@ -29,7 +29,7 @@ export function formatScenarioResult(scenario: Scenario, result: ScenarioResult)
     `rules       ${formatRuleCounts(result)}`,
     `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
-    `trace       ${trace.file}: ${trace.events} events, ${trace.gaps} gaps, ${trace.complete ? 'complete' : 'incomplete'}`,
+    `trace       ${trace.file}: ${pluralize(trace.events, 'event')}, ${pluralize(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');
 }
 
@@ -126,7 +126,7 @@ const ENDINGS: Readonly<Record<string, string>> = {
 
 function nodeDownLines({ downUnasked = [] }: ScenarioResult): string[] {
   return downUnasked.map(({ node, atMs, how, error }) => {
-    const why = error === null ? 'the run did not request this' : error;
+    const why = error === null ? 'the scenario did not request this' : error;
     return `node down   ${node} ${ENDINGS[how] ?? how} at ${formatTimestamp(atMs * 1e6)}: ${why}`;
   });
 }

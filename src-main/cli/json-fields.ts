@@ -8,7 +8,7 @@ type Fields<Printed> = Readonly<Record<keyof Printed, string>>;
 
 export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   ok: 'true if the exit code is 0',
-  engine: '`process` or `simulation`',
+  engine: 'the engine that ran the scenario: `process` or `simulation`',
   protocol: 'the protocol that ran',
   nodes: 'the number of nodes',
   seed: 'the seed for all random choices',
@@ -31,7 +31,8 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
     'a list of the rules, each with `id`, `verdict` (`holds`, `violated` or `unknown`), `checked`, `violations` and `reason`; the last item is `linearizability`',
   memory:
     'the memory use of each `process`: `firstBytes`, `maxBytes` and `lastBytes`. It is empty for a simulation, or if the system does not report memory use',
-  trace: '`file`, `events`, `messages`, `complete`, `gaps`',
+  trace:
+    'the recorded trace: its `file`, the number of `events`, `messages` and `gaps`, and whether it is `complete`',
 };
 
 export const SIMULATION_JSON_FIELD_DOCS: Fields<SimulationReport> = {
@@ -39,7 +40,7 @@ export const SIMULATION_JSON_FIELD_DOCS: Fields<SimulationReport> = {
     'a list of the violations, sorted by seed, each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`',
   schedules:
     'the number of schedules run; the command stops at the 20th violation, or at the first if a bug is planted',
-  schedulesPerSecond: 'the speed, summed over all threads',
+  schedulesPerSecond: 'the number of schedules run per second, summed over all threads',
   messages: 'the number of messages delivered',
   wallSeconds: 'the elapsed time',
   traceHash: 'a SHA-256 hash over every event of every schedule, for checking that two runs were identical',
@@ -54,7 +55,7 @@ export const THROUGHPUT_JSON_FIELD_DOCS: Fields<ThroughputResult> = {
   protocol: 'the protocol that ran',
   profile: 'the profile that set the timers and options',
   versions: 'the versions of the lab and its runtime',
-  machine: '`os`, `cpu`, `cores`',
+  machine: 'the machine that ran the benchmark: `os`, `cpu` and `cores`',
   traced: 'the results with tracing on: one item per number of clients, with the fields listed below',
   untraced: 'the results with tracing off, with the same fields except `events` and `gaps`',
 };
@@ -75,12 +76,13 @@ export const TRACE_BENCH_JSON_FIELD_DOCS: Fields<TraceBenchResult> = {
   fileBytes: 'the size of the trace file',
   bytesPerEvent: 'the file size per event',
   recordEventsPerSecond:
-    'events recorded per second, from reading the spools to closing the file, including indexes, keyframes, densities and fsync',
+    'events recorded per second, measured from reading the per-process event files (spools) until the trace is closed, including building its indexes and summary tables and the fsync',
   recordEventsPerProcessorSecond:
     'events recorded per second of CPU time, which is less affected by other load on the machine',
   openMs: 'the time from starting a reader process to its first response, best of three',
-  stateAtMsP95: 'the 95th percentile time to query the state, at 100 random times',
-  windowQueryMsP95: 'the 95th percentile query time at the slowest zoom level',
+  stateAtMsP95: 'the 95th percentile time to query the cluster state, over 100 random points in the run',
+  windowQueryMsP95:
+    'the 95th percentile time of the Timeline’s queries, at the zoom level where they are slowest',
   zooms:
     'the time that the Timeline’s queries take for one view, at eight zoom levels (from the whole run down to 20 µs) and 20 random positions each. It is measured until the responses arrive, before they are parsed',
   verifyMBPerSecond: 'the verification rate for an external trace, in millions of bytes per second',

@@ -13,7 +13,10 @@ export interface ModelFlags {
 }
 
 export function createModelOption(): Option {
-  return new Option('--model <model>', 'the kind of object that was tested; auto infers it from the history')
+  return new Option(
+    '--model <model>',
+    'check the history as operations on this kind of object; auto infers it from the history',
+  )
     .choices([AUTO_MODEL, ...MODEL_NAMES])
     .default(AUTO_MODEL);
 }

@@ -41,7 +41,7 @@ import {
   readOptionFlags,
   parseProtocolFlag,
 } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
 import { chooseRunLocation } from './run-location.ts';
 
@@ -65,24 +65,33 @@ export function addRunCommand(program: Command, finish: (code: number) => void):
   addOptionFlag(program.command('run'), 'override an option of the protocol')
     .description('Run a scenario and report whether its expectations were met.')
     .argument('[scenario]', 'a scenario file, or a built-in scenario name')
-    .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'process')
-    .option('--protocol <protocol>', `${Object.keys(PROTOCOLS).join(' or ')} (overrides the scenario)`)
-    .option('--profile <name>', 'timers and options (overrides the scenario)')
+    .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')
+    .option(
+      '--protocol <protocol>',
+      `the protocol to run: ${Object.keys(PROTOCOLS).join(' or ')} (overrides the scenario)`,
+    )
+    .option(
+      '--profile <name>',
+      'use this profile, a named set of timers and options (overrides the scenario)',
+    )
     .option('--seed <n>', 'seed for all random choices')
-    .option('--for <duration>', 'stop the run after this long (20s, 10m); a soak test repeats until then')
-    .option('--trace <file>', 'write the trace here instead of the data folder')
+    .option(
+      '--for <duration>',
+      'stop the run after this long, such as 20s or 10m; a soak test repeats its steps until then',
+    )
+    .option('--trace <file>', 'write the trace to this file instead of the data folder')
     .option('--keep-disks <folder>', "keep the nodes' databases in this folder")
-    .option('--trace-size-max <size>', 'stop the run when its trace reaches this size (500MB, 20GB)')
+    .option('--trace-size-max <size>', 'stop the run when its trace reaches this size, such as 500MB or 20GB')
     .option(
       '--keep <what>',
-      'all: the whole trace; windows: only the time around findings, so that a run of any length fits on disk (default: all)',
+      'which events the trace keeps: all, or windows for details only around findings, so that a run of any length fits on disk (default: all)',
     )
     .option('--stop-at-finding', 'freeze the cluster and stop the run at the first finding')
     .option(
       '--bug <id>',
-      'run every node with this planted bug; none disables the bug that the scenario names',
+      'run every node with this planted bug; --bug none turns off a bug that the scenario plants',
     )
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (scenario: string | undefined, flags: RunFlags) => {
       if (scenario === undefined)
         throw new UsageError(
@@ -176,7 +185,9 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   try {
     let result: ScenarioResult;
     if (engine === 'simulation') {
-      printProgress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
+      printProgress(
+        `${scenario.title}: ${pluralize(header.nodes.length, 'simulated node')}, run ${header.runId}`,
+      );
       // Load the simulation on demand. It is a third of all the code, so loading it would delay runs on real
       // processes.
       const { runSimulatedScenario } = await import('../scenarios/run-simulated.ts');
@@ -190,7 +201,9 @@ async function run(name: string, flags: RunFlags): Promise<number> {
         ...(flags.keep === 'windows' ? { windows: DEFAULT_TRACE_RETENTION_POLICY } : {}),
         onStarted: (cluster) => {
           place.started();
-          printProgress(`${scenario.title}: ${cluster.nodes.length} nodes up, run ${header.runId}`);
+          printProgress(
+            `${scenario.title}: ${pluralize(cluster.nodes.length, 'node')} up, run ${header.runId}`,
+          );
         },
         onSnapshot: createLeaderReporter(protocol),
       });

@@ -8,7 +8,7 @@ export function addServeCommand(program: Command, finish: (code: number) => void
     .command('serve')
     .description('Serve the window to a browser on this machine (127.0.0.1 only).')
     .argument('[trace...]', 'traces or quorum-lab:// links to open')
-    .option('--port <n>', 'TCP port; 0 lets the system choose', '0')
+    .option('--port <n>', 'listen on this TCP port; 0 lets the system choose', '0')
     .option('--json', 'print the address as one JSON object')
     .action(async (open: string[], flags: { port: string; json?: boolean }) =>
       finish(await serve(open, flags)),

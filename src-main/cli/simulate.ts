@@ -23,7 +23,7 @@ import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
 import { formatDuration, formatEstimate } from '../trace/model/time-format.ts';
 import { addOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -64,18 +64,22 @@ const SCHEDULES_MAX = 10_000_000;
 export function addSimulateCommand(program: Command, finish: (code: number) => void): void {
   addOptionFlag(
     program.command('simulate'),
-    'fix an option for all schedules instead of choosing it at random',
+    'set a protocol option for all schedules instead of choosing it at random',
   )
-    .description('Run random schedules in virtual time and check every rule on each one.')
-    .option('--schedules <n>', 'number of schedules (default: 1000)')
+    .description('Run random fault schedules in virtual time and check every rule on each one.')
+    .option('--schedules <n>', 'number of random schedules to run (default: 1000)')
     .option('--first-seed <s>', 'seed of the first schedule; the others use consecutive seeds (default: 1)')
     .option('--nodes <n>', 'initial number of voters (default: random, 2 to 7)')
-    .option('--protocol <protocol>', Object.keys(PROTOCOLS).join(' or '), 'raft')
+    .option(
+      '--protocol <protocol>',
+      `the protocol to simulate: ${Object.keys(PROTOCOLS).join(' or ')}`,
+      'raft',
+    )
     .option('--bug <id>', 'plant this bug and stop at the first schedule that exposes it')
-    .option('--workers <n>', 'number of threads (default: one per core)')
-    .option('--out <folder>', 'folder for the traces of violations (default: the data folder)')
+    .option('--workers <n>', 'number of threads that run schedules (default: one per core)')
+    .option('--out <folder>', 'write the traces of violations to this folder (default: the data folder)')
     .option('--replay <file>', 'run only the schedule in this file')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (flags: SimulateFlags) => finish(await simulate(flags)));
 }
 
@@ -167,7 +171,7 @@ async function shrinkAndRecord(
 ): Promise<Violation> {
   const shrunk = shrinkSchedule(schedule, finding);
   printProgress(
-    `seed ${schedule.seed}: shrunk from ${countScheduledEvents(schedule)} to ${countScheduledEvents(shrunk.schedule)} scheduled events in ${shrunk.runs} runs`,
+    `seed ${schedule.seed}: shrunk from ${countScheduledEvents(schedule)} to ${pluralize(countScheduledEvents(shrunk.schedule), 'scheduled event')} in ${pluralize(shrunk.runs, 'run')}`,
   );
   return record(shrunk.schedule, shrunk.finding, place);
 }
@@ -228,7 +232,7 @@ function createCampaignListener(schedules: number): CampaignListener {
   return {
     progress: ({ done, violations, schedulesPerSecond, secondsLeft }) =>
       printProgress(
-        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${violations} violations, ${formatEstimate(secondsLeft * 1e9)} left`,
+        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${pluralize(violations, 'violation')}, ${formatEstimate(secondsLeft * 1e9)} left`,
       ),
     violation: ({ seed, finding }) =>
       printProgress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),
@@ -250,12 +254,12 @@ function reportOf(result: CampaignResult, violations: readonly Violation[]): Sim
 function describe(report: SimulationReport): string {
   const { violations, schedules, schedulesPerSecond, messages, wallSeconds, traceHash } = report;
   return [
-    `${schedules} schedules, ${messages} messages delivered, in ${formatDuration(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
+    `${pluralize(schedules, 'schedule')}, ${messages} messages delivered, in ${formatDuration(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
     `hash of all traces ${traceHash}`,
     ...(violations.length === 0 ? ['No rule was violated.'] : []),
     ...violations.flatMap(({ seed, rule, shrunkEvents, trace, text }) => [
       '',
-      `seed ${seed} violates ${rule}, reproduced with ${shrunkEvents} scheduled events`,
+      `seed ${seed} violates ${rule}, reproduced with ${pluralize(shrunkEvents, 'scheduled event')}`,
       `  ${text}`,
       `  trace ${trace}`,
     ]),

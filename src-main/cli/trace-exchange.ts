@@ -22,12 +22,12 @@ export function addExportCommand(trace: Command, finish: (code: number) => void)
     .command('export')
     .description('Export a trace to another format.')
     .argument('<file>')
-    .requiredOption('--format <format>', `one of ${EXPORT_FORMATS.join(', ')}`)
+    .requiredOption('--format <format>', `the format to write: ${EXPORT_FORMATS.join(', ')}`)
     .requiredOption('--out <file>', 'output file; - for standard output')
-    .option('--table <table>', 'the table to export, for csv', 'event')
+    .option('--table <table>', 'the table to export with --format csv', 'event')
     .option('--redact', 'replace keys, values, errors and machine identifiers with hashes')
     .option('--force', 'overwrite the output file if it exists')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: ExportFlags) => {
       const format = oneOf('--format', EXPORT_FORMATS, flags.format);
       if (flags.out === '-' && flags.json)
@@ -46,9 +46,13 @@ export function addImportCommand(trace: Command, finish: (code: number) => void)
     .argument('<file>')
     .argument('[more...]', "the logs of the cluster's other servers")
     .requiredOption('--out <file>', 'the trace file to create')
-    .option('--format <format>', `auto, or one of ${IMPORT_FORMATS.join(', ')}`, 'auto')
+    .option(
+      '--format <format>',
+      `the format of the input: ${IMPORT_FORMATS.join(', ')}, or auto to detect it`,
+      'auto',
+    )
     .option('--force', 'overwrite the output file if it exists')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (file: string, more: string[], flags: ImportFlags) => {
       const format = oneOf('--format', ['auto', ...IMPORT_FORMATS] as const, flags.format);
       await runImport([file, ...more], format, flags);

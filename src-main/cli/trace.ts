@@ -19,7 +19,15 @@ import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts
 import { getAppliedIndex, getRecordedIndex } from '../trace/model/state.ts';
 import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
-import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
+import {
+  print,
+  printJson,
+  printProgress,
+  formatTextTable,
+  UsageError,
+  parseIntegerFlag,
+  pluralize,
+} from './output.ts';
 import { formatMeasure, type RunMeasure } from '../trace/model/certainty.ts';
 import { describeMissingCoverage, isClientHistory } from '../trace/model/coverage.ts';
 
@@ -52,7 +60,7 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
     .description('Summarise a trace and show whether it is complete.')
     .argument('<file>')
     .option('--verify', 'read the whole file and check its integrity')
-    .option('--json', 'print one JSON object')
+    .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: { verify?: boolean; json?: boolean }) => {
       let verified: Verified = null;
       await withTraceReader(file, async (reader, reaper) => {
@@ -65,8 +73,8 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
     .command('state')
     .description('Show the state of every node at a point in time.')
     .argument('<file>')
-    .requiredOption('--at <duration>', 'the time, measured from the start of the run (2.5s)')
-    .option('--json', 'print one JSON object')
+    .requiredOption('--at <duration>', 'the time to show, measured from the start of the run, such as 2.5s')
+    .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: { at: string; json?: boolean }) => {
       const atNs = parseTimeFlag('--at', flags.at);
       await withTraceReader(file, (reader) => state(atNs, reader, flags.json ?? false));
@@ -76,13 +84,13 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
     .command('events')
     .description('List events in time order.')
     .argument('<file>')
-    .option('--from <duration>', 'start of the time range', '0s')
-    .option('--to <duration>', 'end of the time range')
-    .option('--node <id...>', 'only events from these sources (n1, lab, load)')
-    .option('--kind <kind...>', 'only events of these kinds')
-    .option('--text <text>', 'only events whose description or details contain this text')
-    .option('--limit <n>', 'maximum number of events', '100')
-    .option('--json', 'print one JSON object')
+    .option('--from <duration>', 'list events from this time on, such as 2.5s', '0s')
+    .option('--to <duration>', 'list events up to this time')
+    .option('--node <id...>', 'list only events from these sources, such as n1, lab or load')
+    .option('--kind <kind...>', 'list only events of these kinds')
+    .option('--text <text>', 'list only events whose description or details contain this text')
+    .option('--limit <n>', 'list at most this many events', '100')
+    .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: EventFlags) => {
       const span = {
         fromNs: parseTimeFlag('--from', flags.from),
@@ -223,11 +231,11 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
         'cluster',
         isClientHistory(coverage)
           ? 'unknown'
-          : `${found.nodes.length} nodes, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
+          : `${pluralize(found.nodes.length, 'node')}, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
       ...describeMissingCoverage(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
-      ...(found.forgotten.length > 0 ? [['kept', 'only time windows around findings']] : []),
-      ['events', `${found.events}, ${found.gaps} gaps`],
+      ...(found.forgotten.length > 0 ? [['kept', 'detailed events only around findings']] : []),
+      ['events', `${found.events} (${found.gaps === 0 ? 'no gaps' : pluralize(found.gaps, 'gap')})`],
       ['messages', shown('messages', found.messages)],
       ['operations', shown('operations', found.operations)],
       ...(isLeaderlessProtocol(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),

@@ -22,7 +22,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   writesStop: {
     examples: ['writesStop: 2s', 'writesStop: { during: cut, after: 1s }'],
-    says: 'no write is acknowledged; reads do not count. Writes that were already in flight have the time `after` (default: 500 ms) to finish',
+    says: 'no write is acknowledged during this time; reads do not count. Writes that were already in flight may still finish within `after` (default: 500 ms)',
   },
   writesGoOn: {
     examples: ['writesGoOn: { for: 2s, atLeast: 20 }', 'writesGoOn: { during: cut, atLeast: 20 }'],
@@ -40,11 +40,11 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   configuration: {
     examples: ['configuration: { voters: [n1, n2, n3], learners: [n4] }'],
-    says: 'these are the voters and learners of the last committed configuration',
+    says: 'the last committed configuration has these voters and learners',
   },
   newLeaderWithin: {
     examples: ['newLeaderWithin: 2s'],
-    says: 'a leader was replaced, and no replacement took longer than this',
+    says: 'a leader was replaced at least once, and no replacement took longer than this time',
   },
   leaderChanges: {
     examples: ['leaderChanges: { atMost: 0 }', 'leaderChanges: { atLeast: 1, during: cut }'],

@@ -6,8 +6,8 @@ import type { Scenario } from '../scenario.ts';
 import type { NemesisPlan } from './nemesis.ts';
 
 export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], string>> = {
-  nodes: '1 to 9',
-  profile: 'the timers and options to start from; see [Profiles](#profiles)',
+  nodes: 'the number of nodes, from 1 to 9',
+  profile: 'the profile (a named set of timers and options) to start from; see [Profiles](#profiles)',
   protocol:
     '`raft`, `paxos` or `basic-paxos`; defaults to the profile’s protocol. Options that this protocol lacks are ignored, and the run lists them',
   options: 'overrides for the profile’s options; an unsafe combination is rejected with the reason',
@@ -41,11 +41,12 @@ export const SCENARIO_FIELD_DOCS: Readonly<
 };
 
 export const NEMESIS_FIELD_DOCS: Readonly<Record<keyof NemesisPlan, string>> = {
-  for: 'how long the nemesis keeps injecting faults',
-  every: 'the range of random intervals between faults',
-  lasting: 'the range of random fault durations',
+  for: 'how long the nemesis (the random fault injector) keeps injecting faults',
+  every: 'the range from which the interval between two faults is chosen at random',
+  lasting: 'the range from which the duration of each fault is chosen at random',
   atOnce: 'the maximum number of faults that are active at once',
-  weights: 'restricts the nemesis to these kinds, with relative weights: `{ kill: 3, partition: 4 }`',
+  weights:
+    'restricts the nemesis to these kinds of fault, with relative weights: `{ kill: 3, partition: 4 }`',
   stable:
     'what happens to the nodes outside the healthy majority in the final stable phase: they are killed (`crash`), isolated (`cut`), partly connected (`bridge`), treated in any of these ways (`random`), or left healthy (`healed`)',
   seed: 'a seed for the nemesis that is independent of the run’s seed',

@@ -117,11 +117,11 @@ export const STEP_DOCS: Readonly<
   },
   copyDisk: {
     examples: ['copyDisk: n2'],
-    says: 'saves the copy of the disk that `staleDisk` later restores',
+    says: 'saves a copy of the node’s disk, which a later `staleDisk` fault restores',
   },
   let: {
     examples: ['let: { $old: leader }'],
-    says: 'gives a name to the node that currently matches, so that later steps can refer to the same node',
+    says: 'names the node that matches now, such as the current leader, so that later steps can refer to that same node',
   },
   wait: {
     examples: ['wait: n2 is caught up', 'wait: { operations: 500 }'],
