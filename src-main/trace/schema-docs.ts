@@ -30,7 +30,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       status_reason: '',
       recorder_pid: 'the pid of the recorder process',
       recorder_token: 'identifies the recorder process, in case a later process reuses its pid',
-      recorder_seq: 'the sequence counter for the recorder’s own events',
+      recorder_seq: 'the counter from which the recorder numbers the events that it creates itself',
       duration_ns: 'the time of the latest event',
       events: '',
       messages: '',
@@ -39,7 +39,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   coverage: {
-    says: 'What the trace records, with one row per aspect of the run. See [Coverage](checks.md#what-does-a-trace-record).',
+    says: 'One row per aspect of the run, stating how completely the trace records that aspect. See [Coverage](checks.md#what-does-a-trace-record).',
     columns: {
       aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')} or \`times\``,
       extent: '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`',
@@ -53,7 +53,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       seq: '',
       at_ns: '',
       step: 'the number of the processing step in which the event happened, counted per process; 0 for an event outside any step',
-      cause: 'the id of the event that caused it',
+      cause: 'the id of the event that caused this event',
       kind: '',
       term: 'the event’s term, if it has one',
       body: 'the full payload',
@@ -69,10 +69,10 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       term: '',
       sent_ns: '',
       arrived_ns: 'when the message reached the receiving process, before any link fault was applied',
-      delivered_ns: 'when the replica processed it',
+      delivered_ns: 'when the receiving node processed the message',
       ended_ns: 'the last time at which the message was known to be in flight; null while it still is',
       fate: 'what happened to the message. `delivered`: the receiver processed it. `arrived`: it reached the receiver but has not been processed yet. `dropped`: a node recorded that it will never be delivered. `lost`: the receiver or the run ended before it was processed. `under-way`: it is still in flight',
-      reason: 'the reason for that outcome',
+      reason: 'the reason why the message was dropped or lost',
       bytes: '',
       entries: 'the number of log entries in the message',
       granted: 'for a reply, 1 if the request was granted and 0 if not',
@@ -135,10 +135,10 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
   election: {
     says: 'One row for each time a node became leader (a `role` event to `leader`). Below, _the start_ means the column `started_ns`. The three phases (detection, campaign and first commit) add up to the leaderless time.',
     columns: {
-      number: 'the election’s position, in term order',
+      number: 'the number of the election, counted in order of term',
       term: '',
       leader: '',
-      previous_leader: 'the leader of the closest earlier term that had one',
+      previous_leader: 'the leader of the most recent earlier term that had a leader',
       lost_ns:
         'the last time a leader could commit; null for the first election, and if a leader could commit throughout',
       started_ns:
@@ -149,7 +149,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       first_commit_ns:
         'when the leader’s commit index first advanced, provided that no leader had been elected in a higher term',
       detection_ms:
-        'the time from the start to the first candidacy; 0 if that candidacy is what deposed the previous leader',
+        'the time from `started_ns` to the first candidacy; 0 if that candidacy is what deposed the previous leader',
       campaign_ms: 'the time from the first candidacy until the leader was elected',
       first_commit_ms:
         'the time from the election to the first commit; null if there was nothing to commit, in which case the leaderless time ends with the election',
@@ -175,7 +175,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   finding: {
-    says: 'One row per distinct finding of the [checks](checks.md).',
+    says: 'One row per distinct finding (a rule violation) reported by the [checks](checks.md).',
     columns: {
       rule: 'the rule id, or `linearizability`',
       at_ns: '',
@@ -189,7 +189,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     columns: {
       id: 'UUIDv7',
       at_ns: '',
-      event: 'the event that was selected',
+      event: 'the event that was selected when the bookmark was saved',
       title: '',
       note: '',
       from_ns: 'the start of the time range that was visible; `to_ns` is its end',
@@ -198,12 +198,16 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   keyframe: {
-    says: 'The cluster state after an event, so that any time can be shown by replaying only a few events.',
+    says: 'One row per saved copy of the cluster state, taken after an event. The state at any time is rebuilt from the preceding row by replaying only a few events.',
     columns: { at_ns: '', source: '', incarnation: '', seq: '', state: 'JSON' },
   },
   density: {
-    says: 'The number of events in each time slot.',
-    columns: { events: '', messages: 'messages sent', operations: 'operations completed' },
+    says: 'One row per time bucket, with the number of events in that bucket.',
+    columns: {
+      events: '',
+      messages: 'the number of messages sent',
+      operations: 'the number of client operations completed',
+    },
   },
   lane: {
     says: 'One row per period in which a node’s status, role, term and lease did not change. A node that never started has no rows.',
@@ -218,7 +222,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   operation_density: {
-    says: 'The number of operations in each time slot. `invoked` counts them by the time of their call, and the other columns by the time of their completion.',
+    says: 'One row per time bucket, with the number of client operations. `invoked` counts operations by the time of their call, and the other columns by the time of their completion.',
     columns: {
       invoked: '',
       acknowledged: '',
@@ -230,32 +234,32 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   log_density: {
-    says: 'How far each node’s log had advanced in each time slot, according to its `append`, `accept` and `commit` events.',
+    says: 'One row per time bucket, showing how far each node’s log had advanced according to its `append`, `accept` and `commit` events.',
     columns: {
       appended: 'maps each node to the last index that it appended',
       committed: 'maps each node to its highest commit index',
     },
   },
   link_density: {
-    says: 'The number of messages sent in each time slot.',
+    says: 'One row per time bucket, with the number of messages sent on each link.',
     columns: {
       links:
         'maps each link (`n1>n2`) to four counts: election messages, messages with entries, heartbeats, and how many of all these were dropped or lost',
     },
   },
   mark: {
-    says: 'The symbols that the Timeline draws on the lanes, per time slot, node and kind of symbol.',
+    says: 'The Timeline marks events such as snapshots and membership changes with a symbol. Each row counts the events of one kind on one node in one time bucket.',
     columns: {
       node: '',
       kind: '`configuration-adopted`, `-committed`, `-rolled-back`, `snapshot-saved`, `-installed`, `-abandoned`, `transfer-started`, `-ended`, `lease-lost`; in basic Paxos `ballot-chosen`, `ballot-outbid`',
       count: '',
-      at_ns: 'the time of the first event',
-      event: 'the id of the first event',
-      text: 'the description of that event',
+      at_ns: 'the time of the first event that the row counts',
+      event: 'the id of the first event that the row counts',
+      text: 'the description of the first event that the row counts',
     },
   },
   spool: {
-    says: 'How much of each spool file has been copied into the trace. It is written in the same transaction as the events, so a restarted recorder neither skips nor repeats any event.',
+    says: 'One row per spool (per-process event file), recording how much of it has been copied into the trace. The row is written in the same transaction as the events, so a restarted recorder neither skips nor repeats any event.',
     columns: {
       file: '',
       offset: 'the byte offset of the next record in the spool file',

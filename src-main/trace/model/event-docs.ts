@@ -17,14 +17,14 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'run-stopped': { by: 'lab', says: '' },
   inherited: {
     by: 'lab',
-    says: 'The entries that the nodes of a [forked run](fork.md) start with, including compacted ones. Without `hash`, they are Paxos values that were accepted but not known to be chosen',
+    says: 'The log entries that the nodes of a [forked run](fork.md) start with, including compacted ones. If `hash` is absent, the entries are Paxos values that were accepted but not known to be chosen',
   },
   'process-spawned': {
     by: 'lab',
-    says: 'A process was started, including a node that joins later. `of` is its incarnation number',
+    says: 'A node’s process was started, at the start of the run or later. `of` is its incarnation number, which increases with each restart',
   },
   'process-ready': { by: 'lab', says: '' },
-  'process-exited': { by: 'lab', says: '`error` is the last error message of the process' },
+  'process-exited': { by: 'lab', says: 'A node’s process exited. `error` is its last error message' },
   'process-paused': { by: 'lab', says: '' },
   'process-resumed': { by: 'lab', says: '' },
   operator: {
@@ -52,7 +52,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     by: 'node',
     says: 'The node voted for a candidate, or made a Paxos promise. `slot` is set if the promise covers only that slot',
   },
-  leader: { by: 'node', says: 'The leader as far as this node knows' },
+  leader: { by: 'node', says: 'The node’s view of who is the leader changed' },
   tally: {
     by: 'candidate',
     says: 'A candidate counted a vote. `pre` marks a pre-vote, whose term is the one that the candidate would enter',
@@ -121,7 +121,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     says: 'A message was sent. The event is always recorded before the message can be delivered. If the message carries log entries, `body` only identifies them (`count`, `first`, `last`, `terms`), and their content is in the `append` event of the node that created them. For a snapshot chunk, `data` is its length',
   },
   arrive: { by: 'node', says: 'The message reached the receiving process. Link faults are applied next' },
-  deliver: { by: 'node', says: 'The replica processed the message' },
+  deliver: { by: 'node', says: 'The receiving node processed the message' },
   drop: { by: 'node', says: 'The message, or this copy of it, will never be delivered' },
   hold: { by: 'node', says: 'The receiver holds the message back because of the fault `fault`' },
   release: {
@@ -149,10 +149,10 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     by: 'load',
     says: 'A client’s operation completed. `isRead` marks an acknowledged `get` by one of the lab’s own clients. In an imported history, `written` is the original result. `isUnequal` means that a compare-and-set found a different value',
   },
-  gap: { by: 'recorder', says: 'Events that could not be read' },
+  gap: { by: 'recorder', says: 'Some events are missing from the trace, because they could not be read' },
   forgotten: { by: 'recorder', says: 'A time range whose detailed events were discarded; see below' },
   verdict: {
     by: 'lab',
-    says: 'The final verdict of each rule, recorded for a trace that keeps only time windows. `keys` is the number of keys that clients used',
+    says: 'The final verdict of each rule. It is recorded when the trace keeps details only around findings (`--keep windows`) and so cannot be checked again. `keys` is the number of keys that clients used',
   },
 };

@@ -47,7 +47,7 @@ const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
     </table>
     <p v-if="table.rows.length === 0" class="px-2 py-1.5 text-t2">No data yet.</p>
     <p v-else-if="table.rows.length > rows.length" class="px-2 py-1.5 text-t2">
-      Export as CSV to see {{ table.rows.length - rows.length }} more rows.
+      Export as CSV to see {{ pluralize(table.rows.length - rows.length, 'more row') }}.
     </p>
   </div>
 </template>

@@ -108,7 +108,7 @@ function update(chart: Chart<'bar'>): void {
 const drawn = useChart<'bar'>(canvas, configuration, update);
 const words = computed(
   () =>
-    `Bar chart of ${props.bars.length} elections, split into phases. The values are available as a table.`,
+    `Bar chart of ${pluralize(props.bars.length, 'election')}, split into phases. The values are available as a table.`,
 );
 defineExpose({ drawn });
 </script>

@@ -22,7 +22,7 @@ const summary = computed(() => {
   if (live !== null) return `checking live, ${formatDuration(live.behindMs * 1e6)} behind`;
   if (check === null) return run.live ? 'This run is in progress. Click Check now to check it.' : '';
   const { events, linearizability, ms, isToldLive } = check;
-  if (isToldLive) return 'results of the live check: only time windows of this run were kept';
+  if (isToldLive) return 'checked during the run; the trace keeps details only around findings';
   const until = run.live ? `up to ${formatDuration(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
   // Name the data model that the history was checked against, unless it is the key-value model (`kv`) that

@@ -36,7 +36,7 @@ const moment = (at: number | null): string =>
           <th scope="col" class="text-right">called</th>
           <th scope="col" class="text-right">returned</th>
           <th scope="col" class="text-right">position in last valid order</th>
-          <th scope="col">{{ explanation.key ?? 'object' }} then holds</th>
+          <th scope="col">{{ explanation.key ?? 'value' }} afterwards</th>
         </tr>
       </thead>
       <tbody>

@@ -11,7 +11,7 @@ export interface FaultDoc {
 
 export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   kill: {
-    does: 'Sends SIGKILL immediately or, if `point` is given, when the node reaches that death point for the `nth` time (default: the first). Data that SQLite has written survives, because the operating system’s cache outlives the process.',
+    does: 'Sends SIGKILL immediately or, if `point` is given, when the node reaches that death point (a named place in its code) for the `nth` time (default: the first). Data that SQLite has written survives, because the operating system’s cache outlives the process.',
     promised:
       'Acknowledged writes are on a majority and survive. A node that has stored its vote does not vote again in that term.',
   },
@@ -72,9 +72,9 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
     promised: 'No guarantee. If a majority of nodes have such disks, acknowledged writes can be lost.',
   },
   'power-loss': {
-    does: 'The process dies right after a disk commit, before it sends anything. Only part of the data written since the last fsync survives. `kept` gives that fraction; by default it is random. To model this, the lab truncates SQLite’s write-ahead log while the node is down, and disables checkpoints while the fault is active.',
+    does: 'The process dies right after it commits a database transaction, before it sends anything. Only part of the data written since the last fsync survives. `kept` gives that fraction; by default it is random. To model this, the lab truncates SQLite’s write-ahead log while the node is down, and disables checkpoints while the fault is active.',
     promised:
-      'If disks honour fsync, no acknowledged write is lost, wherever the log is truncated. The node restarts from a valid prefix.',
+      'If disks honour fsync, no acknowledged write is lost, wherever the write-ahead log is truncated. The node restarts from the part that is intact.',
   },
   'bit-rot': {
     does: 'Kills the node, then flips one bit in its log, or in the given `file`, at a position derived from `seed`.',
@@ -88,7 +88,8 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   },
   'wiped-disk': {
     does: 'Kills the node and erases its disk.',
-    promised: 'The configuration records each node’s storage id, so the node cannot vote under its old name.',
+    promised:
+      'The node cannot vote under its old name: the cluster configuration records each node’s storage id, and the empty disk has a different one.',
   },
   partition: {
     does: 'Blocks all messages on the given links.',
