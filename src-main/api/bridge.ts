@@ -1,4 +1,4 @@
-/** The UI's side of the API. */
+/** The interface through which the UI calls the backend. */
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type {
   MethodResult,

@@ -39,11 +39,11 @@ export interface Capabilities {
   host: 'desktop' | 'browser';
   platform: string;
   version: string;
-  /** Pausing a node with SIGSTOP. */
+  /** Whether nodes can be paused with SIGSTOP. */
   pause: Capability;
-  /** A native file dialog. Without one, the UI uploads the file. */
+  /** Whether a native dialog for opening files is available. Without one, the UI uploads the file. */
   openDialog: Capability;
-  /** Saving reports as PDF. HTML is always available. */
+  /** Whether reports can be saved as PDF. HTML is always available. */
   pdf: Capability;
   limits: { nodesMin: number; nodesMax: number; clientsMax: number; uploadBytesMax: number };
   dataFolder: string;
@@ -71,7 +71,10 @@ export interface RunSummary {
   findings?: number;
   /** The run and time that this run was forked from. */
   forkedFrom?: ForkSourceRun;
-  /** Present if a scenario was run on this machine and has finished. */
+  /**
+   * Whether the run met its scenario's expectations. Present only for a finished scenario that was run on
+   * this machine.
+   */
   verdict?: ScenarioVerdict;
   /** The verification status of an external trace, which can be used while it is being verified. */
   verification?: TraceVerificationStatus;
@@ -89,13 +92,14 @@ export interface ScenarioVerdict {
 }
 
 /**
- * The status of an external trace's integrity check, for which a separate process reads the whole file once.
+ * The status of the integrity check of an external trace. A separate process performs the check by reading
+ * the whole file once.
  */
 export type TraceVerificationStatus =
   | { state: 'waiting' }
   | { state: 'verifying'; share: number; bytes: number; ofBytes: number }
   | { state: 'sound' }
-  /** The displayed data may be incomplete. `text` describes the damage. */
+  /** The trace is damaged, so the displayed data may be incomplete. `text` describes the damage. */
   | { state: 'damaged'; text: string };
 
 /** An external trace that is being copied into the data folder. */
@@ -155,28 +159,34 @@ export interface ForkRequest extends RecordingLimitOptions {
   options?: Partial<TimerOptions> & { preVote?: boolean; checkQuorum?: boolean };
   /** The seed for all random choices after the fork point. */
   seed?: number;
-  /** Whether to keep the actions that a simulated run had planned after the fork point. */
+  /**
+   * Whether the fork still performs the actions, such as faults, that the original simulated run had
+   * scheduled after the fork point.
+   */
   keepFaults?: boolean;
-  /** The number of workload clients in a fork on real processes. */
+  /** The number of workload clients, if the fork runs on real processes. */
   clients?: number;
 }
 
 export interface ForkResponse {
   runId: RunId;
-  /** True if the new cluster is running, and false if the fork was simulated to its end. */
+  /**
+   * True if the fork is now running as a live cluster. False if it was simulated and has already finished.
+   */
   live: boolean;
-  /** A sentence that states what was verified to be identical in both runs. */
+  /** A sentence that states what was verified to be identical in the original run and the fork. */
   same: string;
   /** One sentence for each part of the original state that could not be restored. */
   notRestored: string[];
   /**
-   * The reason why a simulated run could not be replayed, so that it was forked onto real processes instead.
+   * Set if a simulated run could not be replayed, so the fork runs on real processes instead. It says why the
+   * replay failed.
    */
   replayMismatch?: string;
 }
 
 /**
- * A request to run a recorded run again with different settings. Omitted settings keep their original values.
+ * A request to repeat a recorded run with different settings. Omitted settings keep their original values.
  */
 export interface RerunRequest extends RecordingLimitOptions {
   runId: RunId;
@@ -191,9 +201,9 @@ export interface RerunPlan {
   profile: string;
   seed: number;
   nodes: number;
-  /** True if the run would be simulated to its end instead of starting a cluster. */
+  /** True if the rerun would be simulated, and false if it would start a live cluster. */
   simulated: boolean;
-  /** One sentence for each setting that the new run cannot take over from the original. */
+  /** One sentence for each setting of the original run that the rerun cannot keep. */
   notes: readonly string[];
 }
 
@@ -241,9 +251,11 @@ export interface ExportResponse {
   name: string;
   bytes: number;
   events: number;
-  /** A single-use download URL, or null if the host saved the file where the user chose. */
+  /** A single-use download URL, or null if the desktop app already saved the file where the user chose. */
   download: string | null;
-  /** The handle to pass to `showExport`, or null if the host cannot reveal files. */
+  /**
+   * The handle to pass to `showExport`, or null if the app cannot show files in the system's file manager.
+   */
   shownAs: string | null;
 }
 
@@ -296,7 +308,8 @@ export interface ApiMethods {
   /** Parses a submitted results file. If it is invalid, the error gives the line and column. */
   readResults: { params: { file: string; text: string }; answer: { student: StudentSubmission } };
   /**
-   * Resets the machine for the next student by moving the results and recorded attempts to the trash folder.
+   * Prepares a shared computer for the next student by moving the exercise results and recorded attempts to
+   * the trash folder.
    */
   nextGroup: { params: object; answer: CourseSummary };
   /** Sets up an exercise's cluster for the student. If `shown` is true, the app demonstrates the solution. */
@@ -314,15 +327,18 @@ export interface ApiMethods {
    */
   pressOffer: { params: { runId: RunId; offer: string }; answer: object };
   /**
-   * Forks a run at a point in time, stopping it first if it is live. A run on real processes gives a live
-   * fork, and a simulated run gives a saved one.
+   * Forks a run at a point in time, stopping it first if it is live. Forking a run on real processes starts a
+   * live cluster. Forking a simulated run produces a finished trace.
    */
   forkRun: { params: ForkRequest; answer: ForkResponse };
   /** Previews a rerun. Rejects if the new protocol does not support something that the original run did. */
   planAgain: { params: Omit<RerunRequest, 'traceBytesMax'>; answer: RerunPlan };
   /** Starts a rerun, stopping the original run if it is live. */
   runAgain: { params: RerunRequest; answer: RerunResponse };
-  /** Cancels a simulated rerun of this run and removes its files. The pending `runAgain` call rejects. */
+  /**
+   * Cancels the rerun of the given run, if it is being simulated, and removes the rerun's files. The pending
+   * `runAgain` call then rejects.
+   */
   cancelAgain: { params: { runId: RunId }; answer: object };
   /** Returns a scenario that repeats the commands of a live or saved run. `name` is a suggested file name. */
   scenarioOfRun: { params: { runId: RunId }; answer: { text: string; name: string } };
@@ -406,7 +422,10 @@ export interface ApiMethods {
   measureClaims: { params: { claims: string[] }; answer: object };
   /** Opens one of the traces that were saved while testing a claim from the article. `trace` is its index. */
   openClaimTrace: { params: { claim: string; trace: number }; answer: { runId: RunId } };
-  /** Opens a trial's trace. A simulated trial without a saved trace is rerun, with the same result. */
+  /**
+   * Opens the trace of one trial of an experiment. If a simulated trial has no saved trace, it is simulated
+   * again, which gives the same result.
+   */
   openTrial: { params: { resultsId: ResultsId; point: number; trial: number }; answer: { runId: RunId } };
   /** Returns the settings that the UI last saved, or null if there are none. */
   settings: { params: object; answer: { text: string | null } };

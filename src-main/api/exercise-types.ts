@@ -19,12 +19,12 @@ export interface CourseSummary {
   /** True for the built-in course, and false for an exercise pack. */
   isOwn: boolean;
   minutes: number | null;
-  /** How long after an exercise starts the student may ask for a demonstration. */
+  /** How long the student must work on an exercise before they can ask to see the solution. */
   showAfterMs: number;
   /** The reason why the previously opened exercise pack can no longer be read, or null. */
   problem: string | null;
   exercises: ExerciseSummary[];
-  /** A code that identifies the student without a name. */
+  /** An anonymous code that identifies the student. */
   seat: string;
   /** The student's name, or an empty string if none was entered. */
   name: string;
@@ -43,13 +43,16 @@ export interface ExerciseAttempt extends ExerciseSummary {
   logs: boolean;
   /** True if the student must select a trace event as the answer. */
   asksForEvent: boolean;
-  /** Buttons for commands that would otherwise have to be typed. Some are only for the bonus task. */
+  /**
+   * The exercise's buttons, which run commands that the student would otherwise have to type. Some are only
+   * for the bonus task.
+   */
   offers: {
     name: string;
     label: string;
     isBonus: boolean;
     isNow: boolean;
-    /** The result of the last click. */
+    /** The result of the last click on this button. */
     answer: ExerciseButtonResult | null;
   }[];
   /** Increasingly specific hints: where to look, what to do, and what to click. */

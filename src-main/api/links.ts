@@ -14,8 +14,8 @@ export type RunView = (typeof VIEWS)[number];
 const LINK_VERSION = 1;
 
 /**
- * A position in a run's views: the time, the selection, the visible time range, and the item that the views
- * are following.
+ * What a link to a run points to: the time, the selection, the visible time range, and the item that the
+ * views are following.
  */
 export interface RunLocation {
   atNs?: number;

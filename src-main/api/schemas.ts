@@ -32,7 +32,7 @@ const exercise = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const experiment = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const claim = z.string().regex(/^[A-Za-z0-9-]{1,64}$/);
 const point = z.number().int().min(0).max(10_000);
-/** The maximum number of steps that a query may request in the outline of a run. */
+/** The maximum number of points that a query may request for the overview of a whole run. */
 const COURSE_STEPS_MAX = 65_536;
 const TIMEOUT_MS_MAX = 600_000;
 const timeoutMs = z
@@ -66,7 +66,7 @@ const filter = timelineFilter.extend({
   notable: z.boolean().optional(),
 });
 
-/** The parameter schema of each query. The reader trusts parameters that have passed these. */
+/** The parameter schema of each trace query. The trace reader does not validate the parameters again. */
 export const querySchemas = {
   info: nothing,
   totals: nothing,
@@ -180,7 +180,10 @@ const timeoutRange = z
   .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum timeout must not exceed the maximum');
 const measure = z.string().regex(/^[A-Za-z][A-Za-z0-9]{0,40}$/);
 
-/** The lowest size limit is 1 MB, because even an empty trace takes tens of kilobytes. */
+/**
+ * The schema of the trace size limit. The limit must be at least 1 MB, because even an empty trace takes tens
+ * of kilobytes.
+ */
 const recording = {
   traceBytesMax: z
     .number()

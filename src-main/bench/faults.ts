@@ -23,15 +23,18 @@ export interface MeanAndDeviation {
 
 export interface FaultBenchResult {
   /**
-   * The configured delay is 20 ms ± 5 ms, normally distributed. `timersLate` is how late the nodes' timers
-   * fired during the test, beyond 1 ms.
+   * The measured message delay, for a fault configured as 20 ms ± 5 ms, normally distributed. `timersLate` is
+   * how late the nodes' timers fired during the test, beyond their 1 ms resolution.
    */
   readonly delay: MeanAndDeviation & { messages: number; inOrder: boolean; timersLate: MeanAndDeviation };
-  /** The configured loss is 10%. `otherwise` counts messages lost for reasons other than the fault. */
+  /**
+   * The measured packet loss, for a fault configured to drop 10% of messages. `otherwise` counts messages
+   * lost for other reasons.
+   */
   readonly loss: { messages: number; share: number; otherwise: number };
   /**
-   * No message should be delivered along the blocked link, and all should be delivered in the opposite
-   * direction.
+   * Message counts for a one-way partition. No message should be delivered in the blocked direction
+   * (`along`), and all should be delivered in the other (`back`).
    */
   readonly oneWay: Record<'along' | 'back', { messages: number; delivered: number }>;
   /** The configured rate, and the rate measured while messages were queued. */
@@ -106,7 +109,10 @@ export async function benchmarkFaults(
   return { delay, loss, oneWay, rate };
 }
 
-/** Measures delay using only heartbeats. They cause no writes, so no delivery waits for a disk. */
+/**
+ * Measures the delay fault on a cluster that sends only heartbeats. Heartbeats cause no disk writes, so disk
+ * latency does not distort the result.
+ */
 export async function measureDelay(folder: string, messages = 3_000): Promise<FaultBenchResult['delay']> {
   const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
   const { copies, timersLateMs } = await runWithFault(folder, {
@@ -129,8 +135,8 @@ export async function measureDelay(folder: string, messages = 3_000): Promise<Fa
 
 export async function measureLoss(folder: string, messages = 12_000): Promise<FaultBenchResult['loss']> {
   const { copies, fault } = await runWithFault(folder, {
-    // Lost messages are resent with the next heartbeat, so frequent heartbeats reach the message count in
-    // seconds.
+    // Lost messages are resent with the next heartbeat. A short heartbeat interval therefore lets the
+    // benchmark collect enough messages in seconds.
     options: { heartbeatMs: 5, electionTimeoutMs: { min: 1_000, max: 2_000 } },
     clients: 8,
     fault: () => ({ type: 'loss', links: everyLink(), share: 0.1 }),
@@ -165,19 +171,20 @@ export async function measureOneWayPartition(
 export async function measureRateLimit(folder: string, messages = 400): Promise<FaultBenchResult['rate']> {
   const bytesPerSecond = 20_000;
   const { copies, endedNs, leader, follower } = await runWithFault(folder, {
-    // Heartbeats queue behind entries on the slow link. The follower must not start an election that deposes
-    // the leader being measured.
+    // Heartbeats queue behind entries on the slow link. Use long timeouts and PreVote so that the follower
+    // does not depose the leader during the measurement.
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, preVote: true, checkQuorum: true },
     clients: 8,
-    // Send single entries at over twice the link's capacity. Without this rate limit, entries would be
-    // batched, and one batch would take longer to transfer than the whole measurement.
+    // Throttle the clients so that entries are sent one at a time, but still at over twice the link's
+    // capacity. Otherwise entries would be batched, and one batch would take longer to transfer than the
+    // whole measurement.
     perSecond: 40,
     valueBytes: 1_024,
     fault: (from, to) => ({ type: 'rate', links: [`${from}>${to}`], bytesPerSecond }),
     messages,
     nsMin: 2_500_000_000,
   });
-  // Exclude the queued messages that were all delivered at once when the limit ended.
+  // Exclude the queued messages that were all delivered at once when the rate limit was lifted.
   const along = copies.filter(
     ({ sender, receiver, deliveredNs }) =>
       sender === leader && receiver === follower && deliveredNs !== null && deliveredNs < endedNs - EDGE_NS,

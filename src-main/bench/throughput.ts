@@ -29,7 +29,7 @@ export interface ThroughputPlan {
   profile: string;
   /** The default is the profile's protocol. */
   protocol?: ProtocolId | undefined;
-  /** An existing folder for the clusters' disks and spools, which are removed afterwards. */
+  /** An existing folder for the clusters' disks and temporary event files, which are removed afterwards. */
   folder: string;
 }
 
@@ -68,7 +68,7 @@ export type TracingMode = 'traced' | 'untraced';
 
 const VALUE_BYTES = 128;
 const KEYS = 1_000;
-/** The time limit for a new cluster's first acknowledgement. */
+/** How long to wait for a new cluster to acknowledge its first operation. */
 const FIRST_MS_MAX = 60_000;
 const FIRST_LOOK_MS = 100;
 const WARM_UP_CLIENTS = 16;

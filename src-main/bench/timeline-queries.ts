@@ -54,7 +54,7 @@ export function generateTimeRanges(
 
 /**
  * Runs the queries that the Timeline view makes for one time range. As in the app, it fetches three
- * viewports' worth of data and leaves the responses as text. Queries about the whole run are excluded,
+ * viewports' worth of data and does not parse the responses. Queries about the whole run are excluded,
  * because the app makes them only once.
  */
 export async function queryTimelineTimeRange(

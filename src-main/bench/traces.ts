@@ -18,7 +18,7 @@ import { queryTimelineTimeRange, generateTimeRanges, type ZoomLevelResult } from
 export interface TraceBenchPlan {
   events: number;
   seed: number;
-  /** An existing folder for the spools. */
+  /** An existing folder for the spools (the per-process event files from which the trace is built). */
   folder: string;
   /** The path of the trace to create. */
   file: string;
@@ -29,8 +29,8 @@ export interface TraceBenchResult {
   fileBytes: number;
   bytesPerEvent: number;
   /**
-   * The events per second recorded from the spools to the closed trace, including the time for indexes,
-   * derived tables and fsync.
+   * The rate at which the recorder turns spooled events into a finished trace, including the time to build
+   * indexes and summary tables and to fsync.
    */
   recordEventsPerSecond: number;
   /**
@@ -44,8 +44,8 @@ export interface TraceBenchResult {
    */
   openMs: number;
   /**
-   * The 95th percentile latency of querying the cluster state at random times, each from a keyframe that has
-   * not been read before.
+   * The 95th percentile latency of querying the cluster state at random times. Each query starts from a
+   * keyframe (a stored state snapshot) that has not been read before.
    */
   stateAtMsP95: number;
   /** The 95th percentile latency of the Timeline queries, at the slowest zoom level. */
@@ -188,7 +188,9 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: ChildProce
   }
 }
 
-/** Returns the nearest-rank quantile. The quantile (`of`) is between 0 and 1. */
+/**
+ * Returns a quantile of the values, using the nearest-rank method. `of` selects the quantile, from 0 to 1.
+ */
 function quantile(values: readonly number[], of: number): number {
   const ascending = [...values].sort((a, b) => a - b);
   return round(ascending[Math.ceil(of * ascending.length) - 1] ?? 0);

@@ -198,8 +198,8 @@ async function receiveUpload(
       return json(response, 413, {
         error: `${error.message} Open it from the command line instead: ${formatCliCommand('serve FILE')}`,
       });
-    // Use status 200, because a rejected file is not a failed request and the browser would log an error
-    // status in its console.
+    // Report the error with status 200. An invalid file is an expected outcome, and the browser would log an
+    // error status in its console.
     json(response, 200, { error: (error as Error).message });
   }
 }

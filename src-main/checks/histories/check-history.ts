@@ -58,8 +58,8 @@ export async function checkHistoryLinearizability(
   const operations = telling?.operations ?? [];
   const stuck = operations.find(({ id }) => id === explanation.stuckAt);
   const failed = stuck && findObservedFailedWrite(stuck, operations, calls, asked);
-  // Look for a missing initial value unless a failed write explains the violation. A failed compare-and-set
-  // is too common to count as such an explanation.
+  // Check whether a missing initial value explains the violation, unless a failed write already explains it.
+  // A failed compare-and-set does not count as an explanation, because such failures are common.
   const mayLackInitial = failed === undefined || failed.call === 'cas';
   const initial = mayLackInitial ? await missingInitial(history, operations, judging.limits) : undefined;
   if (initial !== undefined) return { ...judged, explanation: withInitial(explanation, initial) };
@@ -117,9 +117,9 @@ async function checkAgainstModel(
 }
 
 /**
- * If the model was inferred to be a FIFO queue but the history is linearizable only as an unordered queue,
- * returns the reason to give for an unknown verdict. A history does not record whether the system promised
- * FIFO order.
+ * Returns the reason for an unknown verdict if the history is linearizable as an unordered queue but not as
+ * the FIFO queue that was inferred. That is not necessarily a violation, because a history does not record
+ * whether the system promised FIFO order.
  */
 async function unorderedQueueReason(
   { model, isFitted, operations }: InterpretedHistory,

@@ -1,4 +1,7 @@
-/** Explains an operation that saw the value of a write which was reported as failed. */
+/**
+ * Explains a linearizability violation in which an operation observed the value of a write that was reported
+ * as failed.
+ */
 import type { ViolationExplanation } from '../model/linearizability/explain.ts';
 import { splitByRegister } from '../model/linearizability/models/rw-register.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';

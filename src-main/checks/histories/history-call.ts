@@ -42,7 +42,10 @@ export class UnsupportedCallError extends Error {
 /** Thrown for a call that is invalid under every model. */
 export class MalformedCallError extends UnsupportedCallError {}
 
-/** Maps the call names that other tools record to the names that the models use. */
+/**
+ * Maps the operation names that other tools use in their histories to the names that this checker's models
+ * use.
+ */
 const CALLS: Readonly<Record<string, string>> = {
   get: 'read',
   r: 'read',

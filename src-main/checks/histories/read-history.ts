@@ -89,8 +89,8 @@ export function readHistory(file: string, format?: HistoryFormat): readonly Hist
 
 class CallCollector {
   /**
-   * True for text logs, in which a failure can mean that a compare-and-set found a different value. In other
-   * formats a failure means only that the call had no effect, as in Knossos.
+   * True for Jepsen's text logs, in which a failure can mean that a compare-and-set found a different value.
+   * In other formats a failure means only that the call had no effect, as in the Knossos checker.
    */
   readonly #reportsUnequal: boolean;
   readonly #processes: InvocationMatcher<CallPosition>;

@@ -19,8 +19,8 @@ export function parseTransactionStepType(f: Edn): TransactionStep['call'] | unde
 }
 
 /**
- * True if the history contains transactions. They are recognised by their values, or by the name `txn` if
- * they have no steps.
+ * True if the history contains transactions. A transaction is recognised by its list of steps or, if that
+ * list is empty, by the call name `txn`.
  */
 export function isTransactional(calls: readonly HistoryCall[]): boolean {
   return calls.some(({ asked, f }) => isTransaction(asked) || f === 'txn');

@@ -10,8 +10,9 @@ import type { Value } from '../model/linearizability/operation.ts';
 const LOOKS_LIKE_EDN = /^(?:[:"#[{(\\]|[+-]?\d|(?:nil|true|false)$)/;
 
 /**
- * Converts an EDN value to a comparable value. Composite values become their canonical text. A string that
- * could be mistaken for such a text or for a number is quoted.
+ * Converts an EDN value to a primitive that can be compared with `===`. A composite value becomes its
+ * canonical EDN text. A string that looks like EDN text or a number is quoted, so that the two cannot be
+ * confused.
  */
 export function toModelValue(value: Edn): Value {
   if (value === null || typeof value === 'number' || typeof value === 'boolean') return value;

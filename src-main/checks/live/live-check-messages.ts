@@ -7,9 +7,9 @@ import type { RuleStatus } from './run-checks.ts';
 export interface LiveCheckRequest {
   kind: 'follow';
   /**
-   * The run's spool folder. It is read from the beginning, so a restarted checker recovers its full state. If
-   * a retention policy has deleted older spools, the checker reads what remains, and only the previous
-   * checker's findings cover the deleted part.
+   * The folder of the run's spools (per-process event files). The checker reads them from the beginning, so
+   * it recovers its full state after a restart. If a retention policy has deleted older spools, it reads what
+   * remains, and only the previous checker's findings cover the deleted part.
    */
   spoolFolder: string;
   facts: ProtocolSettings;
@@ -17,7 +17,10 @@ export interface LiveCheckRequest {
 
 export type MessageToLiveChecker =
   | LiveCheckRequest
-  /** All sources have ended. The checker reads the remaining events, sends `finished` and exits. */
+  /**
+   * All processes of the run have stopped recording events. The checker reads the remaining events, sends
+   * `finished` and exits.
+   */
   | { kind: 'finish' };
 
 /** The current status of every rule, and how far the checker lags behind the run. */

@@ -1,6 +1,6 @@
 /**
- * Checks a live run and reports the status of its rules. The checker only reads the spools, so it never
- * blocks the run and can be killed safely.
+ * Checks a live run and reports the status of its rules. The checker only reads the spools (per-process event
+ * files), so it never blocks the run and can be killed safely.
  */
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { LiveCheckRequest, MessageFromLiveChecker, LiveCheckStatus } from './live-check-messages.ts';
@@ -8,8 +8,8 @@ import { IncrementalRunChecker } from './run-checks.ts';
 import { SpooledEventReader } from './spooled-events.ts';
 
 /**
- * The interval between polls of the spools. An event becomes available two polls after it happens. If the
- * checker lags by more than `BEHIND_MS`, it polls again immediately.
+ * The interval between polls of the run's event files. The checker sees an event two polls after it happens.
+ * If the checker lags by more than `BEHIND_MS`, it polls again immediately.
  */
 const POLL_MS = 150;
 const BEHIND_MS = 4 * POLL_MS;

@@ -1,6 +1,6 @@
 /**
- * Reads the events of a live run from its spools, in order. Missing events are reported as `gap` events, as
- * the recorder does.
+ * Reads the events of a live run, in order, from its spools (per-process event files). Like the recorder, it
+ * reports missing events as `gap` events.
  */
 import type { EventKind, EventPayload, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { spoolFileName } from '../../trace/trace-messages.ts';
@@ -27,7 +27,8 @@ export class SpooledEventReader {
   /** The message types that the rules inspect, as JSON strings. */
   readonly #evidence: readonly string[];
   /**
-   * The time of the latest event returned for each incarnation, keyed by the name of its first spool file.
+   * For each incarnation (one lifetime of a process), the time of the latest event returned. The key is the
+   * name of the incarnation's first spool file.
    */
   readonly #newestNs = new Map<string, Nanoseconds>();
   #gaps = 0;
@@ -47,7 +48,10 @@ export class SpooledEventReader {
     return this.#spools.reachedNs;
   }
 
-  /** Returns the events that are ready. Set `all` once the sources have ended. */
+  /**
+   * Returns the events that are ready. Set `all` to get all remaining events once every process has stopped
+   * recording.
+   */
   round(all: boolean): { events: TraceEvent[]; caughtUp: boolean } {
     const { events: spooled, progress, caughtUp } = this.#spools.round(all);
     const events: TraceEvent[] = [];
@@ -61,8 +65,8 @@ export class SpooledEventReader {
   }
 
   /**
-   * Closes the spools and returns a gap for each one whose end is damaged. Call this after everything has
-   * been read.
+   * Closes the spool files and returns a `gap` event for each file whose end is damaged. Call this after
+   * everything has been read.
    */
   end(): TraceEvent[] {
     const gaps = this.#spools.damagedEnds().map(({ source, incarnation, nextSeq }) => {
@@ -82,8 +86,8 @@ export class SpooledEventReader {
   }
 
   /**
-   * Creates the gap that precedes an event. The gap gets the timestamp of the previous event from the same
-   * source.
+   * Creates a `gap` event for the events that are missing before the given one. It gets the timestamp of the
+   * previous event from the same source.
    */
   #missing({ source, incarnation, seq, missing }: SpooledEvent, batch: readonly SpooledEvent[]): TraceEvent {
     const before = batch.findLast(

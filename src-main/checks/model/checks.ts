@@ -31,8 +31,8 @@ import type { StaleReadStatistics } from './staleness.ts';
 export interface InvariantCheckerOptions {
   readonly facts: ProtocolSettings;
   /**
-   * The rules to check. The default is every rule that applies to `facts`, plus `liveness` once a stable
-   * phase is declared.
+   * The rules to check. By default, these are all rules that apply to the protocol settings (`facts`), plus
+   * `liveness` once a stable phase (a period with a healthy majority) is declared.
    */
   readonly rules?: readonly RuleId[];
 }
@@ -45,7 +45,10 @@ export type Verdict = 'holds' | 'violated' | 'unknown';
 export interface RuleReport {
   readonly rule: RuleId;
   readonly verdict: Verdict;
-  /** The number of comparisons made. If it is 0, the rule holds trivially and is shown as not exercised. */
+  /**
+   * The number of times the rule's condition was checked. If it is 0, the rule holds trivially and is shown
+   * as not exercised.
+   */
   readonly checked: number;
   /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;

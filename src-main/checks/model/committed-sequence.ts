@@ -16,7 +16,7 @@ export interface CommitConflict {
   /** The term of the entry that was committed first. `otherTerm` is the term of the conflicting entry. */
   readonly term: Term;
   readonly otherTerm: Term;
-  /** The commit index that the conflicting commit advanced to. */
+  /** The commit index after the conflicting commit. */
   readonly to: LogIndex;
   readonly other: EventRef;
 }

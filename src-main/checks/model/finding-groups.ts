@@ -21,9 +21,9 @@ const REPEAT_GAP_NS = 1e9;
 /**
  * Groups the findings that probably share a cause, in time order.
  *
- * The cause of a finding occurred between its earliest evidence and its detection. A finding joins the
- * previous group if that interval overlaps the group, if both cite the same event, or if it violates one of
- * the group's rules again shortly afterwards.
+ * The cause of a finding lies in the interval between its earliest evidence and its detection. A finding
+ * joins the previous group if this interval overlaps the group's, if it cites the same event as the group, or
+ * if it violates one of the group's rules again shortly afterwards.
  */
 export function groupFindings<F extends GroupableFinding>(findings: readonly F[]): RuleFindings<F>[][] {
   const groups: F[][] = [];

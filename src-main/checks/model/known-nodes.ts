@@ -38,7 +38,7 @@ export interface TrackedNodeState {
   isDiskKnown: boolean;
   /** The latest event that reported the disk contents. */
   syncedBy: EventRef | undefined;
-  /** The synced log on the node's previous disk, if the disk was replaced. */
+  /** The log that was synced to the node's previous disk, if the disk was replaced. */
   formerDisk: LogTermRanges | undefined;
   /** The log that the disk will hold once the write in progress is synced. */
   readonly writing: LogTermRanges;
@@ -80,7 +80,8 @@ export class NodeStateTracker {
     },
     gap: (event) => {
       const node = this.#nodes.get(event.of);
-      // A gap in an earlier incarnation does not matter, because each start reports the full state again.
+      // Events missing from before the node's latest restart do not matter, because each start reports the
+      // node's full state.
       if (node?.incarnation === event.ofIncarnation) node.known = false;
     },
   };
@@ -150,14 +151,14 @@ export class NodeStateTracker {
     node.configurationSince = toEventRef(at);
   }
 
-  /** Starts a write. One transaction persists all changes that were made before it began. */
+  /** Tracks the start of a disk write. The write persists all log changes that were made before it began. */
   #write(node: TrackedNodeState): void {
     node.writing.copy(node.log);
     node.writingVersion = node.log.version;
   }
 
   /**
-   * Completes a disk write.
+   * Tracks the completion of a disk write.
    *
    * @param lastIndex The last log index that the disk reports. It may exclude compacted entries.
    */

@@ -1,13 +1,16 @@
 /**
- * A log stored as ranges of consecutive entries with the same term, which is enough to determine whether it
- * contains an entry.
+ * Represents a log as ranges of consecutive entries with the same term. That is enough to tell whether the
+ * log contains a given entry.
  */
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
 import type { SameTermEntryRange } from '../../consensus/status.ts';
 
-/** The term of an entry that is in the log, or was before a compaction, but whose term is not known. */
+/** The placeholder for an unknown term, used for an entry that is in the log or was compacted. */
 export const UNKNOWN_TERM: Term = 0;
-/** The placeholder hash in external traces, which have no chain hashes. No non-empty log has this hash. */
+/**
+ * The placeholder log hash for external traces, which do not record log hashes. No non-empty log has this
+ * hash.
+ */
 export const UNKNOWN_HASH: ChainHash = 0;
 /** The term returned for an entry that is not in the log. */
 export const NO_ENTRY: Term = -1;
@@ -190,7 +193,7 @@ export function loadLogTermRanges(
 ): void {
   const first = runs[0]?.first;
   if (runs[0]?.ballot !== undefined) {
-    // The log may begin with a hole, but applied slots never contain one.
+    // A Paxos log may begin with empty slots, but every slot up to the applied index is filled.
     log.restart(Math.min(runs[0].first - 1, applied), UNKNOWN_TERM);
     for (const run of runs) log.write(run.first, run.last, run.term);
     return;
