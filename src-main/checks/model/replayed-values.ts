@@ -9,7 +9,7 @@ import { UNKNOWN_TERM } from './log-runs.ts';
 import { RecentMap } from './recent-map.ts';
 import type { RuleContext } from './rule.ts';
 
-/** Undefined means that the value is unknown, and null that the key does not exist. */
+/** The value of a key: undefined if the value is unknown, and null if the key does not exist. */
 type Value = string | null | undefined;
 
 /** The versions of a key, in ascending index order. */
@@ -72,8 +72,8 @@ export class KeyValueReplayer {
       return;
     }
     const { id } = entry;
-    // Skip duplicates even if no node recorded skipping them, because the node may have crashed before it
-    // could.
+    // Skip a duplicate entry even if no node recorded skipping it, because a node may have crashed before
+    // recording that.
     if (id === undefined || this.isRepeated(id, index)) return;
     this.#operations.set(id, index);
     const command = decodeCommand(entry.data);

@@ -124,7 +124,10 @@ const SLOT_RULES = [
   'learned-was-chosen',
 ] as const satisfies readonly RuleId[];
 
-/** The protocol-specific rules of each protocol. Rules that are not listed here apply to all protocols. */
+/**
+ * For each protocol, the rules that are specific to it. Rules that are not listed here apply to all
+ * protocols.
+ */
 export const PROTOCOL_SPECIFIC_RULES: Readonly<Record<ProtocolId, readonly RuleId[]>> = {
   raft: [
     ...LEADER_RULES,

@@ -38,10 +38,10 @@ export function describeMissingEvidence(rule: CheckId, coverage: Coverage): stri
 
 /**
  * For a rule with no violations, returns the reason why its verdict is still unknown, or undefined if the
- * trace records enough. If the evidence is partial and the rule found nothing to compare, the verdict is
- * unknown, because the unrecorded events may have been relevant.
+ * trace records enough. The verdict is also unknown if the trace records only part of the evidence and the
+ * rule found nothing to check, because the unrecorded events may have been relevant.
  *
- * @param checked The number of comparisons that the rule made.
+ * @param checked The number of times the rule's condition was checked.
  */
 export function explainCoverageGap(rule: CheckId, coverage: Coverage, checked: number): string | undefined {
   const missing = describeMissingEvidence(rule, coverage);

@@ -33,7 +33,7 @@ export interface ProtocolSettings {
   readonly protocol?: ProtocolId;
   /** True if the state machine deduplicates retried operations. If false, `exactly-once` is not checked. */
   readonly clientSessions: boolean;
-  /** Paxos only. The default is a majority of the voters for each phase. */
+  /** The quorum sizes, for Paxos only. The default is a majority of the voters for each phase. */
   readonly quorums?: QuorumSizes;
   /** What the trace records. The default is full coverage. */
   readonly coverage?: Coverage;
@@ -43,13 +43,13 @@ export interface InvariantRule {
   readonly id: RuleId;
   readonly on: RuleHandlers;
   /**
-   * Additional state that the rule reads besides the {@link RuleContext}. It receives each event before the rule
-   * does, and only once even if several rules share it.
+   * State trackers that the rule reads in addition to the {@link RuleContext}. Each tracker receives an event
+   * before the rule does, and only once even if several rules share the tracker.
    */
   readonly follows?: readonly { readonly on: RuleHandlers }[];
   /** Set if the rule uses client events as well as node events. */
   readonly usesClientEvents?: true;
-  /** The number of comparisons made. */
+  /** The number of times the rule's condition was checked. */
   readonly checked: number;
   /** The number of lost writes. Set only by `acknowledged-never-lost`. */
   readonly lostWrites?: number;

@@ -25,7 +25,7 @@ export interface FindingWithEvidence extends Finding {
 export interface RuleVerdict {
   readonly id: string;
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** The number of comparisons made. */
+  /** The number of times the rule's condition was checked. */
   readonly checked: number;
   /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;
@@ -45,8 +45,8 @@ export interface LinearizabilityVerdict {
   readonly operations: number;
   readonly ms: number;
   /**
-   * The reason why the verdict is unknown. For a run that cannot be rechecked, this also describes any
-   * violation found.
+   * The reason why the verdict is unknown. If the trace has discarded too many events to be checked again,
+   * this field also describes any violation that was found during the run.
    */
   readonly reason: string | null;
   /** The result of checking the history against the order in which the nodes applied it. */
@@ -60,15 +60,15 @@ export interface LinearizabilityVerdict {
 export interface TraceCheckResult {
   /** The protocol of the run, which determines the terminology of the findings. */
   readonly protocol: string;
-  /** What the trace records. A rule that needs other evidence is unknown. */
+  /** What the trace records. A rule that needs evidence that was not recorded gets the verdict `unknown`. */
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
   readonly linearizability: LinearizabilityVerdict;
   /** Staleness statistics for stale reads. Null if there were none or the statistics were not saved. */
   readonly staleness: StaleReadStatistics | null;
   /**
-   * True if the run's events were partly discarded. The result then comes from the live checker and cannot be
-   * recomputed.
+   * True if the result comes from the checks made while the run was live. That is the case if some of the
+   * run's events were discarded, so the result cannot be recomputed.
    */
   readonly isToldLive: boolean;
   readonly events: number;

@@ -43,7 +43,7 @@ export function createCompletedCall(invoke: EventOf<'invoke'>, event: EventOf<'c
   const { call } = invoke;
   const result = call === 'get' ? value : call === 'cas' ? outcome === 'ok' : null;
   const operation = operationOf(invoke, result, atNs);
-  // A read is ordered just after the entry at which it was served.
+  // Order a read just after the log entry at whose index it was served.
   const at = index === undefined ? undefined : index + (call === 'get' ? 0.5 : 0);
   return { operation, called: toEventRef(invoke), returned: toEventRef(event), at };
 }

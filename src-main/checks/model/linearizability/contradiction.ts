@@ -10,14 +10,14 @@ import { truncateHistoryAt, type Operation } from './operation.ts';
 import { findLinearization, STEPS_PER_BUDGET_CHECK, type SearchResult } from './search.ts';
 
 /**
- * The approximate limits on search steps: for all searches together (a few seconds of work), and for finding
- * the first contradicting set.
+ * Approximate limits on the number of search steps. The first is for all searches together (a few seconds of
+ * work), and the second is for finding the first set of contradicting operations.
  */
 const STEPS_MAX = 5_000_000;
 const STEPS_TO_FIND_MAX = 1_000_000;
 /**
- * The base step budget for a search while shrinking. A subset rarely takes many more steps than the set that
- * it came from.
+ * The base step budget for checking one subset of the operations during shrinking. A subset rarely needs many
+ * more steps than the set that it came from.
  */
 const STEPS_TO_THIN_MIN = 20_000;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
@@ -28,8 +28,8 @@ const OPERATIONS_PER_STEP = 16;
  */
 const CHARACTERS_FREE = 64;
 /**
- * A contradiction of this size is treated as minimal. For larger ones, up to `TURNS_MAX` other removal orders
- * are tried.
+ * A contradicting set of this many operations is treated as minimal. If shrinking gives a larger set, it is
+ * retried up to `TURNS_MAX` times, removing the operations in a different order.
  */
 const MINIMAL_SIZE = 2;
 const TURNS_MAX = 12;
@@ -40,9 +40,9 @@ const TURNS_MAX = 12;
 const NEAR_MIN = 4;
 
 /**
- * Returns a small set of contradicting operations, in invocation order. Operations that matter only for their
- * effect appear in the form returned by {@link Model.effectOf}. Of two sets of equal size, the later one is
- * preferred.
+ * Returns a small set of contradicting operations, in invocation order. An operation whose result is
+ * irrelevant is reduced to a plain write (see {@link Model.effectOf}). Of two sets of equal size, the one
+ * later in the history is preferred.
  *
  * @param found The search result for the history, which must be non-linearizable.
  */
@@ -120,8 +120,8 @@ class HistoryShrinker {
   nearest(id: string | undefined): readonly Operation[] {
     const failing = this.#all.filter((operation) => operation.id === id);
     const others = this.#all.filter((operation) => operation.id !== id);
-    // An operation that was rejected because of the current value could depend on almost any write, so look
-    // for a contradicting pair first.
+    // If operations can be removed independently of each other, first look for just two that contradict each
+    // other. They may be far apart in the history.
     const pair = this.#isFree ? this.#pairWith(failing) : undefined;
     if (pair !== undefined) return pair;
     const telling = others.filter((one) => this.#model.reads(one) || this.#model.effectOf(one) !== undefined);
@@ -135,7 +135,8 @@ class HistoryShrinker {
     const [one] = failing;
     if (one === undefined) return undefined;
     if (this.#isContradiction(failing)) return failing;
-    // Try first the writers that had returned but whose effect was not observed.
+    // First try the writes that returned before the failing operation was invoked, but whose effect it did
+    // not observe.
     const isMissing = (other: Operation): boolean =>
       (other.completed ?? Infinity) < one.invoked &&
       !this.#whole.reads(other) &&

@@ -13,13 +13,16 @@ export interface Contradiction {
   /** The number of other operations on the object, which are omitted. */
   readonly others: number;
   readonly last: LastValidOrder;
-  /** The operation that wrote the value that a failing read returned, if any. */
+  /** The operation that wrote the value returned by the failing read, if any. */
   readonly origin: Operation | undefined;
   /** Formats a timestamp of the history, such as `1.342076 s`. */
   readonly moment: (at: number) => string;
 }
 
-/** The maximum number of steps to describe. Only the end of a longer order is shown. */
+/**
+ * The maximum number of operations to show when describing a sequential order. Only the end of a longer order
+ * is shown.
+ */
 const STEPS_SHOWN_MAX = 6;
 /** The maximum number of operations to list. If there are more, the last ones are shown. */
 const LISTED_MAX = 40;
@@ -44,8 +47,8 @@ export function listContradictingOperations({ few, others, object, moment }: Con
 }
 
 /**
- * Returns sentences that describe the last valid order, the return that rules it out, and why no other order
- * works.
+ * Returns sentences that describe the last valid order of the operations, the result that rules this order
+ * out, and why no other order works.
  */
 export function describeContradiction(contradiction: Contradiction): readonly string[] {
   const { last, moment } = contradiction;
@@ -100,8 +103,8 @@ export function readsSingleWrite(model: Model, operation: Operation): boolean {
 }
 
 /**
- * Describes the state only by the value that the object does not hold. Its actual value is unknown, because
- * omitted operations may have written other values.
+ * Says which value the object does not hold, as in `does not hold 7`. Its actual value is unknown, because
+ * operations omitted from the explanation may have written other values.
  */
 function notHeld({ result }: Operation): string {
   return result === null ? 'is not empty' : `does not hold ${formatValue(result ?? null)}`;

@@ -18,10 +18,12 @@ export interface ViolationExplanation {
   readonly key: string | null;
   /**
    * The smallest non-linearizable set of operations found, in invocation order. Removing any one of them, or
-   * ignoring one return, makes the set linearizable.
+   * ignoring the result of one, makes the set linearizable.
    */
   readonly contradiction: readonly ExplainedOperation[];
-  /** The last valid order of these operations, each with the object's state after it. */
+  /**
+   * The last valid sequential order of the contradicting operations, with the object's state after each one.
+   */
   readonly lastOrder: readonly { readonly id: string; readonly leaves: string }[];
   /** The id of the operation whose return ruled out the last valid order. */
   readonly stuckAt: string;
@@ -32,7 +34,7 @@ export interface ViolationExplanation {
    * cannot be determined.
    */
   readonly possible: readonly string[];
-  /** The operation that wrote the value that a failing read returned, or null if there is none. */
+  /** The operation that wrote the value returned by the failing read, or null if there is none. */
   readonly origin: ExplainedOperation | null;
   /** An initial value that would make the whole history linearizable. Absent if no such value was found. */
   readonly missingInitial?: string;
@@ -98,8 +100,8 @@ function objectText({ name }: Model, key: string | undefined): string {
 }
 
 /**
- * Returns the last operation to write the value that the read returned. If none was invoked in time, returns
- * a later one.
+ * Returns the last operation that wrote the value that the read returned. If no such write was invoked early
+ * enough for the read to see it, returns a later one.
  */
 function findWriter(model: Model, operations: readonly Operation[], read: Operation): Operation | undefined {
   if (!readsSingleWrite(model, read)) return undefined;

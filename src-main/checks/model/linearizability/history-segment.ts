@@ -55,7 +55,8 @@ export function searchHistorySegment(window: HistorySegment, budget: SearchBudge
   const { contradiction } = explainViolation(keyValueModel, operations, result, key);
   const some = all.filter(({ operation }) => contradiction.some(({ id }) => id === operation.id));
   const found = new Set(some.map(({ operation }) => foundBy(operation)));
-  // Include the earlier writes, because the contradiction depends on the values that they left.
+  // Include the earlier writes of the values that the contradicting operations observed, so that the
+  // explanation shows where those values came from.
   const few = [
     ...former.filter(({ operation }) => found.has(getWrittenValue(operation))),
     ...all.filter((call) => call === before || some.includes(call)),

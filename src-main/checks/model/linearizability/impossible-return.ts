@@ -13,10 +13,10 @@ interface Observation {
 const NEVER: Observation = { value: -1, calledAt: 0 };
 
 /**
- * A quick test that needs no search. Returns the position of the first return that makes the history
- * non-linearizable: either an operation observed a value that could not have been written in time, or a value
- * was consumed more often than it was written. Most non-linearizable histories fail this way. A result of
- * undefined proves nothing. Takes O(n log n) time for n operations.
+ * A quick linearizability test that needs no search. Returns the position in the history of the first
+ * response that is impossible: either the operation observed a value that could not have been written in
+ * time, or a value was consumed more often than it was written. Most non-linearizable histories fail this
+ * way. A result of undefined proves nothing. Takes O(n log n) time for n operations.
  */
 export function findFirstImpossibleReturn(
   values: EncodedValues,
@@ -55,8 +55,9 @@ export function findFirstImpossibleReturn(
 }
 
 /**
- * Tracks two of the values that completed operations observed: the one whose operation was invoked last, and
- * the latest one that differs from it.
+ * Tracks two observations by completed operations: the one with the latest invocation, and the latest one of
+ * a different value. That is enough to find the last time at which any value other than a given one was
+ * observed.
  */
 class Observations {
   #last = NEVER;

@@ -38,7 +38,10 @@ interface KeyState {
   calls: ClientCall[];
   open: ClientCall[];
   readonly inFlight: Set<InFlightCall>;
-  /** The number of calls at which the segment is ended early, using the order in which they were applied. */
+  /**
+   * The number of calls at which the key's current history segment is ended early. The order in which the
+   * calls were applied then decides where to split it.
+   */
   cutAt: number;
   /**
    * True if the segment's initial value was taken from the order in which the calls were applied. Another
@@ -50,14 +53,17 @@ interface KeyState {
    * effect.
    */
   hasForgotten: boolean;
-  /** True if the current value is unknown. Checking resumes after an operation that overlaps no other. */
+  /**
+   * True if the key's current value is unknown. Checking resumes after the next operation that is not
+   * concurrent with any other on this key.
+   */
   isLost: boolean;
 }
 
 export interface HistoryCheckLimits {
   /**
-   * After this many consecutive overlapping operations on a key, the segment is ended early, using the order
-   * in which they were applied.
+   * After this many consecutive overlapping operations on a key, its current history segment is ended early.
+   * The order in which the operations were applied then decides where to split it.
    */
   readonly callsAtOnce: number;
   /** The maximum number of calls to keep per key. */
@@ -68,7 +74,10 @@ export interface HistoryCheckLimits {
   readonly budget: () => SearchBudget;
 }
 
-/** The number of earlier writes to keep. A stale read is usually only a few writes behind. */
+/**
+ * The number of earlier writes to keep per key, for explaining violations. A stale read is usually only a few
+ * writes behind.
+ */
 const FORMER_MAX = 4;
 const UNEXPLAINED = 'the applied order does not explain the results, but another order might';
 
@@ -171,7 +180,10 @@ export class IncrementalHistoryChecker {
     this.#lose(key, `more than ${this.#limits.openMax} writes have an unknown outcome`);
   }
 
-  /** Ends the key's current segment with the given operation (`last`), which overlapped no other. */
+  /**
+   * Ends the current segment of the key's history with `last`, an operation that was not concurrent with any
+   * other on this key.
+   */
   #close(key: KeyState, last: ClientCall): void {
     const { before } = key;
     const left = writerOf(last, key);
@@ -186,8 +198,8 @@ export class IncrementalHistoryChecker {
   }
 
   /**
-   * Ends a segment early because its operations kept overlapping. Checks the calls that were applied before
-   * all in-flight and future operations.
+   * Ends a segment of the key's history early, because its operations keep overlapping. Only the calls that
+   * were applied before all in-flight and future operations are checked now.
    */
   #cut(key: KeyState): void {
     const end = firstFreePlace(key);
@@ -204,7 +216,7 @@ export class IncrementalHistoryChecker {
     this.#lose(key, 'too many operations overlap with one that is still in flight');
   }
 
-  /** Suspends checking of the key until an operation overlaps no other. */
+  /** Suspends checking of the key until one of its operations is not concurrent with any other. */
   #lose(key: KeyState, reason: string): void {
     this.doubt ??= `key ${key.name} could not be fully checked: ${reason}`;
     key.isLost = true;
@@ -278,7 +290,10 @@ function firstFreePlace({ calls, inFlight }: KeyState): number {
   return end;
 }
 
-/** Returns the write that produced the value that the segment's last operation read or wrote. */
+/**
+ * Returns the write that produced the key's value at the end of a history segment. `last` is the segment's
+ * last operation.
+ */
 function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCall | undefined {
   const left = getValueAfterOperation(last.operation);
   const wrote = [last, ...calls, ...open, ...(before === undefined ? [] : [before])].find(

@@ -1,6 +1,6 @@
 /**
- * Finds where a history stops being linearizable: the first return that no order can explain, and an order
- * that was valid until then.
+ * Finds where a history stops being linearizable: the first response that no sequential order can explain,
+ * and an order that was valid until then.
  */
 import { estimateStepCost } from './contradiction.ts';
 import type { Model } from './model.ts';
@@ -19,7 +19,10 @@ export interface LastValidOrder {
   readonly found: readonly unknown[] | undefined;
 }
 
-/** The maximum number of operations to enumerate. The number of subsets doubles with each operation. */
+/**
+ * The maximum number of operations whose possible orders are enumerated. The cost doubles with each
+ * additional operation.
+ */
 const TRIED_MAX = 14;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const LOOKS_MAX = 200;

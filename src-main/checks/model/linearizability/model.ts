@@ -13,8 +13,8 @@ export interface ValueTransition {
 }
 
 /**
- * Describes a subset of a history as if the other operations had never happened. Omitted members default to
- * those of the model.
+ * Overrides for a model that make a subset of a history behave as if the other operations had never happened.
+ * Omitted members default to those of the model.
  */
 export interface SubsetModel {
   /** Like {@link Model.needs}, for operations whose results were adjusted by {@link SubsetModel.among}. */
@@ -43,9 +43,9 @@ export interface Model<State = unknown> {
   /** Formats the state for explanations. */
   describe(state: State): string;
   /**
-   * For an object that is just a single value, starting at `initial`: describes `step` for the operation as a
-   * precondition and an effect. This enables a much faster search. Returns undefined if the operation cannot
-   * be described that way.
+   * Describes the operation as a precondition and an effect on a single value, which enables a much faster
+   * search than `step` does. Defined only for objects that hold a single value, starting at `initial`.
+   * Returns undefined if the operation cannot be described that way.
    */
   readonly exchange?: (operation: Operation) => ValueTransition | undefined;
   /**
@@ -63,8 +63,8 @@ export interface Model<State = unknown> {
   /** True if no read observed this state, or any state reachable from it without an overwrite. */
   isUnseen?(state: State): boolean;
   /**
-   * True for a store of many objects, one per key. Other models have one object per history unless the
-   * operations name keys.
+   * True for a store of many objects, one per key. With other models, the whole history is about one object
+   * unless its operations have keys.
    */
   readonly isKeyed: boolean;
   /**
@@ -76,9 +76,12 @@ export interface Model<State = unknown> {
    * depends on preserves linearizability, which is how contradictions are shrunk.
    */
   readonly needs: (operation: Operation, other: Operation) => boolean;
-  /** True if the previous state is certainly irrelevant once the operation has returned. */
+  /**
+   * True if the operation certainly overwrites the state, so the previous state is irrelevant once it has
+   * returned.
+   */
   readonly replaces: (operation: Operation) => boolean;
-  /** Set if every read depends on every update, so only reads can be removed from a history. */
+  /** Set if every read depends on every update, so only reads can be removed when a history is shrunk. */
   readonly isIndivisible?: true;
   /**
    * Returns the operation reduced to its write, without the result that it observed. Returns undefined if it

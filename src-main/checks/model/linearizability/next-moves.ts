@@ -3,8 +3,8 @@ import type { EncodedValues } from './encoded-values.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
 /**
- * A step of the linearization search: the index of the operation to place next, or its bitwise complement to
- * treat it as a write that was overwritten unobserved.
+ * A step of the linearization search: the index of the operation to linearize next. The bitwise complement of
+ * an index stands for a write that was overwritten before any read observed it.
  */
 export type SearchMove = number;
 
@@ -28,10 +28,13 @@ export class SearchMoveGenerator {
    * never need clearing.
    */
   #queryStamp = 0;
-  /** For each equivalence class of operations, the one that returns first. */
+  /** For each class of interchangeable operations, the operation that returns first. */
   readonly #first: Int32Array;
   readonly #firstAt: Int32Array;
-  /** For each value, the stamp of the last query in which an invoked operation needed it. */
+  /**
+   * For each value, the `#queryStamp` of the last call to `from` in which an invoked operation needed that
+   * value.
+   */
   readonly #wantedAt: Int32Array;
 
   /** Selects the order in which moves are tried. Each number gives a different order. */
@@ -61,8 +64,8 @@ export class SearchMoveGenerator {
     const target = finds[blocked] ?? -1;
     const moves: SearchMove[] = [];
     /**
-     * Operations that never returned can also be used later, so try them last unless they unblock the next
-     * return.
+     * An operation that never returned can be linearized at any later point, so try it last, unless the next
+     * operation to return depends on it.
      */
     const spare: SearchMove[] = [];
     for (const kind of kinds) {
@@ -88,8 +91,9 @@ export class SearchMoveGenerator {
   }
 
   /**
-   * Orders moves by a heuristic that performed best in measurements: constrained operations first, then those
-   * that unblock the next return. Ties are broken by an order that depends on `seed`.
+   * Orders moves by the heuristic that performed best in measurements: first the operations that require a
+   * specific value, then those that the next operation to return depends on. Ties are broken by an order that
+   * depends on `seed`.
    */
   #compareMoves(a: number, b: number, target: number): number {
     const { leaves } = this.#values;

@@ -1,7 +1,7 @@
 /**
- * Checks objects whose reads reveal every update. The order of the updates is then known, so one pass finds a
- * linearization or proves that none exists. This is Elle's approach (Kingsbury and Alvaro 2020), with
- * real-time order.
+ * Checks the linearizability of objects whose reads reveal every update, such as append-only lists. The order
+ * of the updates is then known, so one pass finds a linearization or proves that none exists. This is the
+ * approach of Elle (Kingsbury and Alvaro 2020), with real-time order included.
  */
 import { truncateHistoryAt, type Operation } from './operation.ts';
 import type { SearchResult } from './search-result.ts';
@@ -14,7 +14,9 @@ export class PrecedenceGraph {
   readonly #after: PrecedenceVertex[][];
   /** The number of predecessors of each vertex. */
   readonly #waits: number[];
-  /** The auxiliary vertices that need only one of their predecessors. */
+  /**
+   * The auxiliary vertices that become ready as soon as any one of their predecessors is placed in the order.
+   */
   readonly #anyOf = new Set<PrecedenceVertex>();
 
   constructor(operations: number) {

@@ -13,8 +13,8 @@ export interface SearchResult {
   /** The indexes of the operations in linearization order. Empty if no linearization was found. */
   readonly order: readonly number[];
   /**
-   * For a non-linearizable history, the operation whose return rules out every order, regardless of later
-   * events. For an unknown verdict, the first operation that the search never managed to place.
+   * For a non-linearizable history, the operation whose result rules out every order, regardless of later
+   * events. For an unknown verdict, the first operation that the search could not linearize.
    */
   readonly stuckAt: number | undefined;
   /** The reason why the verdict is unknown. */

@@ -33,7 +33,10 @@ export class GeneralLinearizationSearch<State> {
   readonly #order: { readonly operation: number; readonly state: number }[] = [];
   /** The number of completed operations not yet linearized. Operations that never returned are optional. */
   #left: number;
-  /** The position of the furthest return at which the search got stuck. */
+  /**
+   * The furthest position in the history at which the search got stuck. It is always the return of an
+   * operation.
+   */
   #stuckAt = 0;
   #steps = 0;
 
@@ -76,7 +79,7 @@ export class GeneralLinearizationSearch<State> {
         } else place = next[place] ?? 0;
         continue;
       }
-      // This is the return of an operation that is not linearized yet, so the search must backtrack.
+      // The search has reached the return of an operation that is not linearized yet, so it must backtrack.
       this.#stuckAt = Math.max(this.#stuckAt, place);
       const last = this.#backtrack();
       if (last === undefined) return this.#result('not-linearizable', undefined);

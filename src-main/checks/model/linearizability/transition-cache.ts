@@ -3,7 +3,8 @@ import type { Operation } from './operation.ts';
 
 const IMPOSSIBLE = -1;
 /**
- * The estimated bytes used by a state, by one character of its identity string, and by one cached transition.
+ * The estimated memory use, in bytes, of one state, one character of a state's identity string, and one
+ * cached transition.
  */
 const STATE_BYTES = 200;
 const CHARACTER_BYTES = 2;

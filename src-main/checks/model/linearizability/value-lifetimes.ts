@@ -7,9 +7,9 @@ import type { RemainingOperations } from './remaining-operations.ts';
  */
 export class ValueLifetimes {
   /**
-   * For each position in the history, the earliest return among the operations invoked at or after it.
-   * `#value` is the value that the operation with that return saw. `#other` is the earliest return of an
-   * operation that saw a different value.
+   * For each position in the history, the earliest return among the operations invoked at or after that
+   * position. `#value` is the value that the first of them to return saw, and `#other` is the earliest return
+   * of one that saw a different value.
    */
   readonly #first: Int32Array;
   readonly #value: Int32Array;

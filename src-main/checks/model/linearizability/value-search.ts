@@ -23,8 +23,8 @@ import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './
 import { ValueAvailabilityTracker } from './value-supply.ts';
 
 /**
- * The step budget per operation for the first attempt. It doubles with each attempt. Most histories need a
- * tenth of it.
+ * The number of search steps allowed per operation in the first attempt. The budget doubles with each
+ * attempt. Most histories need only a tenth of it.
  */
 const STEPS_PER_OPERATION = 500;
 /**
@@ -39,7 +39,7 @@ const LEAP_GROWTH = 1.5;
 interface ChoicePoint {
   readonly value: number;
   readonly freeUntil: number;
-  /** The position of the first remaining return. */
+  /** The position in the history of the earliest return among the operations that are not linearized yet. */
   readonly deadline: number;
   readonly moves: readonly SearchMove[];
   tried: number;
@@ -49,7 +49,10 @@ interface ChoicePoint {
 
 interface AppliedMove {
   readonly move: SearchMove;
-  /** The position of the first remaining return when the move was made, or 0 for a read-only operation. */
+  /**
+   * The earliest return among the operations that were not yet linearized when the move was made, as a
+   * position in the history. 0 for a read-only operation.
+   */
   readonly deadline: number;
 }
 
@@ -64,7 +67,10 @@ export class SingleValueLinearizationSearch {
   readonly #made: AppliedMove[] = [];
   #steps = 0;
   #looksAt = STEPS_PER_BUDGET_CHECK;
-  /** The position of the furthest return at which the search got stuck. */
+  /**
+   * The furthest position in the history at which the search got stuck. It is always the return of an
+   * operation.
+   */
   #stuckAt = 0;
   readonly #stepsMax: number;
   /**
@@ -75,8 +81,8 @@ export class SingleValueLinearizationSearch {
   #hasLeapt = false;
   #leapPlaces = LEAP_PLACES;
   /**
-   * The position of the furthest return reached. `#patientUntil` is the step count at which the search jumps
-   * back unless it gets further.
+   * The furthest position in the history that the search has reached. Unless it gets further, it jumps back
+   * when the step count reaches `#patientUntil`.
    */
   #reached = 0;
   #patientUntil = PATIENCE_STEPS;
@@ -170,8 +176,8 @@ export class SingleValueLinearizationSearch {
   }
 
   /**
-   * Places all read-only operations that fit, and returns the position of the first remaining return, or 0 if
-   * there is none.
+   * Linearizes all read-only operations that match the current value. Returns the position of the earliest
+   * return among the remaining operations, or 0 if there is none.
    */
   #placeReads(value: number): number {
     const { next, returnedAt } = this.#remaining;
@@ -226,8 +232,8 @@ export class SingleValueLinearizationSearch {
   }
 
   /**
-   * Builds the final order. Each unobserved write goes just before the first unconditional write that could
-   * have hidden it.
+   * Builds the final order. Each write that no read observed goes just before the first unconditional write
+   * that could have overwritten it.
    */
   #order(): number[] {
     const unseen = this.#made

@@ -3,7 +3,10 @@ import type { EncodedValues } from './encoded-values.ts';
 import { ValueLifetimes } from './value-lifetimes.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
-/** The number of upcoming readers to examine. Later readers can usually be satisfied by other writers. */
+/**
+ * The maximum number of upcoming reads of a value to examine. Later reads can usually be satisfied by other
+ * writes.
+ */
 const FINDERS_MAX = 16;
 
 /**
@@ -43,7 +46,10 @@ export class ValueAvailabilityTracker {
     this.#finders.restore(operation);
   }
 
-  /** Returns the position of the first return that no order can satisfy, or undefined if none is known. */
+  /**
+   * Returns the position in the history of the first response for which no write of the required value is
+   * available, or undefined if none is found.
+   */
   firstLack(): number | undefined {
     const { initial, count } = this.#values;
     let first: number | undefined;

@@ -2,7 +2,7 @@ import type { ZobristSetHash } from './fingerprint.ts';
 
 const SLOTS_MIN = 1_024;
 const LOAD_FACTOR_MAX = 0.7;
-/** The number of 32-bit words per configuration. */
+/** The number of 32-bit words in the fingerprint of one search configuration. */
 const WORDS = 4;
 
 /**
@@ -64,7 +64,7 @@ export class VisitedConfigurations {
   }
 }
 
-/** Returns the slot that holds the fingerprint, or the free slot where it belongs. */
+/** Returns the hash table slot that holds the fingerprint, or the free slot where it belongs. */
 function slotOf(entries: Uint32Array, a: number, b: number, c: number, d: number): number {
   const mask = entries.length - 1;
   let at = (a * WORDS) & mask;

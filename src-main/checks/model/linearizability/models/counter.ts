@@ -42,7 +42,7 @@ function outOfBounds(initial: number, operations: readonly Operation[]): SearchR
       ...(completed === null ? [] : [{ at, moment: completed, isCall: false }]),
     ])
     .sort((a, b) => a.moment - b.moment || Number(b.isCall) - Number(a.isCall));
-  // An addition may count from its invocation, and must count from its return.
+  // An addition may be visible to reads once it is invoked, and must be visible once it has returned.
   const called = { up: 0, down: 0 };
   const returned = { up: 0, down: 0 };
   /** For each read, the sums of the additions that had returned when it was invoked. */

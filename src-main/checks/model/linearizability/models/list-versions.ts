@@ -75,7 +75,8 @@ function orderList(precedence: PrecedenceGraph, touches: readonly ListAccess[]):
   let writer: number | undefined;
   for (let length = 0; length <= longest.length; length++) {
     const value = longest[length] ?? null;
-    // An element that appears twice in the list was still appended only once.
+    // If an element appears twice in the list, credit its writer only at one position, because it was
+    // appended only once.
     const next = places.get(value) === length ? writers.get(value) : undefined;
     const here = readers.get(length) ?? [];
     // No other transaction may observe the list between two appends of one transaction.
@@ -103,8 +104,8 @@ function orderList(precedence: PrecedenceGraph, touches: readonly ListAccess[]):
 }
 
 /**
- * Places the appends that no read observed after all reads. At most one transaction can have read the final
- * list and then appended to it.
+ * Orders the appends that no read observed, placing them after all reads. At most one transaction can have
+ * read the final list and then appended to it.
  */
 function appendRest(
   precedence: PrecedenceGraph,

@@ -2,8 +2,8 @@ import type { Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
 /**
- * A prefix of a string that was read: the index of the first such string, and the prefix length. The length
- * is -1 if no read had this prefix.
+ * A prefix of a string that a read returned. `of` is the index of the first string with this prefix, and
+ * `length` is the length of the prefix, or -1 if no read had it.
  */
 interface ObservedPrefix {
   readonly of: number;

@@ -34,8 +34,9 @@ function exchange({
       return { leaves: null };
     default:
       if (result === false) return { findsNot: expected };
-      // A compare-and-set that returned with an unknown result must have run, unlike one that never returned.
-      // That cannot be expressed as a value transition, so it needs the general search.
+      // A compare-and-set that returned with an unknown result must have been executed, unlike one that never
+      // returned. A `ValueTransition` cannot express that, so return undefined to fall back to the general
+      // search.
       return result === true || completed === null ? { finds: expected, leaves: value } : undefined;
   }
 }

@@ -2,7 +2,7 @@ import type { Model } from '../model.ts';
 import type { Operation, TransactionStep, Value } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 
-/** The maximum number of registers to list in the name of a group. */
+/** The maximum number of register names to list in the name of a group of related registers. */
 const NAMED_MAX = 4;
 
 type Registers = ReadonlyMap<string, Value>;

@@ -28,8 +28,8 @@ export const setModel: Model<readonly Value[]> = {
 };
 
 /**
- * Builds the precedence constraints. In a grow-only set, smaller reads are earlier, and each element was
- * added between the last read without it and the first read with it.
+ * Builds the precedence constraints. In a grow-only set, a read with fewer elements precedes a read with
+ * more, and each element was added between the last read without it and the first read with it.
  */
 function precedenceOf(operations: readonly Operation[]): PrecedenceGraph {
   const precedence = new PrecedenceGraph(operations.length);
