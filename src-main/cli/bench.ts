@@ -205,8 +205,8 @@ function describeTrace(result: TraceBenchResult): string {
 }
 
 /**
- * Creates a scratch folder inside the data folder, where runs keep their disks. On another file system an
- * fsync may be much faster or slower.
+ * Creates a scratch folder inside the data folder, so that the benchmark uses the same file system as
+ * ordinary runs. On another file system an fsync may be much faster or slower.
  */
 function makeFolder(): ScratchFolder {
   try {

@@ -71,8 +71,8 @@ async function saveFindings(
   const reader = await ReaderProcess.open(file, reaper, { foreign: true });
   try {
     const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
-    // Do not add a second linearizability finding. Each search may cite different operations, so it would not
-    // be recognised as a duplicate.
+    // If the trace already has a linearizability finding, do not add another. Each search may cite different
+    // operations, so the new finding would not be recognised as a duplicate.
     const isRecorded = known.findings.some(({ rule }) => rule === LINEARIZABILITY_CHECK_ID);
     const findings = toRunVerdict(found).findings.filter(
       ({ rule }) => !isRecorded || rule !== LINEARIZABILITY_CHECK_ID,
@@ -149,7 +149,10 @@ function formatCheck({
   ].join('\n');
 }
 
-/** Formats the first finding of each rule in a group. `--json` lists the repeats. */
+/**
+ * Formats a group of related findings, showing only the first finding of each rule. The others appear only
+ * with `--json`.
+ */
 function formatGroup(group: readonly RuleFindings<FindingWithEvidence>[]): string[] {
   return group.flatMap(({ first, repeats }, place) => [
     ...(place === 1 ? [`\n${RELATED_FINDINGS_HEADING}:`] : []),

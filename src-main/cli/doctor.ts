@@ -23,7 +23,10 @@ export interface DiagnosticResult {
   remedy?: string;
 }
 
-/** Running the TypeScript sources directly needs Node.js 24. An installed lab is precompiled. */
+/**
+ * The minimum major version of Node.js. A source checkout runs TypeScript directly, which needs version 24,
+ * whereas the installed package is precompiled.
+ */
 const NODE_MAJOR_MIN = isSourceCheckout() ? 24 : 22;
 const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;

@@ -65,7 +65,10 @@ interface Report {
   readonly notRestored: readonly string[];
   /** A sentence that describes what was verified to match the original run. */
   readonly same: string;
-  /** The reason why a simulated run could not be replayed and was restored on real processes instead. */
+  /**
+   * Set if a simulated run could not be replayed, so the fork runs on real processes instead. It says why the
+   * replay failed.
+   */
   readonly replayMismatch?: string;
   readonly [field: string]: unknown;
 }
@@ -145,7 +148,8 @@ async function momentOf(
     throw new UsageError(
       `--trace: ${to} is the run being forked and cannot be overwritten. Choose another file.`,
     );
-  // If the run ended abruptly, first record the events that are still in its spools.
+  // If the run ended abruptly, first add the events that are still in its spools (per-process event files) to
+  // the trace.
   await new RecordingRegistry(openDataRoot().recordings).finish(traceFile, reaper);
   const reader = await ReaderProcess.open(traceFile, reaper, { foreign: true });
   try {

@@ -71,8 +71,8 @@ function leaderlessLines({ protocol, leaderless }: ScenarioResult): string[] {
 }
 
 /**
- * Names the deliberately injected bug, if any. Otherwise a run in which the bug causes no violation would
- * look like a correct run.
+ * Names the deliberately injected bug, if any. Without this line, a run in which the bug causes no violation
+ * would look like a run of the correct protocol.
  */
 function bugLines({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   if (bug === undefined) return [];

@@ -62,9 +62,9 @@ export function applyOptionFlags(
 }
 
 /**
- * Parses the `--option` flags for randomly generated fault schedules. Options that are not given are
- * generated to be compatible with them. Throws {@link UsageError} if the options are invalid or unsafe for
- * any of the given cluster sizes.
+ * Parses the `--option` flags for randomly generated fault schedules. The generator later picks compatible
+ * values for the options that are not given. Throws {@link UsageError} if the options are invalid or unsafe
+ * for any of the given cluster sizes.
  */
 export function readRandomScheduleOptions(
   protocol: string,

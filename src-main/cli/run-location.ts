@@ -76,8 +76,9 @@ function simulatedLocation(runId: string, traceFile: string | undefined): RunOut
 }
 
 /**
- * Chooses the location for a run on real processes. The recording is registered so that, if this process is
- * killed, the next start of the lab can find its spools and the older trace.
+ * Chooses the location for a run on real processes. The recording is registered for crash recovery: if this
+ * process is killed, the next start of the app can find the run's event files and the trace that it was
+ * replacing.
  *
  * @param kept What the user wants to keep after the run.
  */
@@ -199,7 +200,7 @@ function isTaken(file: string): boolean {
   try {
     return new RecordingRegistry(openDataRoot().recordings).isTaken(file);
   } catch {
-    return false; // Without a data folder, no recordings are registered.
+    return false; // Without a data folder there is no registry of recordings, so the file cannot be listed as being recorded.
   }
 }
 

@@ -172,8 +172,8 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     ended.abort();
     finishing.start();
   });
-  // No timer is needed for a simulation, which ends in virtual time, or for a soak test, which finishes its
-  // current round.
+  // Only real processes need a timer to enforce `--for`. A simulation ends in virtual time, and a soak test
+  // stops by itself after its current round.
   const isCutShort = forMs !== undefined && engine === 'process' && !isSoakTest(scenario.steps);
   const timer = isCutShort ? setTimeout(() => ended.abort(), forMs) : undefined;
   const plan = {

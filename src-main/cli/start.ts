@@ -6,7 +6,7 @@ import { getAppVersion } from '../runtime/version.ts';
 // Enable the cache before loading anything else, or those modules would be compiled again.
 if (compileCacheFolder !== undefined) {
   module.enableCompileCache(compileCacheFolder);
-  // Worker threads and child processes use this variable.
+  // Worker threads and child processes find the compile cache through this variable.
   process.env['NODE_COMPILE_CACHE'] ??= compileCacheFolder;
 }
 const [asked, ...others] = process.argv.slice(2);

@@ -178,7 +178,7 @@ async function finishRecording(file: string, reaper: ChildProcessReaper): Promis
   try {
     root = openDataRoot();
   } catch {
-    return; // Without a data folder, no spool locations are registered.
+    return; // Without a data folder there is no registry of interrupted recordings, so there is nothing to recover.
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
   const { RecordingRegistry } = await import('../lab/recording-registry.ts');

@@ -23,7 +23,7 @@ export interface TrackedFault extends InjectedFault {
 export class ActiveFaultTracker {
   readonly #record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly #faults = new Map<FaultId, TrackedFault>();
-  /** The fault recorded for each node that went down by itself or was stopped by another program. */
+  /** The id of the recorded fault for each node that crashed on its own or was stopped by another program. */
   readonly #outside = new Map<NodeId, FaultId>();
   #count = 0;
 
@@ -59,8 +59,8 @@ export class ActiveFaultTracker {
   /**
    * Records the start of a fault and returns its id.
    *
-   * @param confirmedBy The nodes that apply the fault themselves, so that it starts on each only once that
-   *   node has received it.
+   * @param confirmedBy The nodes that enforce the fault themselves. On each of them, the fault takes effect
+   *   only once that node has been notified.
    * @param timeIsUp Called after `forMs`, if that is given and the fault is still active.
    */
   begin(

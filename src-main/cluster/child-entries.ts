@@ -1,6 +1,6 @@
 /**
- * Locates the entry files of child processes. This is the only place that needs to know whether the app runs
- * from source or from a bundle.
+ * Locates the entry-point scripts of child processes. This is the only place that needs to know whether the
+ * app runs from source or from a bundle.
  */
 import path from 'node:path';
 

@@ -69,8 +69,8 @@ export class SupervisedChildProcess<In extends { kind: string }, Out extends { k
         ...process.env,
         ELECTRON_RUN_AS_NODE: '1',
         NODE_OPTIONS: '',
-        // Unset this to speed up startup: some Node.js versions always load the extra certificates, and no
-        // child process uses TLS.
+        // Unset this variable to speed up startup: some Node.js versions always load the extra certificates,
+        // and no child process uses TLS.
         NODE_EXTRA_CA_CERTS: undefined,
       },
     });

@@ -20,8 +20,8 @@ export interface ClusterConfig {
   /** If true, no recorder runs and no trace is written. Used to measure the cost of recording. */
   untraced?: boolean;
   /**
-   * True if the run is not watched live. The recorder may then lag, and uses only the CPU time that the
-   * cluster leaves idle.
+   * True if no user is watching the run live. The recorder may then lag behind, and uses only the CPU time
+   * that the cluster leaves idle.
    */
   unwatched?: boolean;
   /** If true, all rules are checked live during the run. */

@@ -33,7 +33,7 @@ export type NodeStartSettings = Pick<
 /**
  * Creates a cluster member.
  *
- * @param diskCopy The folder for a copy of its disk.
+ * @param diskCopy The folder in which a copy of the node's disk can be saved.
  */
 export type MemberFactory = (start: NodeStartMessage, diskCopy: string) => ClusterMember;
 

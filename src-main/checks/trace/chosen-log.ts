@@ -1,8 +1,8 @@
 /**
- * Reconstructs the entries that a Paxos run chose, as a sequence that can be iterated repeatedly. Once a
- * value is chosen, every higher ballot proposes the same value (Paxos Made Simple §2.2), so the value
- * accepted in the highest ballot is the chosen one. Its first proposer recorded its contents, which are
- * identified by slot and ballot.
+ * Reconstructs the sequence of values that a Paxos run chose. Once a value is chosen, every higher ballot
+ * proposes the same value (Paxos Made Simple §2.2), so the value accepted in the highest ballot is the chosen
+ * one. The contents of a value are recorded by its first proposer and looked up by slot and ballot. The
+ * sequence can be iterated repeatedly.
  */
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { LogIndex, Term } from '../../consensus/replica.ts';
@@ -25,7 +25,7 @@ export class ChosenLog {
   readonly #created: (readonly (readonly [term: Term, row: number])[] | undefined)[] = [];
   readonly #body: SqliteStatement;
   /**
-   * The last chosen slot before the first one whose value is not in the trace. 0 if nothing is known to be
+   * The last slot of the chosen prefix for which the trace contains every value. 0 if nothing is known to be
    * chosen.
    */
   readonly lastIndex: LogIndex;
@@ -33,8 +33,9 @@ export class ChosenLog {
   constructor(trace: SqliteDatabase) {
     this.#body = trace.prepare('SELECT body FROM event WHERE rowid = ?').pluck();
     const columns = ['first', 'last', 'term'].map((name) => `CAST(body ->> '$.${name}' AS INTEGER)`);
-    // An inherited value has no recorded accepting ballot, so use the ballot of its proposal. The true ballot
-    // is at least that, and lower than every ballot of this run.
+    // For a value that a fork inherited from the original run, the ballot in which it was accepted is not
+    // recorded, so use the ballot in which it was proposed. The true ballot is at least that, and lower than
+    // every ballot of this run.
     columns.push(`CAST(coalesce(body ->> '$.ballot', body ->> '$.term') AS INTEGER)`);
     const runs = trace.prepare(
       `SELECT ${columns.join(', ')} FROM event

@@ -7,7 +7,7 @@ import type { ChainHash, LogIndex } from '../../consensus/replica.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
 import { hashEntries, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 
-/** An entry's chain hash and the number of the batch that created it. */
+/** The cumulative log hash at an entry, and the number of the batch in which the entry was created. */
 interface EntryLocation {
   readonly hash: ChainHash;
   readonly creation: number;
@@ -37,8 +37,8 @@ export class CommittedLog {
   readonly lastIndex: LogIndex;
 
   /**
-   * Reads the entries that leaders created and those that a forked run inherited. Entries whose predecessor
-   * is missing because of a gap are ignored.
+   * Reads the entries that leaders created and, for a forked run, those inherited from the original run. An
+   * entry is ignored if its predecessor is missing from the trace.
    */
   constructor(trace: SqliteDatabase) {
     this.#body = trace.prepare('SELECT body FROM event WHERE rowid = ?').pluck();

@@ -11,7 +11,7 @@ import { readCoverageTable } from '../../trace/coverage-rows.ts';
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;
 
-/** Earlier versions imported these calls as writes, using the call's name as the key. */
+/** The calls that earlier versions of this app imported as plain writes, with the call's name as the key. */
 const OTHERS = [
   'txn',
   'add',
@@ -30,8 +30,8 @@ const OTHERS = [
 export class MissingCallsError extends Error {}
 
 /**
- * Returns the calls of an imported history. Returns undefined for the lab's own runs, and for register
- * histories imported by an earlier version.
+ * Returns the calls of an imported history. Returns undefined for runs that this app recorded, and for
+ * register histories that an earlier version of it imported.
  *
  * @throws MissingCallsError if an earlier version imported the trace and discarded the calls.
  * @throws Error with a message for the user if there is nothing to check.

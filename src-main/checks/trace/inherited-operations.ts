@@ -13,8 +13,8 @@ const PROCESS = 'inherited';
 const BEFORE_ALL = { invoked: -2, completed: -1 };
 
 /**
- * Returns the operations that produce the inherited state. Empty for a run that was not forked, or was only
- * replayed.
+ * Returns the operations that produce the state that a fork inherited from the original run. Empty if the run
+ * is not a fork, or is a simulated fork that replays the original run from its start.
  */
 export function readInheritedOperations(database: SqliteDatabase): Operation[] {
   const committed = committedBefore(database);

@@ -74,8 +74,9 @@ function operationOf(row: Row): Operation | undefined {
 }
 
 /**
- * True if a failed compare-and-set was a mismatch. It was if it has a log index, because it then reached the
- * state machine. An imported history has no indexes, so the error text is used instead.
+ * True if a compare-and-set failed because the values differed. That is the case if it has a log index,
+ * because it then reached the state machine. An imported history has no indexes, so the error text is used
+ * instead.
  */
 function comparedUnequal({ log_index, error }: Row): boolean {
   return log_index !== null || error === CAS_MISMATCH_ERROR;

@@ -1,5 +1,6 @@
 /**
- * Reads the verdicts that the live checker recorded, for traces that have discarded too much to be rechecked.
+ * Reads the verdicts that were recorded while the run was live. They are used for traces that have discarded
+ * too many events to be checked again.
  */
 import type { EventId, TraceEvent } from '../../trace/model/events.ts';
 import { EVENT_FIELD_SCHEMAS } from '../../trace/exchange/event-field-schemas.ts';

@@ -56,16 +56,19 @@ export class AcceptorTracker {
    */
   fresh: readonly DurableAcceptance[] = [];
   readonly choices: ChosenValue[] = [];
-  /** For each ballot, the nodes whose complete promises the proposer had when it started proposing. */
+  /**
+   * For each ballot, the nodes from which the proposer had received a complete promise when it started
+   * proposing.
+   */
   readonly quorums = new RecentMap<Term, ReadonlySet<NodeId>>();
-  /** Slots up to this index have been evicted. */
+  /** The data for slots up to this index has been discarded to save memory. */
   forgottenTo: LogIndex = 0;
   readonly #watch: RuleContext;
   readonly #acceptors = new Map<NodeId, Acceptor>();
   readonly #slots: RecentMap<LogIndex, SlotVotes>;
   /**
-   * The ballot of each Promise message in flight that completes a promise, by message id. A large promise is
-   * split into several messages.
+   * For each in-flight message that is the last part of a promise, the ballot promised, keyed by message id.
+   * A large promise is split into several messages.
    */
   readonly #promises = new RecentMap<MessageId, Term>();
   /** For each ballot, the nodes whose promises have arrived. */
@@ -140,8 +143,8 @@ export class AcceptorTracker {
   }
 
   /**
-   * Counts the values on disk as accepted. The previous incarnation may have crashed before it recorded the
-   * write.
+   * Counts the values on a starting node's disk as accepted. The node may have crashed earlier, after writing
+   * them but before recording the write in the trace.
    */
   #start({ log }: PayloadOf<'node-started'>, at: EventHeader): void {
     this.#acceptors.set(at.source, { incarnation: at.incarnation, asked: [], writing: [] });
@@ -190,7 +193,7 @@ export class AcceptorTracker {
     this.fresh = fresh;
   }
 
-  /** Counts a vote. Returns false if it was already counted. */
+  /** Counts an acceptance. Returns false if it was already counted. */
   #vote(vote: DurableAcceptance): boolean {
     const { slot, term, ballot, node, at } = vote;
     if (slot <= this.forgottenTo) return false;

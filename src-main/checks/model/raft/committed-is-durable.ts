@@ -8,7 +8,7 @@ import { UNKNOWN_TERM } from '../log-runs.ts';
 import { requireKnownNode } from '../rule.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
-/** A commit by a leader at the current timestamp. */
+/** A leader's commit that is checked once all events with the same timestamp have been processed. */
 interface Commit {
   readonly leader: NodeId;
   readonly leaderTerm: Term;

@@ -60,8 +60,8 @@ export class ConfigurationRule implements InvariantRule {
   }
 
   /**
-   * Checks that no earlier configuration entry is uncommitted. Entries count from their creation, whether or
-   * not the leader has adopted them.
+   * Checks that no earlier configuration entry is still uncommitted. An entry counts from its creation, even
+   * if the leader is not using that configuration yet.
    */
   #requireNothingPending(at: EventHeader, leader: TrackedNodeState, index: LogIndex): void {
     const { configurations } = this.#watch.created;

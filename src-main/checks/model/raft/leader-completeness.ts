@@ -26,8 +26,8 @@ interface Committed {
 }
 
 /**
- * The number of recent elections whose log is kept. They are needed only when a deposed leader commits before
- * it learns of a higher term.
+ * The number of recent elections for which the winner's log is kept. The logs are needed only when a deposed
+ * leader commits before it learns of a higher term.
  */
 const ELECTIONS_MAX = 64;
 

@@ -16,8 +16,8 @@ interface Prefix {
 }
 
 /**
- * Checks that two logs with an entry of the same index and term are identical up to that entry, by comparing
- * chain hashes (Raft §5.3). If the trace has no hashes, it compares the terms in the current logs.
+ * Checks that two logs with an entry of the same index and term are identical up to that entry (Raft §5.3).
+ * It compares the cumulative hashes of the logs or, if the trace has none, the terms of their entries.
  */
 export class LogMatchingRule implements InvariantRule {
   readonly id = 'log-matching';

@@ -9,7 +9,7 @@ interface Vote {
   readonly by: EventRef;
 }
 
-/** A node together with one particular disk. */
+/** The voting record of a node on one particular disk. */
 interface Voter {
   incarnation: number;
   storageId: StorageId | undefined;

@@ -70,11 +70,12 @@ export class NoLostWritesRule implements InvariantRule {
   }
 
   #note({ operation, index, read }: PayloadOf<'answer' | 'complete'>, at: EventHeader): void {
-    // An answer with a `read` mode was served without a log entry.
+    // Skip replies that have a `read` mode, because those reads were served without a log entry.
     if (index === undefined || read !== undefined) return;
     const known = this.#acknowledged.get(index);
     if (known !== undefined) {
-      // The client's `complete` event repeats the node's earlier `answer`.
+      // Each acknowledgement is seen twice: in the node's `answer` event and later in the client's `complete`
+      // event.
       if (known.operation === operation || known.rivals?.includes(operation) === true) return;
       (known.rivals ??= []).push(operation);
       const sentence = `Operations ${known.operation} and ${operation} were both acknowledged at ${this.#watch.words.entry} ${index}`;
@@ -108,8 +109,8 @@ export class NoLostWritesRule implements InvariantRule {
     const [term] = held.toSorted((a, b) => holders(b) - holders(a) || b - a);
     let kept: OperationId | undefined;
     if (term !== undefined) kept = created.entryAt(index, term)?.id;
-    // The entry was compacted, so its contents are unknown. Assume that the last write survived, unless the
-    // first one was never overwritten.
+    // The entry was compacted, so its contents are unknown. Assume that the last acknowledged write survived
+    // if the first one was overwritten, and otherwise that the first one did.
     else if (terms.includes(UNKNOWN_TERM)) kept = isBroken ? rivals.at(-1) : operation;
     for (const one of [operation, ...rivals]) if (one !== kept) this.#lost.add(one);
   }

@@ -28,11 +28,17 @@ export class ExactlyOnceRule implements InvariantRule {
   checked = 0;
   readonly #watch: RuleContext;
   #ranges: AppliedRange[] = [];
-  /** Every entry up to this index has been checked against the first node that applied it. */
+  /** Every entry up to this index has been checked, using the events of the first node that applied it. */
   #lookedAt: LogIndex = 0;
-  /** The recently applied operations. A retry is assumed to arrive before its original is evicted. */
+  /**
+   * The recently applied operations. The rule assumes that a retry arrives before the original operation is
+   * evicted from this map.
+   */
   readonly #operations = new RecentMap<OperationId, AppliedOperation>();
-  /** The entries that the first node to reach them skipped. Every other node must skip them too. */
+  /**
+   * The indexes of the entries that were skipped as duplicates by the first node to apply them. Every other
+   * node must skip them too.
+   */
   readonly #skipped: LogIndex[] = [];
 
   constructor(watch: RuleContext) {
@@ -106,8 +112,8 @@ export class ExactlyOnceRule implements InvariantRule {
   }
 
   /**
-   * Returns the operation at a committed index. The committed term selects among the entries created for that
-   * index.
+   * Returns the operation at a committed index. If several leaders created an entry at that index, the one
+   * with the committed term is used.
    */
   #operationAt(index: LogIndex): OperationId | undefined {
     const { sequence, created } = this.#watch;

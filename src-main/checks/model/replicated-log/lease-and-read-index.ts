@@ -95,7 +95,7 @@ export class LeaseAndReadIndexRule implements InvariantRule {
     const { sequence, words } = this.#watch;
     const expected = this.#values.valueAt(key, index);
     if (expected === undefined || expected === value) return;
-    // A retried read through the log returns its original result.
+    // A read that goes through the log is deduplicated like a write, so a retry returns the original result.
     if (this.#values.isRepeated(operation, index)) return;
     const sentence = `Read ${operation} of ${key}, served ${how}, returned ${quoteValue(value)} at ${words.entry} ${index}, but the ${words.committed} state at that point has ${quoteValue(expected)}`;
     this.#watch.findings.report(this.id, sentence, at, [sequence.committedBy(index)]);

@@ -46,7 +46,10 @@ export class LivenessRule implements InvariantRule {
     this.#watch = watch;
   }
 
-  /** True if a stable phase was declared, unless a fork ended it before anything was checked. */
+  /**
+   * True if liveness is being checked: a stable phase (a period with a healthy majority) was declared, and a
+   * fork did not end it before anything was checked.
+   */
   get isAsked(): boolean {
     return this.#phase !== undefined || this.checked > 0;
   }

@@ -17,7 +17,7 @@ interface Reached {
 
 /**
  * Checks that the persisted term never decreases, even across restarts, unless the disk was replaced. Also
- * checks that the commit and applied indexes never decrease within an incarnation (Raft Figure 2; logcabin,
+ * checks that the commit and applied indexes never decrease between restarts (Raft Figure 2; logcabin,
  * `RaftConsensusInvariants.cc`).
  */
 export class MonotonicityRule implements InvariantRule {
@@ -67,7 +67,8 @@ export class MonotonicityRule implements InvariantRule {
     }
     node.applied = applied;
     this.#nodes.set(source, node);
-    // If the disk contents were not logged, the starting term is only a guess.
+    // If the trace does not record what was on the disk at startup, the starting term is only a guess, so do
+    // not check it.
     if (event.untold?.includes('disk') !== true) this.#persisted(at, node, term);
   }
 
@@ -89,7 +90,7 @@ export class MonotonicityRule implements InvariantRule {
     node.termAt = toEventRef(at);
   }
 
-  /** Checks that applying continues from the previous applied index. */
+  /** Checks that a node applies entries in sequence, starting right after its previous applied index. */
   #apply(at: EventHeader, from: LogIndex, to: LogIndex): void {
     const node = this.#node(at);
     this.checked++;

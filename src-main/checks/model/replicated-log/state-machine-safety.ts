@@ -13,8 +13,8 @@ interface Applied {
 
 /**
  * Checks that no two nodes apply different entries at the same index, even across restarts (Raft §5.4.3). It
- * compares chain hashes where two nodes report one for the same index, and the terms of committed entries
- * elsewhere.
+ * compares cumulative log hashes where two nodes report one for the same index, and otherwise the terms of
+ * the committed entries.
  */
 export class StateMachineSafetyRule implements InvariantRule {
   readonly id = 'state-machine-safety';
