@@ -22,7 +22,10 @@ export interface ConnectionOptions {
    * True if the trace is external. Its contents are then validated, and the file is not migrated in place.
    */
   readonly foreign?: boolean;
-  /** Opens a trace from an earlier version without migrating it. Queries will not work on its tables. */
+  /**
+   * Opens a trace from an earlier version of the file format without migrating it. Queries do not work on
+   * such a trace.
+   */
   readonly anyVersion?: boolean;
 }
 
@@ -36,8 +39,8 @@ export class TraceConnection {
   readonly file: string;
   readonly database: SqliteDatabase;
   /**
-   * True if another process may still write to the file. A recorder cannot close a trace while others have it
-   * open.
+   * True if another process may still write to the file. Such a connection must not stay open for long,
+   * because a recorder cannot close a trace while other processes have it open.
    */
   readonly shared: boolean;
   readonly #statements = new Map<string, SqliteStatement>();
@@ -71,7 +74,7 @@ export class TraceConnection {
     }
   }
 
-  /** The protocol of the run, which determines the vocabulary of event descriptions. */
+  /** The consensus protocol of the run, which determines the wording of event descriptions. */
   get protocol(): string {
     this.#protocol ??= readRunProtocol(this.database);
     return this.#protocol;
@@ -135,8 +138,8 @@ function isBeingRecorded(database: SqliteDatabase): boolean {
 }
 
 /**
- * Opens a trace, using a temporary copy if its folder is read-only. SQLite needs to write side files to read
- * a truncated trace, and to roll back an interrupted write.
+ * Opens a trace, falling back to a temporary copy if the folder is read-only. SQLite must create auxiliary
+ * files next to the trace to read a truncated trace or to roll back an interrupted write.
  */
 function openOrCopy(file: string): Opened {
   try {
@@ -176,8 +179,8 @@ function openCopy(file: string, change?: (database: SqliteDatabase) => void): Op
     }
     const database = openDatabase(copy);
     change?.(database);
-    // The reader can be killed at any time. Where the system allows it, unlink the copy while it is open so
-    // that nothing is left behind.
+    // The reader process can be killed at any time. Where the operating system allows it, unlink the
+    // temporary copy while it is still open, so that no file is left behind.
     database.pragma('journal_mode = DELETE');
     database.pragma('query_only = ON');
     if (process.platform === 'win32') return { database, temporary };

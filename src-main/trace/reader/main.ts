@@ -9,8 +9,8 @@ import { queryHandlers } from './queries/index.ts';
 import { verifyTrace } from './verify.ts';
 
 /**
- * The reader counts as idle after this long without a query. Related queries arrive closer together than
- * that.
+ * The reader process counts as idle after this long without a query. Queries that belong to one burst arrive
+ * at shorter intervals.
  */
 const IDLE_MS = 1;
 

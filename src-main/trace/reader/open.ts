@@ -56,7 +56,8 @@ class TraceReader implements OpenTrace {
       const code = error instanceof Error && 'code' in error ? String(error.code) : '';
       if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB')
         throw toTraceOpenError(error, this.file);
-      // Malformed data causes these errors deep inside a query, where the message would not help the user.
+      // Malformed trace data causes these errors deep inside a query. Their messages would not help the user,
+      // so report a damaged trace instead.
       if (error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)
         throw Object.assign(
           createDamagedTraceError(this.file, `the data for the query "${name}" is malformed`),
@@ -79,8 +80,8 @@ class TraceReader implements OpenTrace {
 
   /**
    * Closes the connection if the file may still be written, because a recorder needs exclusive access to
-   * close its trace. A truncated trace stays open briefly, because reopening it means reading its write-ahead
-   * log.
+   * close its trace. The connection to a truncated trace is closed only after a short idle period, because
+   * reopening it means reading SQLite's write-ahead log again.
    */
   #releaseIfShared(): void {
     const connection = this.#connection;

@@ -6,10 +6,16 @@
 const DEPTH_MAX = 48;
 const VALUES_MAX = 1_500_000;
 const TEXT_CHARS_MAX = 24 * 2 ** 20;
-/** Matches the names of fields that must hold a number, null or (in options) a range of numbers. */
+/**
+ * Matches the names of fields that must hold a number or null. In the options of a run, such a field may also
+ * hold a range of numbers.
+ */
 const NUMERIC_FIELD =
   /(?:Ns|Ms|Bytes|Index)$|^(?:seq|incarnation|step|durableIndex|splitVotes|attempts|total)$/;
-/** Inside this field, `step` is the text of a rejected scenario step, not a number. */
+/**
+ * Inside the field with this name, `step` holds the text of a rejected scenario step, so it is exempt from
+ * the check that `step` is a number.
+ */
 const COMMAND_FIELD = 'command';
 
 /**

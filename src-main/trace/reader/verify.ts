@@ -11,8 +11,8 @@ const SHARES: Readonly<Record<string, number>> = { event: 0.8, message: 0.15, en
 const CHUNK_ROWS = 50_000;
 
 /**
- * SQL conditions that match malformed rows: invalid JSON or invalid ordering columns. Page checks do not
- * detect these.
+ * SQL conditions that match malformed rows: those with invalid JSON, or with invalid values in the columns
+ * used for sorting. SQLite's own integrity check does not detect such rows.
  */
 const MALFORMED_ROW_CONDITIONS: Readonly<Record<string, string>> = {
   event: `typeof(source) <> 'text' OR ${notACount('incarnation')} OR ${notACount('seq')} OR ${notACount('at_ns')}
@@ -27,16 +27,17 @@ const MALFORMED_ROW_CONDITIONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns an SQL condition that matches values outside the range of a count. Text and blobs compare greater
- * than any number. Fractions pass, but are harmless.
+ * Returns an SQL condition that matches if the column is not a number between 0 and
+ * `Number.MAX_SAFE_INTEGER`. Text and blobs match too, because SQLite sorts them after all numbers. Fractions
+ * are not detected, but they are harmless.
  */
 function notACount(column: string): string {
   return `(${column} BETWEEN 0 AND ${Number.MAX_SAFE_INTEGER}) IS NOT TRUE`;
 }
 
 /**
- * The numeric columns that are exempt from the length check. Checking them would cost more than all other
- * checks together.
+ * The numeric columns of each table that are not checked for oversized values. Checking them would take
+ * longer than all other checks together.
  */
 const NUMBERS: Readonly<Record<string, readonly string[]>> = {
   event: ['key', 'incarnation', 'seq', 'at_ns', 'step', 'term'],
@@ -110,7 +111,10 @@ function findMalformedRows(database: SqliteDatabase, onProgress: (done: number) 
   }
 }
 
-/** True if any row is malformed or too large. This quick test lets a valid table pass with a single scan. */
+/**
+ * Returns true if any row is malformed or too large. This is a quick first check, so that a valid table needs
+ * only one scan.
+ */
 function isSuspicious(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },
@@ -132,7 +136,7 @@ function* chunksOf(database: SqliteDatabase, table: string): Generator<[number, 
     if (row.first === null || row.last === null) return;
     ({ first, last } = row as { first: number; last: number });
   } catch {
-    return; // The table's pages are corrupt, which the page check reports.
+    return; // The table's pages are corrupt. SQLite's integrity check reports that separately.
   }
   const chunks = Math.min(1_000, Math.max(1, Math.ceil((last - first + 1) / CHUNK_ROWS)));
   const width = Math.ceil((last - first + 1) / chunks);

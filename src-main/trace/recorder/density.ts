@@ -1,4 +1,7 @@
-/** Counts events per time slot, so that a zoomed-out timeline does not have to read them individually. */
+/**
+ * Counts events per fixed time interval, so that a zoomed-out timeline does not have to read them
+ * individually.
+ */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { describeEvent } from '../model/describe.ts';
 import { formatEventId } from '../model/events.ts';
@@ -28,8 +31,8 @@ interface OperationCounts {
 }
 
 /**
- * Maps each link (`n1>n2`) to its message counts by rank (elections, entries, heartbeats), followed by the
- * number never delivered.
+ * Maps each link (`n1>n2`) to four message counts: election messages, messages with entries, heartbeats, and
+ * messages that were never delivered.
  */
 export type LinkMessageCounts = Record<string, [number, number, number, number]>;
 
@@ -45,7 +48,7 @@ export class EventDensityWriter {
   readonly #logs: TimeSlotAggregator<LogProgress>;
   readonly #links: TimeSlotAggregator<LinkMessageCounts>;
   readonly #marks: TimelineMarkerWriter;
-  /** The protocol whose vocabulary is used to describe timeline markers. */
+  /** The consensus protocol, which determines the wording of the timeline markers' descriptions. */
   readonly #protocol: string;
 
   constructor(database: SqliteDatabase) {

@@ -1,6 +1,6 @@
 /**
- * Maintains the tables whose rows combine several events: messages, operations, log entries, faults and
- * counts per time slot.
+ * Maintains the tables whose rows combine several events: messages, operations, log entries, faults and event
+ * counts per time interval.
  */
 import { formatEventId } from '../model/events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';

@@ -16,7 +16,10 @@ import { compareEvents } from './spool-folder.ts';
 const COLUMNS =
   'number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes, candidates, voters, event';
 
-/** Only this many of the latest rows are rewritten during a run. Closing the trace rewrites all of them. */
+/**
+ * While the run is in progress, each flush rewrites only this many of the latest rows. All rows are rewritten
+ * when the trace is closed.
+ */
 const CHANGING_ROWS = 8;
 
 export class ElectionTableWriter {
@@ -25,7 +28,10 @@ export class ElectionTableWriter {
   #last: TraceEvent | undefined;
   /** The time of the earliest event that arrived out of order. */
   #lateNs = Infinity;
-  /** The time of the latest event other than a client operation, append or commit. */
+  /**
+   * The time of the latest event that can affect an election, that is, any event other than a client
+   * operation, append or commit.
+   */
   #turnNs = 0;
   readonly #detecting = new ThrottledTask(() => this.#recompute());
   #written: ElectionRow[] = [];
@@ -90,8 +96,9 @@ export class ElectionTableWriter {
   }
 
   /**
-   * Recomputes the elections after an out-of-order event. Recomputing reads all events, so it is deferred as
-   * long as only client operations, appends and commits follow, because their order affects no election.
+   * Recomputes the elections after an event has arrived out of order. This reads all events, so it is
+   * deferred until an event follows that can affect an election. Client operations, appends and commits
+   * cannot.
    */
   #correct(): void {
     if (this.#turnNs >= this.#lateNs && this.#detecting.due) this.#detecting.run();
@@ -136,8 +143,8 @@ export class ElectionTableWriter {
   }
 
   /**
-   * Writes the leaderless periods. The start of the last one can move, so the rows are deleted before they
-   * are rewritten.
+   * Writes the leaderless periods. The start time of the last period can change, so the affected rows are
+   * deleted and inserted again.
    */
   #writePeriods(periods: LeaderlessRow[], from: number): void {
     const changing = periods.slice(Math.max(0, from));

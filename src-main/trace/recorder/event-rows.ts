@@ -1,4 +1,4 @@
-/** Converts spooled events to rows of the `event` table. */
+/** Converts the events read from spools (per-process event files) to rows of the `event` table. */
 import type { EventHeader, EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
@@ -41,9 +41,10 @@ export class EventTableWriter {
   }
 
   /**
-   * Queues an event row.
+   * Queues an event for insertion into the `event` table.
    *
-   * @param recordedCause The cause that the event's source recorded.
+   * @param recordedCause The id of the causing event, if the process recorded one. It takes precedence over
+   *   the cause derived from the payload.
    */
   insert(
     { source, incarnation, seq, atNs, step }: Omit<EventHeader, 'cause'>,

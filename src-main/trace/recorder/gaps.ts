@@ -1,6 +1,6 @@
 /**
- * Creates `gap` events for missing events: those that were assigned a sequence number but cannot be read from
- * the spool.
+ * Creates `gap` events, which mark missing events: those that were assigned a sequence number but cannot be
+ * read from the spool (per-process event file).
  */
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
@@ -19,15 +19,18 @@ interface GapsKnown {
 export class GapTracker {
   /** The total number of gaps in the trace. */
   count: number;
-  /** The sequence number of the recorder's latest event. */
+  /** The sequence number of the latest event that the recorder itself created. */
   seq: number;
-  /** The time of each incarnation's latest recorded event, keyed by the name of its first spool file. */
+  /**
+   * The time of the latest recorded event of each process, keyed by the name of the process's first spool
+   * file.
+   */
   readonly #lastNs: Map<string, Nanoseconds>;
   readonly #spooled: boolean;
 
   /**
-   * Resumes from an earlier recorder's state. `spooled` means that the spools already contain their own `gap`
-   * events.
+   * Resumes from the state of an earlier recorder. Set `spooled` if the input files (spools) already contain
+   * `gap` events, so that the tracker does not create duplicates.
    */
   constructor({ count = 0, seq = 0, lastNs = new Map(), spooled = false }: GapsKnown = {}) {
     this.count = count;
@@ -37,8 +40,8 @@ export class GapTracker {
   }
 
   /**
-   * Returns the gap just before an event, if there is one. It has the timestamp of the source's previous
-   * event.
+   * Returns a `gap` event if events are missing just before the given event. The gap gets the timestamp of
+   * the previous event from the same process.
    */
   before(
     { source, incarnation, seq, missing }: SpooledEvent,
@@ -52,7 +55,10 @@ export class GapTracker {
     return this.#gap(source, incarnation, seq - missing, seq - 1, atNs);
   }
 
-  /** Returns the gaps after the last readable event of each damaged spool. */
+  /**
+   * Returns a `gap` event for each spool (per-process event file) that ends in corrupt data. It follows the
+   * last readable event.
+   */
   atEnds(ends: readonly DamagedSpoolEnd[]): GapEvent[] {
     return ends.map(({ source, incarnation, nextSeq }) => {
       const atNs = this.#lastNs.get(spoolFileName(source, incarnation)) ?? 0;
@@ -60,19 +66,19 @@ export class GapTracker {
     });
   }
 
-  /** Allocates a sequence number for another of the recorder's own events. */
+  /** Allocates the next sequence number for an event that the recorder itself creates. */
   nextSeq(): number {
     return ++this.seq;
   }
 
-  /** Counts a spooled `gap` event that an earlier recorder created. */
+  /** Counts a `gap` event that was read from a spool file instead of being created by this tracker. */
   read({ kind, seq }: TraceEvent): void {
     if (kind !== 'gap' || !this.#spooled) return;
     this.count++;
     if (seq > this.seq) this.seq = seq;
   }
 
-  /** Notes how far a spool has been recorded. */
+  /** Remembers the time of the latest event recorded from a spool (per-process event file). */
   passed({ source, incarnation, atNs }: SpoolProgress): void {
     this.#lastNs.set(spoolFileName(source, incarnation), atNs);
   }

@@ -17,14 +17,15 @@ import { ThrottledTask } from './throttled-task.ts';
 import { compareEvents } from './spool-folder.ts';
 
 /**
- * The maximum number of state-changing events between two keyframes. `EVENTS_MAX` limits events of all kinds.
+ * The maximum number of state-changing events between two keyframes (stored copies of the cluster state).
+ * `EVENTS_MAX` is the corresponding limit for events of all kinds.
  */
 const STATE_EVENTS_MAX = 2_000;
 const EVENTS_MAX = 10_000;
 
 type Position = Pick<TraceEvent, 'atNs' | 'source' | 'incarnation' | 'seq'>;
 
-/** A position before the first event. No source has an empty name. */
+/** A position that sorts before every event, because no event source has an empty name. */
 const START: Position = { atNs: 0, source: '', incarnation: 0, seq: 0 };
 
 export class KeyframeWriter {
@@ -94,7 +95,7 @@ export class KeyframeWriter {
     this.#events = 0;
   }
 
-  /** Applies any pending recomputation before the trace is closed. */
+  /** Recomputes the cluster state if an event arrived out of order. Call it before closing the trace. */
   finish(): void {
     if (this.#stale) this.#folding.run();
   }

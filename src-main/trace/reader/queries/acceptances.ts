@@ -9,8 +9,8 @@ import type { TraceConnection } from '../connection.ts';
 import { findWriteAfter } from './durable.ts';
 
 /**
- * The assumed maximum number of slots in one stored range, which bounds lookups. By default, a message
- * carries at most 256.
+ * The assumed maximum number of Paxos slots in one row of the `entry` table. It limits how far a lookup has
+ * to scan. By default, one message carries at most 256 slots.
  */
 const SLOTS_AT_ONCE_MAX = 10_000;
 
@@ -59,9 +59,9 @@ export function findAcceptance(
 }
 
 /**
- * True if the value was on the node's disk by `atNs`. A value without an `accept` event counts as durable: it
- * was loaded from disk, was already chosen when the node learned it, or was accepted in a discarded time
- * range.
+ * Returns true if the value was on the node's disk by `atNs`. A value without an `accept` event counts as
+ * durable, because one of these applies: it was loaded from disk, it was already chosen when the node learned
+ * it, or its event has been discarded.
  */
 export function wasOnDisk(
   trace: TraceConnection,
@@ -73,8 +73,8 @@ export function wasOnDisk(
   if (accepted === undefined) return true;
   const writtenNs = findWriteAfter(trace, accepted, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= atNs) return true;
-  // A process can die after the write but before recording it. The next incarnation then finds the value on
-  // disk.
+  // A process can crash after the disk write but before recording it. The restarted node then finds the value
+  // on disk.
   const found = trace.statement(
     `SELECT 1 FROM event INDEXED BY event_by_kind
     WHERE kind = 'node-started' AND at_ns >= ? AND at_ns <= ? AND source = ? LIMIT 1`,

@@ -19,7 +19,10 @@ import { buildBallotPhase } from './phases.ts';
 import { getClusterStateAt } from './state-at.ts';
 import { findRecoveredSlots } from './recovered-slots.ts';
 
-/** The maximum number of replies to examine. An acceptor replies again to every retransmission. */
+/**
+ * The maximum number of replies to examine. There can be many, because an acceptor replies to every
+ * retransmission.
+ */
 const ANSWERS_MAX = 2_000;
 
 /** Implements the `ballot` query. Returns null if no node started the ballot. */
@@ -32,8 +35,8 @@ export function queryBallot(
     return getBasicPaxosBallotProgress(trace, proposer, number, atNs);
   const begunNs = proposer === null ? undefined : begunAt(trace, number, proposer);
   if (proposer === null || begunNs === undefined) return null;
-  // Read the state from just before the proposer leaves the ballot, because at that timestamp it may already
-  // overwrite its proposals with other values.
+  // Read the state from just before the proposer abandons the ballot. At the exact time at which it does so,
+  // its proposals may already have been overwritten with other values.
   const untilNs = Math.min(atNs, leftAt(trace, proposer, begunNs) - 1);
   const state = getClusterStateAt(trace, untilNs);
   const { voters, prepare, accept } = getBallotQuorums(trace, state);
@@ -109,7 +112,8 @@ function promisesOf(
   for (const { kind, node, granted } of events) {
     if (stages.get(node) === 'counted') continue;
     const stage = kind === 'vote' ? 'given' : granted === 1 ? 'counted' : 'refused';
-    // Reinsert the key, so that counted replies stay in the order in which they were counted.
+    // Delete and reinsert the node, so that the map lists the promises in the order in which the proposer
+    // counted them.
     stages.delete(node);
     stages.set(node, stage);
   }
@@ -133,13 +137,13 @@ interface Proposal {
   readonly number: Term;
   readonly proposer: NodeId;
   readonly slot: LogIndex;
-  /** When the proposer left the ballot, or the query time if that is earlier. */
+  /** The time at which the proposer abandoned the ballot, or the queried time if that is earlier. */
   readonly untilNs: Nanoseconds;
 }
 
 /**
- * Returns the status of each acceptor's reply. Replies that are still in flight when the proposer leaves the
- * ballot are reported as `given`, not `counted`.
+ * Returns the status of each acceptor's reply. A reply that is still in flight when the proposer abandons the
+ * ballot has the status `given` (sent), rather than `counted` (towards the quorum).
  */
 function acceptancesOf(
   trace: TraceConnection,

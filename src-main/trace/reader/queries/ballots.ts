@@ -1,4 +1,7 @@
-/** Queries the ballots of basic Paxos: individually if there are few, and otherwise as counts by outcome. */
+/**
+ * Queries the ballots of basic Paxos. Returns individual ballots if there are few, and otherwise the number
+ * of ballots with each outcome.
+ */
 import { describeCommand } from '../../../consensus/kv/command.ts';
 import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
@@ -30,7 +33,10 @@ import { getTraceEndNs, getClusterStateAt } from './state-at.ts';
 
 /** The number of events per ballot: begun, proposed and ended. */
 const EVENTS_PER_BALLOT = 3;
-/** How many events after the time range are searched for the end of a ballot that is still open. */
+/**
+ * The maximum number of events after the queried time range to search for the end of a ballot that is still
+ * in progress.
+ */
 const LOOKAHEAD_MAX = 5_000;
 
 const MARKS = BALLOT_OUTCOME_MARKERS.map((kind) => `'${kind}'`).join(', ');
@@ -85,7 +91,8 @@ function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: numb
   let hasRoom = true;
   for (const event of eventsBetween(trace, fromNs, toNs)) {
     hasRoom = fold.rows.length < limit;
-    // After the limit is reached, still follow the open ballots to their end.
+    // Once the result limit is reached, ignore new ballots but keep reading until those in progress have
+    // ended.
     if (!hasRoom && fold.open.length === 0) break;
     if (hasRoom || event.kind !== 'ballot' || event.stage !== 'begun') fold.feed(event);
   }
@@ -102,7 +109,10 @@ function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: numb
 
 type Window = Pick<BucketedRange, 'fromNs' | 'toNs'>;
 
-/** Returns the earlier events of ballots that are in progress or backing off at `fromNs`. */
+/**
+ * Returns the events before `fromNs` of the ballots that are still in progress at that time, or whose
+ * proposer is still backing off.
+ */
 function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
   if (fromNs <= 0) return [];
   return getClusterStateAt(trace, fromNs - 1).nodes.flatMap(({ id, ownBallot }) => {
@@ -146,8 +156,8 @@ function rowsOf(
 }
 
 /**
- * Looks up a proposed value. The proposer accepts its own proposal in the same step, and the command is
- * stored with the original proposal.
+ * Looks up the value proposed in a ballot. It is found through the proposer's own `accept` event, which is
+ * recorded in the same event loop iteration. The client command is stored with the value's original proposal.
  */
 function valueOf(
   trace: TraceConnection,
@@ -177,8 +187,8 @@ function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string |
 }
 
 /**
- * Counts the ballots in a time range, using precomputed counts per time slot, or the events if the range is
- * too narrow for those.
+ * Counts the ballots in a time range. Uses the counts that the recorder precomputed for fixed intervals or,
+ * if the range is too short for those, the individual events.
  */
 function countIn(trace: TraceConnection, { fromNs, toNs }: Window): number {
   const cut = { fromNs, toNs, buckets: 1 };
@@ -214,8 +224,8 @@ function crowdsBySlots(
 }
 
 /**
- * Counts ballots per bucket from the individual events. Used for buckets that are narrower than the
- * precomputed time slots.
+ * Counts the ballots in each chart bucket from the individual events. Used if the buckets are shorter than
+ * the intervals for which counts are precomputed.
  */
 function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotOutcomeBucket[] {
   const { fromNs, toNs, buckets } = cut;

@@ -33,7 +33,7 @@ export function getBasicPaxosBallotProgress(
   const hasProposed = value !== null && value.proposedNs <= atNs;
   // The proposer counts a reply only while it is still waiting for replies.
   const promised = answersTo(trace, course, 'vote', atNs, value?.proposedNs ?? endedNs);
-  // The proposer's own promise is written when the ballot starts.
+  // The proposer starts writing its own promise to disk when the ballot starts.
   const ownNs = findWriteAfter(trace, begun, 0)?.atNs ?? Infinity;
   if (begun.atNs <= atNs)
     promised.set(

@@ -1,6 +1,7 @@
 /**
- * Computes client downtime and recovered slots for basic Paxos. Other protocols derive these from elections,
- * which basic Paxos does not have, so they are derived from the last fault and from the individual slots.
+ * Computes the client downtime and the number of recovered slots for basic Paxos. For other protocols these
+ * metrics are derived from elections. Basic Paxos has no elections, so downtime is measured from the last
+ * fault, and recovered slots are counted from `accept` events.
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunCosts } from '../../model/run-metrics.ts';
@@ -15,8 +16,9 @@ export function computeBasicPaxosCosts(
 }
 
 /**
- * Returns the client downtime after the last fault: the time with operations in flight until an operation
- * that was invoked after the fault is acknowledged.
+ * Returns the client downtime after the last fault, in milliseconds. The measurement ends when an operation
+ * invoked after the fault is first acknowledged, and includes only the time during which some operation was
+ * in flight.
  */
 function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const faultNs = trace

@@ -8,7 +8,10 @@ import { readAcceptedValues, wasOnDisk } from './acceptances.ts';
 import type { AcceptedValueRange } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
 
-/** The maximum number of `choose` events to read for slots after a gap. */
+/**
+ * The maximum number of `choose` events to read when looking for chosen slots that follow a gap in a node's
+ * log.
+ */
 const LEARNED_MAX = 5_000;
 
 /**
@@ -43,8 +46,8 @@ function learnedAfterGap(
     .pluck()
     .get(id, commit, lastIndex, atNs, atNs) as Nanoseconds | null;
   if (heldNs === null) return [];
-  // Search only since the node's last start, because a restart makes it forget which slots after a gap are
-  // chosen.
+  // Search only the events since the node last started. After a restart, a node no longer knows which slots
+  // beyond a gap in its log are chosen.
   return trace
     .statement(
       `SELECT body ->> '$.first' AS first, body ->> '$.last' AS last FROM event INDEXED BY event_by_kind
@@ -109,9 +112,9 @@ function heldBySlot(
 }
 
 /**
- * Identifies the value of a chosen slot after every node that knew it was chosen has compacted it. Later
- * ballots must propose the same value, so the value of the highest ballot is used, unless its events were
- * discarded.
+ * Identifies the chosen value of a slot that has been compacted by every node that knew it was chosen. Later
+ * ballots must propose the chosen value, so this returns the ballot that first proposed the most recently
+ * accepted value. Returns 0 if the remaining events do not show that a quorum held that value.
  */
 function compactedValue(values: readonly AcceptedValueRange[], accept: number): Term {
   const newest = values.reduce((best, one) => (one.ballot > best.ballot ? one : best), NOTHING);

@@ -1,6 +1,6 @@
 /**
- * Reads thousands of small rows column by column. SQLite finds rows much faster than it can return them one
- * at a time.
+ * Reads thousands of small rows as one JSON array per column. This is much faster than having SQLite return
+ * the rows one at a time.
  */
 import type { TraceConnection } from '../connection.ts';
 

@@ -1,8 +1,13 @@
-/** Counts the commands in a run, which are the denominator of its cost metrics. */
+/**
+ * Counts the commands in a run. The count is the denominator of cost metrics such as messages per command.
+ */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-/** The number of consecutive commit events to read. The highest commit index is assumed to be among them. */
+/**
+ * The number of `commit` events to read when looking for the lowest commit index (from the start of the run)
+ * or the highest (backwards from a given time). The result is assumed to be among these events.
+ */
 const COMMITS_READ = 1_000;
 
 /** Counts the commands that completed in [fromNs, toNs). */
@@ -46,8 +51,9 @@ function entriesOf(trace: TraceConnection): CommandCounter {
 }
 
 /**
- * Returns the highest index that was committed before this run, as in a fork or an imported trace. A lagging
- * node commits those entries again, but they add no cost to this run.
+ * Returns the highest log index that was already committed when the run started, as happens in a forked or
+ * imported run. Those entries are not counted as commands of this run, even if a lagging node commits them
+ * later.
  */
 function inherited(trace: TraceConnection): number {
   const applied = trace

@@ -12,22 +12,23 @@ import {
 import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 /**
- * The maximum number of events of one kind to read individually. Beyond that, precomputed counts per time
- * slot are used, which is four times faster.
+ * The maximum number of events of one kind to read individually. Above this limit, the query uses values
+ * precomputed for fixed time intervals, which is four times faster.
  */
 const EVENTS_MAX = 400;
 const KINDS = ['commit', 'append'] as const;
 const [FINEST_NS = 0] = DENSITY_SLOT_WIDTHS_NS;
 /**
- * If there are many commits, one precomputed time slot may be spread over up to this many buckets. Each of
- * them gets the slot's value.
+ * The maximum number of chart buckets that one precomputed time interval may cover when there are many
+ * commits. Each of those buckets gets the interval's value.
  */
 const BUCKETS_PER_SLOT_MAX = 2;
 
 const WHERE = 'FROM event INDEXED BY event_by_kind WHERE kind = ? AND at_ns >= ? AND at_ns < ?';
 
 /**
- * Implements the `commits` query: each node's commit index per bucket, and the buckets in which it appended.
+ * Implements the `commits` query. Returns each node's commit index per time bucket, and the buckets in which
+ * the node appended entries.
  */
 export function queryCommits(trace: TraceConnection, params: QueryParams<'commits'>): QueryResult<'commits'> {
   const { fromNs, toNs } = params;
@@ -45,8 +46,8 @@ export function queryCommits(trace: TraceConnection, params: QueryParams<'commit
 }
 
 /**
- * Returns the narrowest precomputed time slots for the range, or undefined if the buckets are much narrower
- * still.
+ * Returns the shortest precomputed time intervals that cover the range, or undefined if even those are much
+ * longer than the requested buckets.
  */
 function slotsOverBuckets({ fromNs, toNs, buckets }: BucketedRange): TimeSlotRange | undefined {
   if (FINEST_NS * buckets > (toNs - fromNs) * BUCKETS_PER_SLOT_MAX) return undefined;
@@ -92,7 +93,10 @@ function inOrder<V>(byNode: Map<string, V>): [string, V][] {
   return [...byNode].sort(([one], [other]) => compareNodeIds(one, other));
 }
 
-/** Returns the start and length of each run of ones, as a flat list. */
+/**
+ * Run-length encodes the flags: returns the start and length of each sequence of consecutive ones, as a flat
+ * list.
+ */
 function encodeRuns(flags: Uint8Array): number[] {
   const runs: number[] = [];
   for (let at = flags.indexOf(1); at >= 0;) {

@@ -67,8 +67,8 @@ const UNKNOWN: Omit<RunCosts, 'downtimeMs'> = {
 };
 
 /**
- * True if no time range was discarded. Otherwise most events and messages are gone, and only the elections
- * remain.
+ * Returns true if no time range has been discarded from the trace. In a discarded range, most events and
+ * messages are gone and only the elections remain.
  */
 function isWhole(trace: TraceConnection): boolean {
   return trace.statement("SELECT 1 FROM event WHERE kind = 'forgotten' LIMIT 1").get() === undefined;
@@ -102,8 +102,9 @@ function perCommandCosts(
 }
 
 /**
- * Finds the failover election: the one that ended the first leaderless period after the last fault that was
- * followed by a loss of the leader. Without such a fault, it uses the run's first leaderless period.
+ * Finds the election that completed the failover. It takes the last fault that was followed by a leaderless
+ * period, and returns the election that ended the first such period. If there is no such fault, it uses the
+ * run's first leaderless period.
  */
 function findFailover(
   trace: TraceConnection,
@@ -122,8 +123,8 @@ function findFailover(
 }
 
 /**
- * Counts the messages of a leader change: votes or promises since the loss, and the new leader's catch-up.
- * Late votes for the lost leader do not count.
+ * Counts the messages of a leader change: the votes or promises since the old leader was lost, and the
+ * messages that bring the new leader up to date. Late votes for the old leader are excluded.
  */
 function leaderChangeCosts(
   trace: TraceConnection,

@@ -51,15 +51,17 @@ function untilNs(trace: TraceConnection, moments: readonly LifecycleStep[]): Nan
   let sentNs = 0;
   for (const { where, stage, atNs } of moments) {
     if (ENTRY_OBTAINED_STAGES.includes(stage) && !got.has(where)) got.set(where, atNs);
-    // Keep searching until the last acceptance, because a later Paxos ballot resends a value to nodes that
-    // already have it.
+    // Keep searching until the last node accepts the entry, because a later Paxos ballot resends a value even
+    // to nodes that already have it.
     if (stage === 'appended' || stage === 'taught') sentNs = Math.max(sentNs, atNs);
   }
   const hasReachedAll = readAllNodes(trace).every((node) => got.has(node));
   return hasReachedAll ? Math.max(sentNs, ...got.values()) : getTraceEndNs(trace);
 }
 
-/** Yields the ids of messages with entries that were sent between `fromNs` and `toNs`, inclusive. */
+/**
+ * Yields the ids of the messages that carry log entries and were sent between `fromNs` and `toNs`, inclusive.
+ */
 function* candidates(trace: TraceConnection, fromNs: Nanoseconds, toNs: Nanoseconds): Generator<string> {
   const spans = [...MESSAGE_DELAY_THRESHOLDS_NS.keys(), MESSAGE_DELAY_THRESHOLDS_NS.length].join(', ');
   yield* trace.database

@@ -35,8 +35,8 @@ interface StoredRange {
 }
 
 /**
- * Implements the `entryStory` query. Returns null if no node ever held an entry at the index. Without a term,
- * it selects the committed entry, or else the latest.
+ * Implements the `entryStory` query. Returns null if no node ever held an entry at the index. If no term is
+ * given, the query selects the committed entry at that index or, if none was committed, the latest one.
  */
 export function queryEntryLifecycle(
   trace: TraceConnection,
@@ -120,7 +120,9 @@ function applyOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeri
   return event?.kind === 'apply' && event.from <= index ? event : undefined;
 }
 
-/** Lists the entry's stages on one node, from when the node obtained it. */
+/**
+ * Lists the lifecycle stages that the log entry went through on one node, starting when the node obtained it.
+ */
 function momentsOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): LifecycleStep[] {
   const moments: LifecycleStep[] = [];
   const add = (stage: LifecycleStage, event: TraceEvent | undefined, message?: MessageId | null): void => {
@@ -131,8 +133,8 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPe
   add(stageOf(begun), begun, begun && triggeringMessage(trace, begun));
   const written = isWritten(begun) ? findWriteAfter(trace, begun, index) : undefined;
   add('durable', written && written.atNs < (held.toNs ?? Infinity) ? written : undefined);
-  // Skip the expensive search for an acknowledgement unless a follower appended the entry. A leader sends
-  // none, and an entry that was loaded from disk was acknowledged earlier.
+  // Search for an acknowledgement only if a follower appended the entry, because the search is expensive. A
+  // leader does not acknowledge its own entries, and an entry loaded from disk was acknowledged earlier.
   const sendsAcknowledgement = stageOf(begun) === 'appended';
   const acknowledged = sendsAcknowledgement ? acknowledgedAt(trace, index, held) : undefined;
   add('acknowledged', acknowledged, acknowledged && formatEventId(acknowledged));
@@ -166,8 +168,8 @@ export function toLifecycleStep(
 }
 
 /**
- * Finds the event in which the node obtained the entry: an append, or the start at which it loaded the entry
- * from disk.
+ * Finds the event in which the node obtained the log entry: either an append, or the node's startup if it
+ * loaded the entry from disk.
  */
 function beginning(
   trace: TraceConnection,
@@ -241,7 +243,8 @@ function endOf(
     firstEvent(trace, at, 'compact', "body ->> '$.to' >= ?", [index]) ??
     firstEvent(trace, at, 'snapshot', "body ->> '$.stage' = 'installed'", []);
   if (compacted !== undefined) return ['compacted', compacted];
-  // Another value replaced it. Accepting the same value in a higher ballot is not a removal.
+  // Check whether another value replaced the entry. Accepting the same value in a higher ballot does not
+  // count as a removal.
   const replaced = writtenAt(trace, at, index);
   if (isWritten(replaced) && replaced.kind !== 'append')
     return replaced.term === term ? undefined : ['truncated', replaced];
@@ -251,7 +254,10 @@ function endOf(
     : [started.kind === 'node-started' && started.lastIndex >= index ? 'compacted' : 'lost', started];
 }
 
-/** Finds when a node that never held the entry received its effect in a leader's snapshot. */
+/**
+ * For a node that never held the log entry, finds when it installed a snapshot from the leader that covers
+ * the entry.
+ */
 function restoredMoment(
   trace: TraceConnection,
   node: NodeId,
@@ -301,8 +307,8 @@ function firstEvent(
 }
 
 /**
- * Lazily yields a node's events of one kind in a time range. Events with equal timestamps are left in index
- * order, because sorting them would make SQLite scan ahead for another match, which may not exist.
+ * Lazily yields a node's events of one kind in a time range. Events with equal timestamps stay in the order
+ * of the SQL index, because sorting them would make SQLite scan ahead for another match, which may not exist.
  */
 function* eventsOf(
   trace: TraceConnection,

@@ -7,7 +7,7 @@ import { getVocabulary } from '../../model/protocols.ts';
 import type { TraceConnection } from '../connection.ts';
 import { getTraceEndNs, getClusterStateAt } from './state-at.ts';
 
-/** The stages in which a node obtains an entry or its effect. */
+/** The lifecycle stages in which a node obtains a log entry, either directly or as part of a snapshot. */
 export const ENTRY_OBTAINED_STAGES: readonly LifecycleStage[] = [
   'created',
   'adopted',
@@ -19,8 +19,8 @@ export const ENTRY_OBTAINED_STAGES: readonly LifecycleStage[] = [
 const GONE: readonly LifecycleStage[] = ['truncated', 'lost'];
 
 /**
- * Lists the stages that an entry never reached on the nodes that were members when it was created. It does
- * not matter whether the entry was compacted.
+ * Lists the lifecycle stages that a log entry never reached, for each node that was a member when the entry
+ * was created. Compaction is optional, so it is never reported as missing.
  */
 export function findMissingLifecycleSteps(
   trace: TraceConnection,

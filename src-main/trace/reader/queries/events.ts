@@ -13,8 +13,8 @@ import { getTraceEndNs } from './state-at.ts';
 
 const ROWS_MAX = 50_000;
 /**
- * A time range counts as wide if it is longer than 1/WIDE_SHARE of the trace. It then has too many events to
- * scan for a few matches.
+ * A time range counts as wide if it is longer than 1/WIDE_SHARE of the trace. A wide range contains too many
+ * events to scan when only a few of them match the filter.
  */
 const WIDE_SHARE = 20;
 const MANY = 5_000;
@@ -25,7 +25,7 @@ interface Window {
   newestFirst: boolean;
 }
 
-/** A subset of the events that can be read with one index. */
+/** A subset of the events that can be read through a single SQL index. */
 export interface EventSelection {
   index: 'event_by_time' | 'event_by_kind' | 'event_by_id' | 'event_by_cause';
   where: string;
@@ -63,7 +63,8 @@ export function queryEvents(trace: TraceConnection, params: QueryParams<'events'
 }
 
 /**
- * Splits a filter into one selection per event kind, so that a rare kind is found without reading the others.
+ * Splits a filter into one SQL selection per event kind, so that events of a rare kind can be found without
+ * reading all the others.
  */
 export function buildEventSelections(filter: EventFilter, wide: boolean): EventSelection[] {
   const { kinds, sources, term, notable } = filter;
@@ -125,7 +126,10 @@ function quoted(words: readonly string[]): string {
   return words.map((word) => `'${word}'`).join(', ');
 }
 
-/** True for sources with few events, which are faster to find by source than by time. */
+/**
+ * Returns true for event sources that record few events (the lab and the recorder). Their events are faster
+ * to find by source than by time.
+ */
 function isQuiet(source: SourceId): boolean {
   return source === 'lab' || source === 'recorder';
 }

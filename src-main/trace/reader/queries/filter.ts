@@ -11,7 +11,7 @@ export interface SqlCondition {
 
 export const NO_CONDITION: SqlCondition = { sql: '', values: [] };
 const KINDS: ReadonlySet<string> = new Set(EVENT_KINDS);
-/** The kinds of events that belong to a message. Only the first three record its type. */
+/** The kinds of events that refer to a message. All except `drop` record the message type. */
 const MESSAGE_KINDS: readonly EventKind[] = ['send', 'arrive', 'deliver', 'drop'];
 const PROCESS_KINDS = [
   'process-spawned',
@@ -61,7 +61,9 @@ const ID_PARTS = `sender, CAST(substr(id, length(sender) + 2) AS INTEGER),
   CAST(substr(id, length(sender) + 2 + instr(substr(id, length(sender) + 2), '/')) AS INTEGER)`;
 const MESSAGE_BODY = `lower(coalesce((SELECT body FROM event WHERE (source, incarnation, seq) = (${ID_PARTS})), ''))`;
 
-/** An event kind that can match a filter, with the remaining conditions on its rows. */
+/**
+ * An event kind that can match a filter, and the other SQL conditions that events of this kind must satisfy.
+ */
 export interface EventKindCondition {
   readonly kind: EventKind;
   readonly where: SqlCondition;

@@ -13,8 +13,9 @@ interface Window {
 type StoredLane = LaneSegment & { lease: number };
 
 /**
- * Implements the `lanes` query: for each node's row of the timeline, the periods of constant status, role and
- * term, and the periods with a lease. They are clipped to the time range. A node that never started has none.
+ * Implements the `lanes` query. For each node's row on the timeline, it returns the periods in which status,
+ * role and term were constant, and the periods in which the node held a lease. Periods are clipped to the
+ * time range. A node that never started has no periods.
  */
 export function queryTimelineLanes(trace: TraceConnection, window: Window): QueryResult<'lanes'> {
   const isOpen = window.toNs > getTraceEndNs(trace);

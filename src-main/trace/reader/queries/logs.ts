@@ -13,8 +13,8 @@ import { getClusterStateAt } from './state-at.ts';
 
 const COUNT_MAX = 1_000;
 /**
- * The assumed maximum length of a stored range of entries. A range that ends this far after an index cannot
- * contain it.
+ * The assumed maximum number of log entries in one row of the `entry` table. It limits how far past the
+ * requested indexes a lookup has to scan.
  */
 const RUN_MAX = 1_000;
 
@@ -103,8 +103,8 @@ function termAt(node: NodeState, index: LogIndex): Term | null {
 }
 
 /**
- * Returns the command at each position: the chosen value if known, and otherwise the entry of the node with
- * the highest commit index that has one.
+ * Returns the command at each log position. This is the chosen value if it is known. Otherwise it is taken
+ * from the node with the highest commit index among those that have an entry there.
  */
 function commandsOf(
   trace: TraceConnection,

@@ -21,15 +21,18 @@ import {
 } from './time-slots.ts';
 import type { TimeSlotRange } from './time-slots.ts';
 
-/** The maximum number of events to read individually. Beyond that, the precomputed time slots are used. */
+/**
+ * The maximum number of events to read individually. Above this limit, the query uses the markers precomputed
+ * for fixed time intervals.
+ */
 const EVENTS_MAX = 300;
 
 const MARK_KIND_LIST = [...TIMELINE_MARKER_EVENT_KINDS].map((kind) => `'${kind}'`).join(', ');
 const WHERE = `FROM event INDEXED BY event_by_kind WHERE kind IN (${MARK_KIND_LIST}) AND at_ns >= ? AND at_ns < ?`;
 
 /**
- * Implements the `marks` query. Within a bucket, markers of the same kind and node are merged into the first
- * one.
+ * Implements the `marks` query. Timeline markers that have the same kind and node and fall in the same time
+ * bucket are merged into one.
  */
 export function queryTimelineMarkers(
   trace: TraceConnection,

@@ -15,7 +15,10 @@ import { splitIntoSearchSlices } from './slices.ts';
 const ROWS_MAX = 50_000;
 /** If there are too many messages to draw, the time range is sampled in this many intervals. */
 const SAMPLE_INTERVALS = 100;
-/** The limit on the rows sampled from one interval, as a multiple of the average per interval. */
+/**
+ * The maximum number of messages to sample from one time interval, as a multiple of the average number per
+ * interval.
+ */
 const SHARE_MAX = 2;
 
 const COLUMNS =
@@ -59,9 +62,9 @@ export function readMessageBody(trace: TraceConnection, id: MessageId): object {
 }
 
 /**
- * Implements the `messages` query. Election messages are returned first, then those with entries, then
- * heartbeats. A class that exceeds the limit is sampled across the whole range, so that a zoomed-out timeline
- * is thinned evenly instead of stopping halfway.
+ * Implements the `messages` query. Messages are returned by priority: election messages, then messages with
+ * log entries, then heartbeats. If one of these groups exceeds the limit, it is sampled across the whole
+ * range, so that a zoomed-out timeline is thinned evenly instead of stopping halfway.
  */
 export function queryMessages(
   trace: TraceConnection,
@@ -136,8 +139,8 @@ function searchMessages(
 }
 
 /**
- * Messages are indexed by how long they were in flight (`span`). Returns, for each such class, the earliest
- * send time at which a message can still be in flight at `fromNs`.
+ * Messages are indexed by a class (`span`) that reflects how long they were in flight. For each class,
+ * returns the earliest time at which a message could have been sent and still be in flight at `fromNs`.
  */
 export function getEarliestSendTimes(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
   const bounded = MESSAGE_DELAY_THRESHOLDS_NS.map((boundNs, span) => ({
@@ -151,16 +154,19 @@ export const MESSAGE_OVERLAPS_SQL =
   'rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ? AND (ended_ns IS NULL OR ended_ns >= ?)';
 
 /**
- * The maximum number of messages to count individually, per priority (`rank`) and flight time class (`span`).
- * Beyond that, the precomputed counts per time slot are used.
+ * The maximum number of messages to count individually for each combination of priority (`rank`) and time in
+ * flight (`span`). Above this limit, the counts precomputed for fixed time intervals are used.
  */
 const COUNTED_MAX = 4_000;
-/** The minimum number of time slots for an estimated count. */
+/**
+ * The minimum number of precomputed time intervals that a range must span for its message count to be
+ * estimated from them.
+ */
 const SLOTS_MIN = 20;
 
 /**
- * Counts the messages that overlap a range. Above a few thousand, it estimates the count from the time slots
- * whose midpoints are in the range.
+ * Counts the messages that were in flight during a time range. Above a few thousand messages, the count is
+ * estimated from the precomputed intervals whose midpoints are in the range.
  */
 function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
@@ -179,8 +185,8 @@ function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds
 }
 
 /**
- * Estimates the number of messages sent in a range. Returns undefined if the range is too short for the time
- * slots.
+ * Estimates the number of messages sent in a time range from the precomputed counts. Returns undefined if the
+ * range is too short for an estimate.
  */
 function countSent(
   trace: TraceConnection,
@@ -247,8 +253,8 @@ function sampleMessages(
   for (let interval = 0; interval < intervals; interval++) {
     const sentFromNs = fromNs + Math.floor(((toNs - fromNs) * interval) / intervals);
     const sentToNs = fromNs + Math.floor(((toNs - fromNs) * (interval + 1)) / intervals);
-    // Limit how much of the quota left over from quiet intervals one interval may use. Otherwise the next
-    // busy interval would look much busier than the rest.
+    // Quiet intervals leave part of their sample quota unused. Limit how much of it one interval may take, or
+    // the next busy interval would look much busier than the others.
     const due = Math.floor((limit * (interval + 1)) / intervals) - rows.length;
     let share = Math.min(due, SHARE_MAX * Math.ceil(limit / intervals));
     for (let span = MESSAGE_DELAY_THRESHOLDS_NS.length; span >= 0 && share > 0; span--) {

@@ -80,8 +80,8 @@ function eventsAbout(
 }
 
 /**
- * Returns the operation's log entries. Another leader may append a retry again, but client sessions ensure
- * that only one entry takes effect.
+ * Returns the log entries that contain the operation. There can be several, because another leader may append
+ * a retried operation again. Client sessions ensure that only one of them takes effect.
  */
 function entriesOf(trace: TraceConnection, id: OperationId, events: readonly TraceEvent[]): EntryLifecycle[] {
   const stories: EntryLifecycle[] = [];

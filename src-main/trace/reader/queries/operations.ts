@@ -17,14 +17,17 @@ import type { TimeSlotRange } from './time-slots.ts';
 const ROWS_MAX = 50_000;
 
 /**
- * The assumed maximum duration of an operation in a live trace, after which the client times out. Operations
- * that never completed are queried separately.
+ * The assumed maximum duration of a client operation while the trace is still being recorded. Clients time
+ * out within this period. Operations that never completed are queried separately.
  */
 const LASTS_NS_MAX = 120_000_000_000;
 /** Caches the duration of the longest operation for each finished trace. */
 const longestNs = new WeakMap<TraceConnection, Nanoseconds>();
 
-/** The index contains both timestamps, so only overlapping rows are fetched. */
+/**
+ * The SQL index contains both the invocation and the completion time, so only operations that overlap the
+ * range are fetched.
+ */
 const COMPLETED = `FROM operation INDEXED BY operation_by_completion
   WHERE completed_ns >= @from AND completed_ns <= @until AND invoked_ns < @to`;
 const NEVER_COMPLETED = `FROM operation INDEXED BY operation_by_completion

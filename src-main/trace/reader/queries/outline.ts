@@ -15,8 +15,8 @@ import type { EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
 
 /**
- * Implements the `course` query. It streams the source's events in sequence order, so memory use does not
- * depend on the length of the range.
+ * Implements the `course` query, which returns a page of the run's significant events. It streams the events
+ * of one process in sequence order, so memory use does not depend on the length of the time range.
  */
 export function queryRunOutline(
   trace: TraceConnection,

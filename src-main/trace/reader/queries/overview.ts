@@ -92,8 +92,8 @@ function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
 }
 
 /**
- * Returns the run and time that this run was forked from. For a fork of a fork, it returns the most recent
- * origin.
+ * Returns the run from which this run was forked, and the time of the fork. For a fork of a fork, it returns
+ * the direct parent.
  */
 function forkedFrom(trace: TraceConnection): ForkSourceRun | null {
   const row = trace

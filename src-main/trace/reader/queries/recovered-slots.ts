@@ -5,7 +5,7 @@ import type { TraceConnection } from '../connection.ts';
 
 interface Proposed extends PaxosSlotRange {
   readonly step: number;
-  /** 1 if the value comes from an earlier ballot. */
+  /** 1 if the value was re-proposed from an earlier ballot, and otherwise 0. */
   readonly again: 0 | 1;
   /** The offsets of the no-op entries, as a JSON array. */
   readonly noOps: string;
@@ -14,7 +14,8 @@ interface Proposed extends PaxosSlotRange {
 /**
  * Returns the slots that a new leader re-proposed or filled with no-ops.
  *
- * @param elected The event in which the node became leader. It fills all these slots in the same step.
+ * @param elected The event in which the node became leader. The leader fills all these slots in the same
+ *   event loop iteration.
  */
 export function findRecoveredSlots(trace: TraceConnection, elected: EventId): RecoveredSlots {
   const turn = trace.statement(

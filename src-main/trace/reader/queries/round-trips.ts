@@ -1,6 +1,6 @@
 /**
- * Counts round trips by following causes: how many consecutive messages were needed before a client got its
- * reply.
+ * Counts the round trips of a write by following its causal chain, which shows how many consecutive messages
+ * were needed before the client got its reply.
  */
 import { splitEventId } from '../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
@@ -17,8 +17,8 @@ const ANSWERS_PER_INTERVAL = 5_000;
 /** Limits the length of a causal chain, because an untrusted trace may contain a cycle. */
 const CAUSES_MAX = 1_000;
 /**
- * The kinds of events at which a causal chain ends. Whatever caused them is unrelated to the write being
- * traced.
+ * The kinds of events at which to stop following a causal chain. Their own causes are unrelated to the write
+ * being traced.
  */
 const BEGINNINGS: ReadonlySet<EventKind> = new Set(['timer-fired', 'operator', 'invoke']);
 
@@ -28,8 +28,8 @@ interface Cause {
 }
 
 /**
- * Returns the median number of round trips between servers per write, including reads through the log.
- * Returns null if no client got a reply.
+ * Returns the median number of round trips between servers per write. Reads that go through the log count as
+ * writes. Returns null if no client got a reply.
  */
 export function computeMedianRoundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const messages = [...answeredWrites(trace, endNs).values()]
@@ -39,7 +39,10 @@ export function computeMedianRoundTrips(trace: TraceConnection, endNs: Nanosecon
   return median === undefined ? null : median / 2;
 }
 
-/** Samples acknowledged writes. Returns the cause of each `answer` event, keyed by its row. */
+/**
+ * Samples acknowledged writes. Returns a map from the row key of each `answer` event (the reply to the
+ * client) to the event that caused it.
+ */
 function answeredWrites(trace: TraceConnection, endNs: Nanoseconds): Map<number, EventId | null> {
   const answers = trace.statement(
     `SELECT key, cause FROM (

@@ -43,8 +43,8 @@ function firstLoss(trace: TraceConnection): Pick<RunHighlights, 'leaderLost' | '
 }
 
 /**
- * Finds the longest period in which clients got no reply. It scans backwards, so that at each reply it knows
- * when the operations still waiting were invoked.
+ * Finds the longest period in which clients were waiting and got no reply. Operations are scanned from last
+ * to first, so that at each reply the invocation times of the operations still pending are already known.
  */
 function longestUnanswered(trace: TraceConnection): RunHighlights['unanswered'] {
   const [completed = [], invoked = [], answered = []] = readColumns(

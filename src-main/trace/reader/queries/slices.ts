@@ -6,8 +6,8 @@ import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
 /**
- * The time limit of one search. Other queries wait meanwhile, and the reader of an external trace is killed
- * after three seconds of work (see `cluster/reader-process.ts`).
+ * The time limit of one search. It is short because a search blocks other queries, and because the reader
+ * process of an external trace is killed after three seconds of work (see `cluster/reader-process.ts`).
  */
 const SEARCH_MS_MAX = 1_000;
 /**
@@ -20,14 +20,15 @@ export interface SearchSlice {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
   /**
-   * Where the rest of the range starts (or ends, when searching newest first). Undefined for the last slice.
+   * The time at which the search continues: the start of the unsearched range, or its end when searching
+   * newest first. Undefined for the last slice.
    */
   readonly goOnNs: Nanoseconds | undefined;
 }
 
 /**
- * Yields consecutive slices of a time range, until it is covered or the time limit is reached. There is
- * always at least one.
+ * Yields consecutive slices of a time range, until the range is covered or the search's time limit is
+ * reached. Always yields at least one slice.
  */
 export function* splitIntoSearchSlices(
   trace: TraceConnection,

@@ -51,7 +51,9 @@ function stepEvents(
   return nearest === undefined ? null : toStepResult(trace, nearest);
 }
 
-/** If a trace records no faults, stepping uses process exits and restarts instead. */
+/**
+ * If a trace records no faults, "next fault" and "previous fault" go to process exits and restarts instead.
+ */
 const EXITS_AND_RESTARTS: readonly EventSelection[] = [
   { index: 'event_by_kind', where: " AND kind = 'process-exited'", values: [] },
   { index: 'event_by_kind', where: " AND kind = 'node-started' AND incarnation > 1", values: [] },
@@ -65,7 +67,7 @@ function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryR
   return nearest === undefined ? null : toStepResult(trace, nearest);
 }
 
-/** Picks the nearest row among the results for each kind. */
+/** Given the nearest event of each kind, returns the one that is closest to the cursor. */
 function nearestOf(found: readonly (EventRow | undefined)[], forward: boolean): EventRow | undefined {
   let nearest: EventRow | undefined;
   for (const row of found)
@@ -110,7 +112,8 @@ function search(
   const from = parts && { ...parts, at_ns: atNs };
   const isBeyond = (row: EventRow): boolean =>
     from === undefined || (forward ? isBefore(from, row) : isBefore(row, from));
-  // At the cursor's own timestamp, only events beyond the current one count.
+  // Among events with the same timestamp as the cursor, consider only those beyond the current event in the
+  // search direction.
   const window = forward
     ? { fromNs: from ? atNs : atNs + 1, toNs: Number.MAX_SAFE_INTEGER }
     : { fromNs: 0, toNs: from ? atNs + 1 : atNs };
@@ -147,7 +150,7 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Steps to the nearest election. It uses the `election` table, which is small even in a long trace. */
+/** Finds the next or previous election. It uses the `election` table, which is small even in a long trace. */
 function stepElections(
   trace: TraceConnection,
   { atNs, direction }: QueryParams<'step'>,
@@ -169,7 +172,7 @@ const ENDS_OF_BALLOTS: EventSelection = {
   values: [],
 };
 
-/** Steps to the nearest end of a basic Paxos ballot. */
+/** Finds the next or previous event that ends a basic Paxos ballot. */
 function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): TimelineStepResult | null {
   const row = neighbourOf(trace, params, ENDS_OF_BALLOTS);
   const event = row && parseEventRow(row);
@@ -178,8 +181,8 @@ function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): Timel
 }
 
 /**
- * Steps to the nearest event in which a node was the first to enter a term. It reads only term changes,
- * starting at the cursor.
+ * Finds the next or previous start of a term, that is, the event in which the first node entered it. Only
+ * term changes are read, starting at the cursor.
  */
 function stepTerms(
   trace: TraceConnection,

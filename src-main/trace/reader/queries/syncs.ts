@@ -8,7 +8,8 @@ import type { CommandCounter } from './command-count.ts';
 
 const SAMPLE_INTERVALS = 20;
 /**
- * The maximum number of writes per interval. A run with fewer is covered completely, and its result is exact.
+ * The maximum number of disk writes to read per sampled interval. If no interval has more, the whole run is
+ * read and the result is exact.
  */
 const WRITES_PER_INTERVAL = 2_500;
 
@@ -18,8 +19,8 @@ interface Interval {
 }
 
 /**
- * Returns the number of fsyncs per command. With a leader, a write that stores only a vote or promise does
- * not count. In basic Paxos it does, because every command needs its own promises.
+ * Returns the number of fsyncs per command. In leader-based protocols, disk writes that store only a vote or
+ * promise are excluded. In basic Paxos they are included, because every command needs its own promises.
  */
 export function estimateFsyncsPerCommand(
   trace: TraceConnection,

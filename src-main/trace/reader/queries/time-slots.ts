@@ -1,6 +1,6 @@
 /**
- * The recorder precomputes counts per fixed-width time slot (the density tables). This module selects the
- * slots that cover the buckets of a chart.
+ * The recorder precomputes event counts for fixed-width time intervals, called time slots. This module
+ * selects the time slots that cover the buckets of a chart.
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import { DENSITY_SLOT_WIDTHS_NS, getRetainedSlotWidthNs } from '../../schema.ts';
@@ -14,12 +14,15 @@ export interface BucketedRange {
 }
 
 /**
- * The minimum number of slots per bucket when they do not align exactly, which keeps the error at bucket
- * edges small.
+ * The minimum number of precomputed time intervals per chart bucket if their boundaries do not align. This
+ * keeps the error at the bucket edges small.
  */
 const SLOTS_PER_BUCKET_MIN = 4;
 
-/** A range of time slots of one width, from `first` (inclusive) to `end` (exclusive). */
+/**
+ * A range of consecutive time slots (the fixed-width intervals for which counts are precomputed), from
+ * `first` (inclusive) to `end` (exclusive).
+ */
 export interface TimeSlotRange {
   slotNs: Nanoseconds;
   first: number;
@@ -27,8 +30,9 @@ export interface TimeSlotRange {
 }
 
 /**
- * Selects the widest time slots that align with the buckets or, failing that, that fit several times into one
- * bucket. Returns undefined if the buckets are too narrow for any slot width.
+ * Selects the widest time slots (intervals with precomputed counts) that align with the chart's buckets or,
+ * failing that, that fit several times into one bucket. Returns undefined if the buckets are too narrow for
+ * any available width.
  */
 export function selectTimeSlots(
   { fromNs, toNs, buckets }: BucketedRange,
@@ -41,7 +45,7 @@ export function selectTimeSlots(
   return { slotNs, first: Math.round(fromNs / slotNs), end: Math.round(toNs / slotNs) };
 }
 
-/** Returns the bucket that contains a slot's midpoint. */
+/** Returns the chart bucket that contains the midpoint of a precomputed time interval. */
 export function getBucketForTimeSlot(
   slot: number,
   slotNs: Nanoseconds,
@@ -52,8 +56,8 @@ export function getBucketForTimeSlot(
 }
 
 /**
- * True if the events of part of the range were discarded, but the precomputed time slots of this width still
- * cover it.
+ * Returns true if events were discarded in part of the time range, but the precomputed counts for intervals
+ * of width `slotNs` are still available there.
  */
 export function overlapsDiscardedRange(
   trace: TraceConnection,

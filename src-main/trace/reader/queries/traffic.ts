@@ -29,7 +29,10 @@ const CLASSES: readonly { rank: number; class: MessageClass }[] = [
   { rank: MESSAGE_PRIORITY_HEARTBEAT, class: 'heartbeats' },
 ];
 
-/** The approximate sample size for a class with too many messages to draw individually. */
+/**
+ * The approximate number of messages to sample from a message class (such as heartbeats) that has too many to
+ * draw individually.
+ */
 const LOOKED_AT_MAX = 20_000;
 /**
  * Row keys are hashed into this range for sampling. Taking every Nth row would be biased, because a leader
@@ -71,21 +74,21 @@ export function queryTraffic(trace: TraceConnection, params: QueryParams<'traffi
   return { rows: rowsToColumns(rows.map(toMessageRow)), crowded, haze };
 }
 
-/** Returns the widest time slot that divides a bucket evenly. */
+/** Returns the largest width of precomputed time intervals that divides the bucket width evenly. */
 function slotFor(widthNs: number): number | undefined {
   return COARSE_SLOT_WIDTHS_NS.findLast((slotNs) => widthNs >= slotNs && widthNs % slotNs === 0);
 }
 
 /**
- * The position of each message class in a time slot's array of counts. The count of undelivered messages
- * comes last.
+ * The position of each message class in a link's array of precomputed counts. The count of undelivered
+ * messages comes last.
  */
 const COUNTED: Record<MessageClass, number> = { elections: 0, entries: 1, heartbeats: 2 };
 const COUNTED_LOST = 3;
 
 /**
- * Reads the precomputed message counts per link and time slot. Lost messages are not counted per class, so
- * they are all reported under the first class.
+ * Reads the precomputed message counts per link and time interval. The recorder does not count lost messages
+ * per message class, so they are all reported under the first requested class.
  */
 function countedLinks(
   trace: TraceConnection,
@@ -171,7 +174,10 @@ function sampleLinkCounts(
   return toLinkCounts(tallies, of);
 }
 
-/** For each link (`from>to`), the number of messages of one class per bucket, and the buckets with losses. */
+/**
+ * For each link (`from>to`), the number of messages of one class in each time bucket, and the buckets in
+ * which messages were lost.
+ */
 type LinkTallies = Map<string, { counts: Uint32Array; lost: Set<number> }>;
 
 function addTo(
@@ -198,7 +204,10 @@ function toLinkCounts(tallies: LinkTallies, of: MessageClass): LinkTrafficCounts
   });
 }
 
-/** Run-length encodes the empty buckets, as described in `LinkTrafficCounts.counts`. */
+/**
+ * Compresses the counts by replacing each sequence of N empty buckets with -N (see
+ * `LinkTrafficCounts.counts`).
+ */
 function inRuns(counts: Uint32Array): number[] {
   const runs: number[] = [];
   let empty = 0;
