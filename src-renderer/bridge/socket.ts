@@ -26,7 +26,8 @@ export interface SocketEnvironment {
   /** Saves an HTML page as a download. */
   download(name: string, html: string): void;
   /**
-   * Runs `task` once the UI has processed a state snapshot. While the page is hidden, the task is delayed.
+   * Runs `task` once the UI has processed an update of the cluster state. While the page is hidden, the task
+   * is delayed.
    */
   afterSnapshot(task: () => void): void;
   later(task: () => void, ms: number): void;

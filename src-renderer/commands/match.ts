@@ -1,9 +1,13 @@
-/** The upper bound for the score of a purely fuzzy match, in which the typed letters only appear in order. */
+/**
+ * The highest score that a fuzzy match can get. In a fuzzy match, the typed letters appear in the name in
+ * order, but not as a substring.
+ */
 const LETTERS_MAX = 25;
 
 /**
- * Scores how well `name` matches the query; higher is better. Each typed word must appear in the name,
- * ideally at the start of a word, or at least as letters in order. Returns null if there is no match.
+ * Scores how well `name` matches the query; higher is better. Each typed word must appear in the name. A
+ * match at the start of a word scores highest, and a fuzzy match (the same letters in order) lowest. Returns
+ * null if there is no match.
  */
 export function computeMatchScore(typed: string, name: string): number | null {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);

@@ -7,7 +7,7 @@ import RoleGlyph from './RoleGlyph.vue';
 
 const run = useRunStore();
 interface LegendItem {
-  /** The label of a legend entry that is a status rather than a role. */
+  /** The label to show if the legend entry describes a status, such as paused, rather than a role. */
   word?: string;
   node: Pick<NodeState, 'role' | 'status'>;
 }

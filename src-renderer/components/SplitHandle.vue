@@ -10,7 +10,7 @@ import { useSettingsStore } from '../stores/settings.ts';
 const props = defineProps<{
   name: string;
   label: string;
-  /** The side of the handle on which the resizable pane is. */
+  /** Which side of the handle the resizable pane is on. */
   side: 'right' | 'bottom';
   minRem: number;
   maxRem: number;

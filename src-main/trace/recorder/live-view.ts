@@ -22,7 +22,8 @@ const VOTES_NS = 2_000_000_000;
 const VOTES_MAX = 200;
 const NOTABLE_MAX = 50;
 /**
- * At most this many notable events may be ballots, so that a long livelock does not push out everything else.
+ * The maximum number of ballot events in the list of notable events, so that a long livelock does not push
+ * all other events out of the list.
  */
 const BALLOTS_MAX = 10;
 const WAITS_MAX = 20;
@@ -37,15 +38,15 @@ interface Bucket {
   unknown: number;
   latenciesNs: number[];
   /**
-   * Cached until the bucket changes, because sorting 30 s of latencies for every snapshot would take CPU time
-   * from the cluster.
+   * The cached summary of the bucket. It is recomputed only when the bucket changes, because sorting 30 s of
+   * latencies for every UI update would take CPU time from the cluster.
    */
   summary: OperationBucket | undefined;
 }
 
 export class LiveView implements RecordingListener {
   readonly #protocol: string;
-  /** The number of deliveries on each directed link, per 100 ms slot. */
+  /** The number of messages delivered on each directed link, per 100 ms time bucket. */
   readonly #links = new Map<string, { from: string; to: string; slots: Map<number, number> }>();
   #votes: TrackedMessage[] = [];
   #notable: EventDetail[] = [];
@@ -59,7 +60,7 @@ export class LiveView implements RecordingListener {
   /**
    * Creates an empty view.
    *
-   * @param protocol The protocol whose vocabulary is used in event descriptions.
+   * @param protocol The consensus protocol, which determines the wording of event descriptions.
    */
   constructor(protocol: string) {
     this.#protocol = protocol;
@@ -98,9 +99,9 @@ export class LiveView implements RecordingListener {
   /**
    * Returns the current data for the UI, and drops data that has become too old.
    *
-   * @param reachedNs The time up to which the spools have been read. Rates are computed at this time, because
-   *   `atNs` (the latest event) stops advancing while no node is running, and the rates would then never fall
-   *   to zero.
+   * @param reachedNs The time up to which the processes' event files have been read. Rates are computed at
+   *   this time rather than at `atNs` (the latest event), which stops advancing while no node is running.
+   *   Otherwise the rates would never fall to zero.
    */
   snapshot(
     atNs: Nanoseconds,
@@ -143,8 +144,8 @@ export class LiveView implements RecordingListener {
   }
 
   /**
-   * Computes message rates from complete slots only. Including the current slot would understate them by up
-   * to 10%.
+   * Computes message rates from the time buckets that have already ended. Including the current, partly
+   * filled bucket would understate the rates by up to 10%.
    */
   #rates(nowNs: Nanoseconds): LiveSnapshot['links'] {
     const filling = Math.floor(nowNs / RATE_SLOT_NS);

@@ -33,8 +33,8 @@ const LOG_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /**
- * The length of time that is read at once when the table is rebuilt. A whole long run would not fit in
- * memory.
+ * When the table is rebuilt, events are read in time ranges of this length, because all events of a long run
+ * would not fit in memory.
  */
 const SLICE_NS = 20_000_000_000;
 
@@ -128,8 +128,8 @@ export class EntryTableWriter {
   }
 
   /**
-   * Rebuilds the table before the trace is closed, if an event arrived out of order and none have been
-   * discarded.
+   * If an event arrived out of order, rebuilds the table before the trace is closed. The rebuild needs every
+   * event, so it is skipped if any have been discarded.
    */
   finish(): void {
     if (this.#stale && getDiscardedRangeEndNs(this.#database) === 0) this.rewrite();
@@ -157,8 +157,8 @@ export class EntryTableWriter {
   }
 
   /**
-   * Reconciles the rows with the log that a new incarnation loaded. Appends that were not durable are lost,
-   * and removals that were not durable are undone.
+   * Reconciles the rows with the log that a restarted node loaded from disk. Appends that were not durable
+   * are lost, and removals that were not durable are undone.
    */
   #start(event: Extract<TraceEvent, { kind: 'node-started' }>): void {
     const { source, lastIndex, atNs, log, snapshot } = event;
@@ -180,8 +180,8 @@ export class EntryTableWriter {
   }
 
   /**
-   * Reconciles the rows with a loaded Paxos log. Values in its gaps are lost, and a value with a different
-   * ballot means that the last write did not finish.
+   * Reconciles the rows with the Paxos log that a restarted node loaded from disk. If a slot is now empty,
+   * its value was lost. If a slot has a different ballot, the last disk write did not finish.
    */
   #startWithHoles({ source, lastIndex, atNs, log }: Extract<TraceEvent, { kind: 'node-started' }>): void {
     let from = 1;

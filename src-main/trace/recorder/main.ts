@@ -1,6 +1,7 @@
 /**
- * The entry point of the recorder process, which copies events from a run's spool files into its trace until
- * the run ends. If the supervisor dies, the trace is left open, and a later recorder can resume it.
+ * The entry point of the recorder process, which copies events from a run's spools (per-process event files)
+ * into its trace until the run ends. If the supervisor dies, the trace is left open, and a later recorder can
+ * resume it.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { connectToSupervisor } from '../../runtime/forked.ts';
@@ -23,8 +24,8 @@ import { StarvationDetector } from './starvation.ts';
 
 const ELECTIONS_MAX = 20;
 /**
- * If more than this remains to be recorded when the run ends, a low-priority recorder exits so that one with
- * normal priority can finish, because a user is waiting for the trace.
+ * The largest backlog that a low-priority recorder finishes itself when the run ends. With a larger backlog,
+ * it exits and a recorder with normal priority takes over, because a user is waiting for the trace.
  */
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 const CLOSING_REPORT_MS = 1_000;
@@ -58,7 +59,7 @@ class Recorder {
   readonly #recording: TraceRecording;
   readonly #runId: string;
   readonly #view: LiveView;
-  /** Set only for a low-priority recorder. */
+  /** Detects CPU starvation. Set only if the recorder runs at low process priority. */
   readonly #starvation: StarvationDetector | undefined;
   readonly #limits: TraceLimitChecker;
   #hasReportedLimit = false;
@@ -155,7 +156,7 @@ class Recorder {
       const round = this.#recording.round();
       this.#sendSnapshot();
       this.#reportLimit();
-      // A low-priority recorder does not speed up to clear its backlog, so report none.
+      // A low-priority recorder should not poll faster to clear its backlog, so treat its backlog as 0.
       const backlogBytes = this.#starvation === undefined ? this.#recording.backlogBytes : 0;
       this.#waitMs = getNextPollDelayMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
       this.#starvation?.rest(this.#waitMs);

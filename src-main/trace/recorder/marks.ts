@@ -1,6 +1,6 @@
 /**
- * Maintains the `mark` table of timeline markers, with one row per time slot, node and marker kind. Each row
- * describes the first such event in the slot.
+ * Maintains the `mark` table, which holds the timeline markers. Events are grouped by time interval, node and
+ * marker kind, and each row describes the first event of one group.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';

@@ -31,12 +31,15 @@ interface LinkDown {
 }
 
 /**
- * How long to wait, in trace time, before messages to an exited node count as lost. The node may have
- * recorded their receipt in events that have not been read yet.
+ * How long to wait, in trace time, before messages sent to a node that has exited count as lost. The wait is
+ * needed because the node may have received them, and the recorder may not have read those events yet.
  */
 const LOSS_DELAY_NS = 250_000_000;
 
-/** The batch size for updating lost messages. A long run with faults has too many to hold in memory. */
+/**
+ * The batch size for marking messages as lost. A long run with faults has too many lost messages to hold in
+ * memory.
+ */
 const LOST_AT_ONCE = 5_000;
 
 const COLUMNS =
@@ -48,9 +51,12 @@ export class MessageTableWriter {
   readonly #open = new Map<MessageId, TrackedMessage>();
   #dirty: TrackedMessage[] = [];
   #absences: Absence[] = [];
-  /** Events before this time have been discarded, so messages sent earlier keep their stored loss reason. */
+  /**
+   * Events before this time have been discarded. For messages sent before it, the reason for a loss cannot be
+   * recomputed, so the stored reason is kept.
+   */
   #forgottenNs: Nanoseconds;
-  /** The process exits and restarts for which lost messages have not been written yet. */
+  /** The process exits and restarts whose lost messages have not been marked in the table yet. */
   #unsettled: Absence[] = [];
   #linksDown: LinkDown[] = [];
   /** When each paused receiver was resumed, or Infinity if it is still paused. */
@@ -62,7 +68,10 @@ export class MessageTableWriter {
 
   readonly #density: EventDensityWriter;
 
-  /** Resumes from the open messages that an earlier recorder left in the same file. */
+  /**
+   * Resumes tracking the messages that were still in flight when an earlier recorder stopped writing this
+   * file.
+   */
   constructor(database: SqliteDatabase, density: EventDensityWriter) {
     this.#density = density;
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
@@ -123,7 +132,10 @@ export class MessageTableWriter {
     return copy;
   }
 
-  /** Notes that a receiver's process exited or started. Earlier messages that have not arrived never will. */
+  /**
+   * Notes that a receiver's process exited or started. Any message that was sent to it earlier and has not
+   * arrived yet is lost.
+   */
   receiverGone(node: NodeId, atNs: Nanoseconds): void {
     this.#absences.push({ node, atNs });
     this.#unsettled.push({ node, atNs });
@@ -143,7 +155,9 @@ export class MessageTableWriter {
     this.#linksDown.push({ node, peer, atNs });
   }
 
-  /** Writes every changed row. `reachedNs` is the time up to which all spools have been read. */
+  /**
+   * Writes every changed row. `reachedNs` is the time up to which the events of all processes have been read.
+   */
   flush(reachedNs: Nanoseconds): void {
     if (this.#unsettled.length > 0) this.#settle(reachedNs);
     for (const copy of this.#dirty) this.#flushCopy(copy);
@@ -151,8 +165,8 @@ export class MessageTableWriter {
   }
 
   /**
-   * Finalizes the messages before `beforeNs`. One that has not arrived counts as lost, unless its receiver
-   * was paused. A receipt whose `send` event was discarded is removed.
+   * Finalizes the messages sent before `beforeNs`. A message that has not arrived counts as lost, unless its
+   * receiver was paused. A received message whose `send` event was discarded is removed.
    */
   forget(beforeNs: Nanoseconds): void {
     for (const copy of this.#open.values()) {
@@ -245,7 +259,10 @@ export class MessageTableWriter {
     this.#density.lost(sender, receiver, sentNs, isLost ? 1 : -1);
   }
 
-  /** Reloads a message's stored row when a receipt arrives after the message was marked as lost. */
+  /**
+   * Reloads a message's row from the database. This is needed if the receiver's event is read after the
+   * message has been marked as lost.
+   */
   #recall(copy: TrackedMessage): void {
     const row = this.#read.get(copy.id) as TrackedMessageRow | undefined;
     if (row === undefined) return;

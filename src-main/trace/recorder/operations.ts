@@ -26,7 +26,10 @@ export class OperationTableWriter {
   readonly #write: SqliteStatement;
   readonly #complete: SqliteStatement;
 
-  /** Resumes from the open operations that an earlier recorder left in the same file. */
+  /**
+   * Resumes tracking the operations that were still in flight when an earlier recorder stopped writing this
+   * file.
+   */
   constructor(database: SqliteDatabase, density: EventDensityWriter) {
     this.#density = density;
     const open = database.prepare(

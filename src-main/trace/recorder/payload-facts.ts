@@ -1,7 +1,7 @@
 /**
- * Extracts the indexed columns of the `event` table from a payload's JSON text. Parsing every payload would
- * cost as much as reading the spools, so it is parsed only if the text is ambiguous or not in `SpoolWriter`'s
- * format.
+ * Extracts the indexed columns of the `event` table by searching the JSON text of an event's payload. Parsing
+ * every payload would cost as much as reading the event files, so a payload is parsed only if its text is
+ * ambiguous or is not in the format that `SpoolWriter` writes.
  */
 import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 
@@ -9,7 +9,8 @@ export interface PayloadColumns {
   readonly kind: string;
   readonly term: number | null;
   /**
-   * For an event on the receiving side of a message, the message id, even if the source recorded no cause.
+   * The event's cause. For an event at the receiver of a message, this is the message id, even if the
+   * receiver did not record a cause.
    */
   readonly cause: EventId | null;
 }
@@ -41,9 +42,9 @@ function isReceipt(kind: string): boolean {
 }
 
 /**
- * Reads a top-level integer field. Returns null if there is no such field, and undefined if the text is
- * ambiguous. Quotes in strings are escaped, so a match is always a field name, but it may belong to a nested
- * object.
+ * Reads a top-level integer field from JSON text without parsing it. Returns null if there is no such field,
+ * and undefined if the match may belong to a nested object. Text inside a string value cannot match, because
+ * its quotes are escaped.
  */
 function numberOf(json: string, field: string, from: number): number | null | undefined {
   const at = json.indexOf(field, from);

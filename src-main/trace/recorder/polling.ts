@@ -1,6 +1,6 @@
 /**
- * How often a recorder polls the spools. Each poll ends in a commit, which is the main cost when there are
- * few events.
+ * Determines how often a recorder polls the spools (per-process event files). Each poll commits an SQLite
+ * transaction, which is the main cost when there are few events.
  */
 
 export interface PollingPolicy {
@@ -23,22 +23,24 @@ export const BACKGROUND_POLLING_POLICY: PollingPolicy = {
 };
 
 /**
- * A backlog larger than this also means that the recorder is lagging. The event count alone does not show
- * that, because a poll reads at most 1 MB per spool.
+ * The recorder counts as lagging if more than this many bytes are unread. The number of events per poll is
+ * not enough to detect lag, because a poll reads at most 1 MB per file.
  */
 const BACKLOG_BYTES_MAX = 2 * 1024 * 1024;
 
 export interface SpoolPollResult {
   readonly recorded: number;
   readonly caughtUp: boolean;
-  /** The number of unread spool bytes that should be recorded promptly. */
+  /**
+   * The number of unread bytes in the spools (per-process event files) that the recorder should catch up on
+   * promptly.
+   */
   readonly backlogBytes: number;
 }
 
 /**
- * Returns the delay before the next poll.
- *
- * @param previousDelayMs The previous delay.
+ * Returns the delay before the next poll. While no events arrive, each delay is twice `previousDelayMs`, up
+ * to the policy's limit.
  */
 export function getNextPollDelayMs(
   { busyMs, idleMsMax, backlogEvents }: PollingPolicy,

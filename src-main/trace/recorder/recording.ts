@@ -1,6 +1,6 @@
 /**
- * Records a run's spools into its trace file. It normally runs in the recorder process, but can also be used
- * in-process.
+ * Copies the events from a run's spools (per-process event files) into its trace file. This normally happens
+ * in the recorder process, but the class also works in the caller's own process.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { changeBookmarks } from '../bookmarks.ts';
@@ -37,8 +37,8 @@ import {
 import type { StoredRun } from './trace-file.ts';
 
 /**
- * Recording pauses when the write-ahead log reaches this size and a reader blocks checkpointing. New events
- * wait in the spools.
+ * Recording pauses if SQLite's write-ahead log reaches this size and a reader blocks checkpointing.
+ * Meanwhile, new events accumulate in the spools (per-process event files).
  */
 const WAL_BYTES_MAX = 128 * 1024 * 1024;
 
@@ -60,7 +60,9 @@ export class TraceRecording {
   readonly keyframes: KeyframeWriter;
   readonly elections: ElectionTableWriter;
   listener: RecordingListener | undefined;
-  /** Events after this time are not discarded, because the checks have not processed them yet. */
+  /**
+   * Events after this time must not be discarded, because the live rule checks have not processed them yet.
+   */
   checkedNs: Nanoseconds = Infinity;
   readonly #database: SqliteDatabase;
   readonly #spools: SpoolFolder;
@@ -141,8 +143,8 @@ export class TraceRecording {
   }
 
   /**
-   * Prepares to build a trace from the spools of a finished run; `close` does the work. The file appears once
-   * it is complete, replacing any existing file.
+   * Prepares to build a trace from the spools (per-process event files) of a finished run. The build itself
+   * happens in `close`. The trace file appears once it is complete, replacing any existing file.
    *
    * @throws With a user-facing message.
    */
@@ -191,7 +193,9 @@ export class TraceRecording {
     return this.#spools.reachedNs;
   }
 
-  /** The number of spooled bytes that are not in the trace yet. */
+  /**
+   * The number of bytes in the spools (per-process event files) that have not been copied to the trace yet.
+   */
   get backlogBytes(): number {
     return this.#spools.backlogBytes;
   }
@@ -202,8 +206,8 @@ export class TraceRecording {
   }
 
   /**
-   * Reads the spools once, and records the available events and the new read positions in one transaction.
-   * Returns the number of events recorded and whether the backlog is empty.
+   * Polls the spools (per-process event files) once, and stores the new events and the new read positions in
+   * one transaction. Returns the number of events stored and whether the backlog is empty.
    */
   round(all = false): { recorded: number; caughtUp: boolean } {
     if (!all && !keepWalBounded(this.#database, this.file, this.#walBytesMax))
@@ -231,7 +235,10 @@ export class TraceRecording {
     this.#forgetting?.keep(findings);
   }
 
-  /** Records the rest of the spools and closes the file. Every source must have exited. */
+  /**
+   * Copies all remaining events from the spools (per-process event files) into the trace, and closes it. All
+   * processes that write events must have exited.
+   */
   async close(status: 'complete' | 'truncated', reason: string | null): Promise<void> {
     if (this.#making !== undefined) {
       await this.#make(this.#making, status, reason);
@@ -267,8 +274,8 @@ export class TraceRecording {
   }
 
   /**
-   * Releases the file without closing the trace, which then counts as truncated. If the trace is being built
-   * from a finished run, the build is cancelled.
+   * Releases the file without finalizing the trace, which then counts as truncated. If the trace is being
+   * built from a finished run, the build is cancelled.
    */
   abandon(): void {
     this.#spools.close();
@@ -329,7 +336,8 @@ export class TraceRecording {
       forgetting.forget(untilNs);
       this.#writeCounts();
     });
-    // Sync the trace before deleting spool parts, because it will be the only copy of their events.
+    // Sync the trace to disk before deleting old spool files, because the trace will then hold the only copy
+    // of their events.
     this.#spools.removeRead(untilNs, () => syncFile(`${this.file}-wal`));
   }
 
@@ -355,7 +363,10 @@ export class TraceRecording {
   }
 }
 
-/** Reads the saved position in each spool, and the time of its last recorded event. */
+/**
+ * Reads the saved read position of each spool (per-process event file), and the time of the last event
+ * recorded from it.
+ */
 function readProgress(database: SqliteDatabase): {
   positions: Map<string, { offset: number; seq: number }>;
   lastNs: Map<string, Nanoseconds>;

@@ -1,7 +1,7 @@
 /**
- * Applies the retention policy of a long run. It keeps all events around findings, and all recent events,
- * because the checks may still report a finding there. For the rest of the run it keeps only leader changes,
- * faults, membership changes and the counts needed for a zoomed-out timeline.
+ * Enforces the retention policy of a long run. All events around findings (such as rule violations) are kept.
+ * So are all recent events, because the checks may still report a finding among them. From the other time
+ * ranges, only leader changes, faults, membership changes and the counts for a zoomed-out timeline are kept.
  */
 import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { NewFinding } from '../model/rows.ts';
@@ -28,7 +28,10 @@ const RETAINED_KINDS: readonly EventKind[] = [
   ...(['role', 'term', 'vote', 'tally', 'lease', 'configuration', 'transfer'] as const),
 ];
 const SLOT_TABLES = ['density', 'log_density', 'operation_density', 'link_density', 'mark'];
-/** In discarded ranges, one keyframe is kept per interval of this length. */
+/**
+ * In time ranges whose events are discarded, one keyframe (a stored copy of the cluster state) is kept per
+ * interval of this length.
+ */
 const RETAINED_KEYFRAME_NS = 10_000_000_000;
 /**
  * Old events are discarded in this many small batches per retention period, so that recording is never
@@ -44,14 +47,17 @@ export class RetentionEnforcer {
   readonly #keyframeBefore: SqliteStatement;
   readonly #erasures: readonly SqliteStatement[];
   readonly #slotErasures: readonly SqliteStatement[];
-  /** The narrowest time slots that are still kept for discarded ranges. */
+  /**
+   * The width of the shortest time intervals whose precomputed counts are still kept where events have been
+   * discarded.
+   */
   #slotNs = 0;
   #windows: TimeInterval[] = [];
   /** Everything before this time has been either discarded or kept for good. */
   #doneNs: Nanoseconds;
   /**
-   * The end time of the range that the last attempt tried to discard. Discarding stops at a keyframe, so in a
-   * quiet run with few keyframes an attempt may remove nothing.
+   * The end of the time range that the last attempt tried to discard. Discarding stops at a keyframe (a
+   * stored copy of the cluster state), so in a quiet run with few keyframes an attempt may remove nothing.
    */
   #triedNs = 0;
   #last: TimeInterval | undefined;
@@ -80,8 +86,8 @@ export class RetentionEnforcer {
   }
 
   /**
-   * Marks the time range around each finding as retained, starting before its first event, as long as the
-   * total stays within the limit.
+   * Protects the time range around each finding from being discarded, as long as the total retained stays
+   * within the policy's limit. The range starts before the finding's first event.
    */
   keep(findings: readonly NewFinding[]): void {
     for (const { atNs, events } of findings) this.#keepAround(atNs, events);
@@ -105,7 +111,8 @@ export class RetentionEnforcer {
       fromNs: this.#doneNs,
       toNs: untilNs,
     })) {
-      // Stop discarding at a keyframe, because the states in the retained range are replayed from it.
+      // End the discarded range at a keyframe (a stored copy of the cluster state), because later states are
+      // computed by replaying events from that keyframe.
       const endNs = (this.#keyframeBefore.get(toNs) as Nanoseconds | null) ?? 0;
       if (endNs > fromNs) this.#erase({ fromNs, toNs: endNs });
       this.#doneNs = toNs === untilNs ? Math.max(fromNs, endNs) : toNs;
@@ -148,8 +155,8 @@ export class RetentionEnforcer {
   }
 
   /**
-   * Deletes the counts for narrow time slots as the run grows, because a longer run can be drawn from wider
-   * slots.
+   * Deletes the precomputed counts for short time intervals as the run grows, because longer intervals are
+   * enough to draw a longer run.
    */
   #widenSlots(runNs: Nanoseconds): void {
     const slotNs = getRetainedSlotWidthNs(runNs);

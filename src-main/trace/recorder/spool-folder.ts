@@ -28,16 +28,21 @@ export interface SpoolProgress extends SpoolPosition {
   atNs: Nanoseconds;
 }
 
-/** A spool that ends in corrupt data, as opposed to a complete frame or one torn by a crash. */
+/**
+ * Identifies a spool (per-process event file) that ends in corrupt data. A last frame that is merely
+ * incomplete because of a crash does not count as corrupt.
+ */
 export interface DamagedSpoolEnd {
   source: string;
   incarnation: number;
   nextSeq: number;
 }
 
-/** How far to read a source ahead of the events that have been returned. */
+/**
+ * Limits how far a process's event file is read ahead of the events that have been returned to the caller.
+ */
 interface ReadAhead {
-  /** A source with more queued events than this is not read. */
+  /** Reading from a file pauses while more than this many of its events are queued. */
   readonly eventsMax: number;
   /** The size of one read. */
   readonly bytes: number;
@@ -45,26 +50,26 @@ interface ReadAhead {
 
 const LIVE: ReadAhead = { eventsMax: 20_000, bytes: 1024 * 1024 };
 /**
- * The read-ahead limits for a finished run. They are small so that events are collected while still in V8's
- * young generation, which keeps the heap from growing.
+ * The read-ahead limits for a finished run. They are small so that events are garbage-collected while still
+ * in V8's young generation, which keeps the heap from growing.
  */
 const ENDED: ReadAhead = { eventsMax: 500, bytes: 256 * 1024 };
 
 /**
- * Merges the events of all sources by time. An effect is always written after its cause, but its file may be
- * read first. During a run, each event is therefore held back for one poll, by which time all earlier events
- * have been read. An event that is written even later, because its process was paused, is returned out of
- * order.
+ * Merges the events of all processes in time order. An effect is always written after its cause, but the file
+ * with the effect may be read first. During a run, each event is therefore held back for one poll, by which
+ * time all earlier events have been read. An event that is written even later, because its process was
+ * paused, is returned out of order.
  */
 export class SpoolFolder {
   readonly #folder: string;
   readonly #positions: Map<string, SpoolPosition>;
   readonly #streams = new Map<string, Stream>();
-  /** The same streams grouped by source, in incarnation order. */
+  /** The open spool files, grouped by event source (such as a node) and ordered from oldest to newest. */
   readonly #sources = new Map<string, Stream[]>();
   /**
-   * The files that have been fully read and are followed by a later file, each with the time of its last
-   * event. They are closed because a long run has thousands.
+   * The files that have been read completely and have a successor file, each with the time of its last event.
+   * These files are closed, because a long run has thousands of them.
    */
   readonly #ended = new Map<string, Nanoseconds>();
   /** Deleted files that the folder may still list. Windows can list a file until every process has closed it. */
@@ -100,8 +105,9 @@ export class SpoolFolder {
   }
 
   /**
-   * Reads the spools once and returns the events that are ready, ordered by (atNs, source, incarnation, seq).
-   * Set `all` once every source has exited, so that nothing is held back.
+   * Reads the spool files once and returns the events that are ready, ordered by (atNs, source, incarnation,
+   * seq). The newest events are normally held back for one poll. Set `all` to return them too, once every
+   * process has exited.
    */
   round(all = false): { events: SpooledEvent[]; progress: SpoolProgress[]; caughtUp: boolean } {
     const started = process.hrtime.bigint();
@@ -190,8 +196,8 @@ export class SpoolFolder {
   }
 
   /**
-   * Returns the sequence number at which an earlier recorder stopped in the preceding parts, which may have
-   * been deleted.
+   * Returns the sequence number that an earlier recorder reached in the preceding files of this spool. It
+   * comes from the saved positions, because those files may have been deleted.
    */
   #seqBefore({ source, incarnation, part }: SpoolReader): number {
     let seq = 1;
@@ -201,9 +207,9 @@ export class SpoolFolder {
   }
 
   /**
-   * Reads a source's files in order. A later incarnation is read only when the earlier ones are almost
-   * drained, because buffering thousands of them would exhaust memory. `readNs` is the time up to which the
-   * source has been read.
+   * Reads the files of one event source, such as a node, in order. The file from a later restart is read only
+   * when the earlier files are almost drained, because buffering thousands of files would exhaust memory.
+   * `readNs` in the result is the time up to which the source has been read.
    */
   #readSource(
     streams: Stream[],
@@ -223,8 +229,9 @@ export class SpoolFolder {
       if (after === undefined) break;
       const isPart = after.reader.incarnation === stream.reader.incarnation;
       if (isPart) after.reader.continueFrom(stream.reader.nextSeq);
-      // Keep a file with a corrupt end open if it is the last of its incarnation, so that the damage is
-      // reported when the run ends. Otherwise the next file shows which events are missing.
+      // If the last file that a process wrote ends in corrupt data, keep it open so that the damage is
+      // reported when the run ends. For any earlier file, the sequence numbers in the next file reveal which
+      // events are missing.
       if (isPart || stream.reader.tail !== 'damaged') this.#endIfOver(stream, streams);
     }
     return { readAnything, readNs, atEnd: true };

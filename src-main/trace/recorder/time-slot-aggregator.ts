@@ -1,8 +1,14 @@
-/** Aggregates values into time slots of several widths, and writes the slots that changed. */
+/**
+ * Aggregates values into fixed time intervals (time slots) of several widths, and writes the intervals that
+ * changed to the trace.
+ */
 import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
-/** Describes a table with one row per time slot: `(slot_ns, slot, …columns)`. */
+/**
+ * Describes a table with one row per fixed time interval. A row is `(slot_ns, slot, …columns)`, where
+ * `slot_ns` is the interval's width and `slot` is its number.
+ */
 export interface TimeSlotTable<V> {
   readonly table: string;
   readonly columns: readonly string[];
@@ -16,9 +22,10 @@ export interface TimeSlotTable<V> {
 }
 
 /**
- * Aggregates values per time slot. Values added since the last flush are kept in memory at the narrowest slot
- * width. A flush merges them into the stored rows, deriving each wider slot from the narrower ones. Order
- * does not matter, so late events need no special handling.
+ * Aggregates values per fixed time interval, at several interval widths. Values added since the last flush
+ * are kept in memory at the smallest width. A flush merges them into the stored rows, computing each wider
+ * interval from the narrower ones. The order of values does not matter, so late events need no special
+ * handling.
  */
 export class TimeSlotAggregator<V> {
   readonly #kind: TimeSlotTable<V>;
@@ -26,7 +33,7 @@ export class TimeSlotAggregator<V> {
   readonly #read: SqliteStatement;
   readonly #write: SqliteStatement;
   #gathered = new Map<number, V>();
-  /** The highest slot of each width that may have a stored row. */
+  /** For each interval width, the number of the latest time interval that may already have a stored row. */
   readonly #written: number[];
 
   constructor(database: SqliteDatabase, kind: TimeSlotTable<V>) {
@@ -79,7 +86,10 @@ export class TimeSlotAggregator<V> {
     return wide;
   }
 
-  /** Writes the slots of one width. It must not modify `gathered`, from which the next width is derived. */
+  /**
+   * Writes the rows for one interval width. It must not modify `gathered`, because the rows for the next
+   * width are computed from it.
+   */
   #writeLevel(level: number, widthNs: number, gathered: Map<number, V>): void {
     const writtenTo = this.#written[level] ?? -1;
     let newest = writtenTo;

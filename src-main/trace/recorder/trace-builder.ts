@@ -1,6 +1,6 @@
 /**
- * Builds a trace in one pass from the spools of a finished run. The file has a temporary name until it is
- * complete, so it needs no journal.
+ * Builds a trace in one pass from the spools (per-process event files) of a finished run. The trace has a
+ * temporary name until it is complete, so it needs no SQLite journal.
  *
  * For a long run, two threads read the spools. One writes the events, which are most of a trace, and their
  * indexes. The other builds the remaining tables in a separate file, from which they are copied at the end.
@@ -18,7 +18,10 @@ import type { SqliteDatabase } from '../sqlite.ts';
 import { initializeTrace, syncFile, claimTraceForRecording, addFileNameToError } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
-/** Below this total spool size, the build finishes before a second thread could start, so none is used. */
+/**
+ * A worker thread is used only if the input files total at least this size. A smaller build would finish
+ * before the thread had started.
+ */
 const WORKER_BYTES_MIN = 32 * 1024 * 1024;
 
 /**
@@ -35,7 +38,8 @@ export type TraceBuildProgress =
 export interface TraceBuildOptions {
   onProgress?: (progress: TraceBuildProgress) => void;
   /**
-   * True if the spools already contain `gap` events, because they were recreated from a trace that has them.
+   * True if the input files (spools) already contain `gap` events, which mark missing events. This is the
+   * case if the files were recreated from an existing trace.
    */
   gapsSpooled?: boolean;
   /**
@@ -53,7 +57,10 @@ export interface EventWriterTask {
 }
 
 export class TraceBuilder {
-  /** The database for all tables, except the events if a separate thread writes them. */
+  /**
+   * The database that holds all tables. If a separate thread writes the events, the `event` table is in
+   * another file.
+   */
   readonly database: SqliteDatabase;
   readonly run: StoredRun;
   readonly onProgress: (progress: TraceBuildProgress) => void;
@@ -66,7 +73,10 @@ export class TraceBuilder {
   readonly #gathered: string;
   readonly #writer: Worker | undefined;
   readonly #written: Promise<void> | undefined;
-  /** Marks the temporary files, so that another lab process can remove them if this one is killed. */
+  /**
+   * Marks the temporary files as owned by this process, so that another lab process can remove them if this
+   * one is killed.
+   */
   readonly #claim: { release(): void };
 
   /**
@@ -111,8 +121,8 @@ export class TraceBuilder {
   }
 
   /**
-   * Creates the deferred indexes and waits for the event thread. Call it once all events have been processed;
-   * afterwards they can be queried.
+   * Creates the deferred indexes and waits for the thread that writes the events. Call it once all events
+   * have been processed. After that, the events can be queried.
    */
   async eventsWritten(): Promise<void> {
     createDeferredIndexes(this.database);

@@ -26,7 +26,8 @@ export interface StoredRun {
 /**
  * Opens or creates a trace for recording.
  *
- * @param deletesSpools True if spools are deleted during the run, once they have been read.
+ * @param deletesSpools True if the spools (per-process event files) are deleted during the run, once they
+ *   have been read. The trace is then the only copy of the events and must be synced to disk.
  * @throws If the file belongs to another run, is not a trace, or is being recorded by another process.
  */
 export function openForRecording(
@@ -69,8 +70,9 @@ export function openForRecovery(file: string): { database: SqliteDatabase; run: 
   if (!existsSync(file)) throw new Error(`The trace ${file} does not exist.`);
   const database = openDatabase(file);
   try {
-    // Enable fsync during recovery. With a retention policy, some spools have been deleted, so the trace is
-    // the only copy of their events. The run is over, so the fsyncs cannot slow down any node.
+    // Enable fsync during recovery. If the run had a retention policy, some spool files have been deleted,
+    // and the trace is the only copy of their events. The run is over, so the fsyncs cannot slow down any
+    // node.
     prepareConnection(database, 'NORMAL');
     return { database, run: claimTraceForRecording(database, file) };
   } catch (error) {
@@ -80,10 +82,10 @@ export function openForRecovery(file: string): { database: SqliteDatabase; run: 
 }
 
 /**
- * Configures a connection for recording. While the spools hold the same events, nothing is synced until the
- * trace is closed, because fsyncs would compete with those of the nodes being measured. If spools are deleted
- * once read, the trace must survive a power loss, so its write-ahead log is synced before each checkpoint
- * (every 16 MB).
+ * Configures a database connection for recording. Normally the spools (per-process event files) hold the same
+ * events, so the trace is not synced until it is closed; its fsyncs would compete with those of the nodes
+ * being measured. If spools are deleted once read, the trace must survive a power loss, so its write-ahead
+ * log is synced before each checkpoint (every 16 MB).
  */
 function prepareConnection(database: SqliteDatabase, synchronous: 'OFF' | 'NORMAL'): void {
   database.pragma('journal_mode = WAL');
@@ -165,8 +167,9 @@ function insertRun(database: SqliteDatabase, header: RunHeader): void {
 }
 
 /**
- * Closes the trace as a single synced file. Readers keep a live trace open only briefly. If one still has it
- * open after ten seconds, the side files remain, but the trace is complete.
+ * Closes the trace, leaving a single file that is synced to disk. This waits for readers, which keep a live
+ * trace open only briefly. If a reader still has it open after ten seconds, SQLite's auxiliary files remain,
+ * but the trace is complete.
  */
 export async function closeTraceFile(database: SqliteDatabase, file: string): Promise<void> {
   enableFullSync(database);

@@ -1,9 +1,11 @@
-/** The recorder's in-memory state for one copy of a message. */
+/** The recorder's in-memory state for one transmission of a message. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { MessageId, Nanoseconds } from '../model/events.ts';
 import type { MessageDeliveryOutcome, MessageRow } from '../model/rows.ts';
 
-/** What is known about a message so far. Its receipt may be read before its `send` event. */
+/**
+ * What the recorder knows about a message so far. The receiver's events may be read before the `send` event.
+ */
 export interface TrackedMessage {
   id: MessageId;
   sender: NodeId | null;
@@ -20,7 +22,7 @@ export interface TrackedMessage {
   entries: number | null;
   granted: number | null;
   rank: number | null;
-  /** True if the density tables count the message as undelivered. */
+  /** True if the precomputed message counts already include this message as lost. */
   countedLost: boolean;
   dirty: boolean;
 }

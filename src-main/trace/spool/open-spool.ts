@@ -1,6 +1,6 @@
 /**
- * Opens the spool to which a process writes its events. An untraced run uses a no-op spool, as the baseline
- * for measuring the overhead of recording.
+ * Opens the spool, the file to which a process writes its events. A run without a trace uses a no-op spool,
+ * and serves as the baseline for measuring the overhead of recording.
  */
 import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
 import { createEventHeader, SpoolWriter } from './writer.ts';

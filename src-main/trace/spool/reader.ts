@@ -1,4 +1,4 @@
-/** Reads a spool while it is being written, or after its writer died. */
+/** Reads a spool (per-process event file), either while it is being written or after its process has died. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { EventId, Nanoseconds, SourceId } from '../model/events.ts';
@@ -14,7 +14,10 @@ export interface SpooledEvent {
   step: number;
   cause: EventId | null;
   json: string;
-  /** The offset of the event's frame. A later reader resumes there and skips the events it already has. */
+  /**
+   * The file offset of the frame that contains the event. A later reader can resume from this offset and skip
+   * the events that were already read.
+   */
   frame: number;
   /** The number of unreadable events just before this one. */
   missing: number;
@@ -35,10 +38,15 @@ export interface SpoolPosition {
 /** What follows the last complete frame: nothing, an incomplete frame, or corrupt data. */
 export type SpoolTailStatus = 'clean' | 'torn' | 'damaged';
 
-/** One buffer shared by all readers in the process, because a long run has thousands of spools. */
+/**
+ * One read buffer that all `SpoolReader` instances share, because a long run has thousands of spool files.
+ */
 const CHUNK = Buffer.allocUnsafe(1024 * 1024);
 
-/** Parses a spool file name into its source, incarnation and part. Returns undefined for any other file. */
+/**
+ * Parses a spool file name into the event source (such as a node), its incarnation (which increases with each
+ * restart) and the part number. Returns undefined if the file is not a spool.
+ */
 export function parseSpoolFileName(
   file: string,
 ): { source: SourceId; incarnation: number; part: number } | undefined {
@@ -90,8 +98,8 @@ export class SpoolReader {
   }
 
   /**
-   * Sets the sequence number expected after the previous part. Any events skipped before the next frame count
-   * as missing.
+   * Sets the next expected sequence number, based on where the previous file of this spool ended. If the next
+   * frame starts at a higher number, the events in between count as missing.
    */
   continueFrom(seq: number): void {
     this.#seq = Math.max(this.#seq, seq);
@@ -103,8 +111,9 @@ export class SpoolReader {
   }
 
   /**
-   * Reads complete frames, about `bytes` at a time. An incomplete last frame is left for later. A corrupt
-   * frame is skipped if a valid one follows, and the next event reports how many are `missing`.
+   * Reads about `bytes` bytes of complete frames. An incomplete last frame is left for the next call. A
+   * corrupt frame is skipped if a valid one follows, and the `missing` field of the next event then gives the
+   * number of events lost.
    */
   read(bytes = CHUNK.length): SpoolBatch {
     const events: SpooledEvent[] = [];

@@ -23,8 +23,8 @@ export interface SpoolOptions {
   /** The value of `process.hrtime.bigint()` at the start of the run. */
   originNs: bigint;
   /**
-   * Starts a new file after this many bytes, so that older ones can be deleted once read. By default, there
-   * is one file.
+   * The size in bytes after which the writer starts a new file, so that older files can be deleted once they
+   * have been read. By default, everything goes into one file.
    */
   partBytes?: number | undefined;
 }
@@ -47,7 +47,8 @@ export function createEventHeader(
 
 /**
  * Buffers events and writes them as one frame per flush. Once `flush` returns, the events are in the page
- * cache and survive a crash of the process, so the messages that they record may be sent.
+ * cache and survive a crash of the process, so it is safe to send the messages whose `send` events were
+ * flushed.
  *
  * A frame's body is text: the first sequence number, then one tab-separated line of
  * `atNs, step, cause, payload` per event. The payload is the JSON that the trace will store.
@@ -70,7 +71,7 @@ export class SpoolWriter {
   /**
    * Creates the spool file.
    *
-   * @throws If the file cannot be created or already exists for this incarnation.
+   * @throws If the file cannot be created, or already exists for this source and incarnation number.
    */
   constructor(options: SpoolOptions) {
     this.source = options.source;
@@ -113,7 +114,10 @@ export class SpoolWriter {
     return this.#pending !== '';
   }
 
-  /** Assigns the event a sequence number and buffers it. Use `eventId(head)` to get its id. */
+  /**
+   * Assigns the event a sequence number and buffers it. Returns the event's header, which `formatEventId`
+   * converts to an id.
+   */
   record(payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = this.now()): EventHeader {
     const seq = ++this.#seq;
     this.#pending += `${atNs}\t${step}\t${cause ?? ''}\t${JSON.stringify(payload)}\n`;

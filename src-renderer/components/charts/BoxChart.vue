@@ -21,9 +21,12 @@ export interface BoxRow {
    * right edge.
    */
   readonly box: BoxPlotStats;
-  /** The same statistics with each timed-out trial counted at its timeout, which gives a lower bound. */
+  /**
+   * The box statistics, computed as if each timed-out trial had finished at its timeout. They are a lower
+   * bound for the true statistics.
+   */
   readonly least: BoxPlotStats;
-  /** The trial of each outlier, in the order of `box.outliers`. */
+  /** The trial number of each outlier, in the same order as `box.outliers`. */
   readonly outliers: readonly number[];
   /** The number of trials that timed out. */
   readonly open: number;

@@ -9,7 +9,7 @@ export interface LegendEntry {
   readonly form?: 'line' | 'dashed' | 'band';
 }
 
-/** The title, legend and source line of an exported chart. */
+/** The title, legend and data source shown on an exported chart. */
 export interface ChartCaption {
   readonly title: string;
   readonly legend: readonly LegendEntry[];
@@ -34,7 +34,7 @@ const LEGEND_FONT = "400 13px 'Inter Variable', sans-serif";
 
 interface Placed extends LegendEntry {
   readonly x: number;
-  /** The vertical centre of the entry's line. */
+  /** The vertical centre of the line of text that contains this legend entry. */
   readonly y: number;
 }
 

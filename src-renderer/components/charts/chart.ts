@@ -85,7 +85,10 @@ export function useChart<T extends ChartType>(
   };
 }
 
-/** Enough for print resolution when a chart of about 800 px is printed about 8 cm wide. */
+/**
+ * The pixel ratio for exported images. It gives print resolution when a chart of about 800 px is printed
+ * about 8 cm wide.
+ */
 const PIXEL_RATIO = 3;
 
 /** Renders the chart again at print resolution. */
