@@ -41,7 +41,7 @@ const props = defineProps<{
   source?: string | undefined;
   /** The prefix for the names of exported files. */
   file: string;
-  /** The chart component that is rendered in the slot, or null if there is nothing to draw. */
+  /** The chart component inside this frame, or null if there is nothing to draw. */
   chart?: { drawn(): RenderedChart | null } | null;
 }>();
 
