@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { pluralize } from '../../wording/format.ts';
 import type { ChartTable } from './chart-table.ts';
 import { formatCell } from './chart-table.ts';
 

@@ -13,7 +13,7 @@ export const CONSOLE_USAGE = [
   'get KEY [--log | --read-index | --lease | --stale [NODE]]',
   'delete KEY',
   'cas KEY EXPECTED VALUE',
-  '… --to NODE    send to this node only, and show if it rejects the request',
+  '… --to NODE   send to this node only, and show if it rejects the request',
   'clear',
 ] as const;
 
