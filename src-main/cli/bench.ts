@@ -168,7 +168,7 @@ async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> 
 function describeSplits(counted: readonly SplitVoteCountResult[]): string {
   const percent = (share: number): string => `${(share * 100).toFixed(2)}%`;
   return formatTextTable([
-    ['servers', 'up', 'latency', 'measured', 'interval', 'expected', ''],
+    ['servers', 'up', 'latency/timeout range', 'split votes', 'confidence interval', 'predicted', ''],
     ...counted.map(({ servers, alive, latency, splitVoteRate, from, to, expected, holds }) => [
       ...[servers, alive, percent(latency), percent(splitVoteRate)],
       ...[`${percent(from)} to ${percent(to)}`, percent(expected), holds ? 'holds' : 'DOES NOT HOLD'],
@@ -182,8 +182,8 @@ function describeFaults({ delay, loss, oneWay, rate }: FaultBenchResult): string
     ['fault', 'configured', 'measured', 'messages'],
     ['delay', '20 ± 5 ms', `${ms(delay.meanMs)} ± ${ms(delay.deviationMs)} ms`, delay.messages],
     ['loss', '10%', `${(loss.share * 100).toFixed(2)}%`, loss.messages],
-    ['partition', 'partition, blocked direction', `${along.delivered} delivered`, along.messages],
-    ['', 'partition, open direction', `${back.delivered} delivered`, back.messages],
+    ['partition', 'blocked direction', `${along.delivered} delivered`, along.messages],
+    ['', 'open direction', `${back.delivered} delivered`, back.messages],
     ['rate', `${rate.bytesPerSecond} B/s`, `${whole(rate.measuredBytesPerSecond)} B/s`, ''],
   ]);
 }
