@@ -71,11 +71,11 @@ const links = computed(() => {
           <th scope="col">{{ capitalize(run.words.vote) }}</th>
           <th scope="col">{{ run.words.isLed ? 'Leader' : 'Own ballot' }}</th>
           <th scope="col" class="text-right">Snapshot</th>
-          <th scope="col" class="text-right">First</th>
-          <th scope="col" class="text-right">Last</th>
-          <th scope="col" class="text-right">Durable</th>
+          <th scope="col" class="text-right">First index</th>
+          <th scope="col" class="text-right">Last index</th>
+          <th scope="col" class="text-right">Durable index</th>
           <th scope="col" class="text-right">{{ capitalize(run.words.commit) }}</th>
-          <th scope="col" class="text-right">Applied</th>
+          <th scope="col" class="text-right">Applied index</th>
         </tr>
       </thead>
       <tbody>
@@ -118,7 +118,7 @@ const links = computed(() => {
           <th scope="col">Link</th>
           <th scope="col" class="text-right">Messages per second</th>
           <th scope="col">Faults</th>
-          <th scope="col" class="text-right">Held</th>
+          <th scope="col" class="text-right">Held messages</th>
         </tr>
       </thead>
       <tbody>

@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import type { RunDivergence, EventSourceDivergence, RunCosts } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { pluralize } from '../../wording/format.ts';
 import type { RunMetricsInput } from './metrics-table.ts';
 import {
   formatDifference,
@@ -81,7 +82,7 @@ const moment = (parting: EventSourceDivergence, side: 'a' | 'b'): string => {
           @click="emit('show', parting)"
         >
           <span class="font-semibold">{{ parting.source }}</span>
-          <span class="text-t2"> after {{ parting.same.toLocaleString('en') }} identical events</span>
+          <span class="text-t2"> after {{ pluralize(parting.same, 'identical event') }}</span>
           <span class="block wrap-anywhere"
             ><span class="mono text-t3">A {{ moment(parting, 'a') }}</span> {{ parting.a?.text ?? '' }}</span
           >

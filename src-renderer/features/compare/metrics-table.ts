@@ -193,8 +193,8 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricR
   ['round trips per write', 'roundTrips', 'mean'],
   ['fsyncs per command', 'syncs', 'mean'],
   ['client downtime after the fault', 'downtimeMs', 'ms'],
-  ['leader change, messages', 'changeMessages', 'count'],
-  ['leader change, bytes', 'changeBytes', 'count'],
+  ['messages to change the leader', 'changeMessages', 'count'],
+  ['bytes to change the leader', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
   ['no-ops', 'noOps', 'count'],
 ];

@@ -72,7 +72,7 @@ const rows = computed(() =>
             v-if="hasPublished"
             scope="col"
             class="text-right"
-            title="Largest distance from the published curve"
+            title="Largest gap between this cumulative distribution and the published one"
           >
             D
           </th>

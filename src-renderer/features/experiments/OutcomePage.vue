@@ -11,7 +11,7 @@ import DistributionChart from '../../components/charts/DistributionChart.vue';
 import MetricStrip from '../../components/MetricStrip.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { formatCount } from '../../wording/format.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import FailureNote from './FailureNote.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
@@ -64,7 +64,7 @@ const figures = computed(() => {
       ...(loose === null
         ? {}
         : {
-            name: `median: not within ±${loose * 100}%`,
+            name: `median (less precise than ±${loose * 100}%)`,
             warning: 'The trial limit was reached before the median had the requested precision.',
           }),
     },
@@ -208,17 +208,17 @@ const table = computed<ChartTable>(() => {
       ),
       ...['max', 'mean'].map((name) => ({ name, read: formatMeasureValue })),
       ...names.map((name) => ({ name: idToHeading(name), read: percent })),
-      { name: 'distance', read: (share) => share.toFixed(3) },
+      { name: 'max CDF gap to published curve', read: (share) => share.toFixed(3) },
       ...(reference === undefined
         ? []
         : [
             { name: `larger than ${than}`, read: percent },
             { name: 'p (Mann–Whitney)', read: formatPValue },
-            { name: `distance from ${than}`, read: (share: number) => share.toFixed(3) },
+            { name: `max CDF gap to ${than}`, read: (share: number) => share.toFixed(3) },
             { name: 'p (Kolmogorov–Smirnov)', read: formatPValue },
           ]),
       { name: 'timed out', read: formatCount },
-      { name: 'timers late' },
+      { name: 'timer delay (ms)' },
     ],
     rows: store.points.map((point) => {
       const found = point.figures[store.measure];
@@ -298,7 +298,7 @@ function chooseBox(at: number, outlier: number | null): void {
         <BoxChart
           v-if="form === 'boxes'"
           ref="chart"
-          :label="`${title}: box plots for ${boxes.length} configurations. The table view lists the values.`"
+          :label="`${title}: box plots for ${pluralize(boxes.length, 'configuration')}. The table view lists the values.`"
           :rows="boxes"
           :unit="store.unit"
           :quantity="title"
@@ -307,7 +307,7 @@ function chooseBox(at: number, outlier: number | null): void {
         <DistributionChart
           v-else
           ref="chart"
-          :label="`${title}: distributions for ${shownPoints.length} configurations. The table view lists the values.`"
+          :label="`${title}: distributions for ${pluralize(shownPoints.length, 'configuration')}. The table view lists the values.`"
           :form="form"
           :series="series"
           :unit="store.unit"

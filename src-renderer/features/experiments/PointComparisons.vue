@@ -54,7 +54,7 @@ const rows = computed(() =>
           <th scope="col">{{ Object.keys(reference.labels).join(' · ') }}</th>
           <th scope="col" class="text-right">{{ isTime ? 'longer' : 'higher' }}</th>
           <th scope="col" class="text-right" title="p-value of the Mann–Whitney test">p</th>
-          <th scope="col" class="text-right">distance</th>
+          <th scope="col" class="text-right">max gap</th>
           <th scope="col" class="text-right" title="p-value of the Kolmogorov–Smirnov test">p</th>
         </tr>
       </thead>
@@ -77,9 +77,10 @@ const rows = computed(() =>
           ? 'longer: the probability that a trial takes longer'
           : 'higher: the probability that a trial has a higher value'
       }}
-      than a trial of {{ formatGridPointName(reference) }}; 50% means no difference. distance: the largest gap
-      between the two curves. p: the probability of a difference this large by chance alone; below 0.05 is
-      significant. In the simulation all configurations use the same seeds, so p is an upper bound.
+      than a trial of {{ formatGridPointName(reference) }}; 50% means no difference. max gap: the largest gap
+      between the two cumulative distributions. p: the probability of a difference this large by chance alone;
+      below 0.05 is significant. In the simulation all configurations use the same seeds, so p is an upper
+      bound.
     </p>
   </InspectorSection>
 </template>

@@ -18,7 +18,7 @@ const words = computed(() => {
     const all = isWhole
       ? `All ${pluralize(total, 'trial')}`
       : `The first ${formatCount(rows.length)} of ${formatCount(total)} trials`;
-    return `${all}. Drag over the trials to select some.`;
+    return `${all}. Drag across the chart to select trials.`;
   }
   const split = selected.filter(({ parts }) => (parts['splitVotes'] ?? 0) > 0).length;
   const votes =

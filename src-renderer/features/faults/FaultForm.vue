@@ -91,7 +91,9 @@ async function begin(): Promise<void> {
             placeholder="∞"
             :aria-describedby="`${type}-length-unit`"
           />
-          <span :id="`${type}-length-unit`" class="text-t2">s (empty: until you end it)</span>
+          <span :id="`${type}-length-unit`" class="text-t2"
+            >s (leave empty to keep the fault until you end it)</span
+          >
         </div>
       </template>
     </div>

@@ -109,7 +109,7 @@ function toggle(link: string): void {
       <CommandButton command="held.deliver-all" hide-key>Deliver all</CommandButton>
       <CommandButton command="held.drop-all" hide-key>Drop all</CommandButton>
     </div>
-    <p class="mb-1 text-t2">What each message does when delivered (newest links last):</p>
+    <p class="mb-1 text-t2">Each row shows what the message will do when delivered.</p>
     <div
       ref="list"
       data-testid="held"

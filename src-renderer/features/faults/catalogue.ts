@@ -115,7 +115,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     ],
   }),
   ofDisk('failing-sync', 'Fail an fsync', 'Alt+Shift+S', 'An fsync fails, and the process exits.', {
-    fields: [{ ...nth, label: 'which fsync fails (1 = next)' }],
+    fields: [{ ...nth, label: 'which fsync fails (1 = the next one)' }],
   }),
   ofDisk('full-disk', 'Fill the disk', 'Alt+Shift+U', 'Limits how many more bytes the node can write.', {
     fields: [number('bytesLeft', 'bytes left', '', 0)],
@@ -134,7 +134,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     {
       fields: [
         { kind: 'share', name: 'kept', label: 'unsynced data kept', value: null, optional: true },
-        { ...nth, label: 'after which write (1 = next)' },
+        { ...nth, label: 'after which write (1 = the next one)' },
       ],
     },
   ),
@@ -155,7 +155,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
         {
           kind: 'number',
           name: 'seed',
-          label: 'seed for the position',
+          label: 'seed that selects the bit',
           unit: '',
           value: null,
           optional: true,
@@ -284,7 +284,7 @@ export function getFullFaultTitle({ group, title, type }: FaultCatalogueEntry): 
  */
 const BUTTON_TITLES: Partial<Record<FaultType, string>> = {
   kill: 'Kill at a death point…',
-  pause: 'Pause for a time…',
+  pause: 'Pause for a set time…',
 };
 
 export function getFaultButtonTitle({ title, type }: FaultCatalogueEntry): string {

@@ -133,7 +133,7 @@ const COMMITTED_WRITE_TEXTS = {
   ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
   fail: {
     tone: 'plain',
-    sentence: 'It was applied but changed nothing, and the client received the reason.',
+    sentence: 'It was applied but changed nothing, and the client got a reply that reports the failure.',
   },
   unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
   open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },

@@ -73,7 +73,7 @@ function go(detail: EventDetail): void {
       </li>
     </ul>
     <button v-if="hidden > 0" type="button" class="button mt-1.5" @click="all = true">
-      {{ hidden }} more causes and effects
+      Show {{ hidden }} more
     </button>
     <p v-if="rows.length <= 1" class="text-t3">No causes or effects were recorded.</p>
   </InspectorSection>

@@ -7,7 +7,7 @@ import type { DistributionMetric } from '../../components/charts/distribution-me
 import { getMetricLabel, DISTRIBUTION_METRICS } from '../../components/charts/distribution-metrics.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { formatCount } from '../../wording/format.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import type { LatencyData } from './latency-data.ts';
 import { locateLatencySample, useShowLatencySample } from './latency-samples.ts';
@@ -112,7 +112,7 @@ async function choose(at: number, ms: number): Promise<void> {
     <DistributionChart
       v-if="series.length > 0"
       ref="chart"
-      :label="`Distribution of “${getMetricLabel(subject, run.words)}”: ${series.length} curves. The values are available as a table.`"
+      :label="`Distribution of “${getMetricLabel(subject, run.words)}”: ${pluralize(series.length, 'curve')}. The values are available as a table.`"
       :form="form"
       :series="drawn"
       unit="ms"
