@@ -17,9 +17,9 @@ const run = useRunStore();
 void course.load();
 
 const PAGES = [
-  ['exercises', 'How they work'],
-  ['teaching', 'Teach with them'],
-  ['writing-exercises', 'Write one'],
+  ['exercises', 'How exercises work'],
+  ['teaching', 'Teach with exercises'],
+  ['writing-exercises', 'Write an exercise'],
 ] as const;
 </script>
 

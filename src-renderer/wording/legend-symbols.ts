@@ -46,14 +46,15 @@ export const BALLOT_SYMBOLS: readonly LegendSymbol[] = [
     word: 'ballot (solid once its value is chosen)',
     looks: 'box: pale, marked at the bottom, or solid',
     means:
-      'pale: the proposer requested promises. Marked: it also proposed a value. Solid: the value is chosen, and the box names the value and its original proposer',
+      'pale: the proposer requested promises; marked: it also proposed a value; solid: the value is chosen, and the box names the value and its original proposer',
     tone: 'stroke-t1',
     path: 'M1 2h10v8H1z',
   },
   {
     word: 'preempted by the ballot where the line starts',
     looks: 'cross at the end of a box',
-    means: 'the ballot was preempted; the line leads from the start of the higher ballot',
+    means:
+      'the ballot was preempted by a higher ballot; a line connects the cross to the start of that higher ballot',
     tone: 'stroke-fault',
     path: 'M2 2l8 8m0-8l-8 8',
   },
@@ -108,14 +109,15 @@ export function getLaneLegendSymbols(
       word: words.commitRises,
       looks: 'line under a lane: solid, pale or empty',
       means:
-        'solid: the node learned of new decisions. Pale: it wrote to its log but learned of no decision, as when it is isolated. Empty: neither happened',
+        'solid: the node learned of new decisions; pale: it wrote to its log but learned of no decision, as when it is isolated; empty: neither happened',
       tone: 'stroke-t3',
       path: 'M0 6h12',
     },
     {
       word: 'membership change',
       looks: 'diamond on the line under a lane',
-      means: 'hollow: a configuration was adopted. Filled: it was committed',
+      means:
+        'hollow: the node appended a new configuration to its log; filled: the configuration was committed',
       tone: 'stroke-accent',
       path: 'M6 1l5 5-5 5-5-5z',
       command: 'add-node',
@@ -123,7 +125,7 @@ export function getLaneLegendSymbols(
     {
       word: 'snapshot',
       looks: 'square on the line under a lane',
-      means: 'hollow: a snapshot was saved. Filled: a snapshot was installed',
+      means: 'hollow: the node saved a snapshot; filled: it installed a snapshot from another node',
       tone: 'stroke-learner',
       path: 'M2 2h8v8H2z',
     },

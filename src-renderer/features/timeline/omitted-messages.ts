@@ -1,7 +1,7 @@
 import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
-import { formatCount } from '../../wording/format.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import type { TimelineData } from './picture/load-timeline.ts';
 
 type Words = Pick<ProtocolVocabulary, 'values' | 'contest'>;
@@ -19,7 +19,7 @@ export function describeMessageDrawing(
 ): string {
   const words = { entries: values, elections: `${contest}s`, heartbeats: 'heartbeats' };
   const dense = crowded.map((of) => words[of]).join(' and ');
-  return `${messages.length} messages drawn as arrows${dense === '' ? '' : `, ${dense} drawn as shading`}`;
+  return `${pluralize(messages.length, 'message')} drawn as arrows${dense === '' ? '' : `, ${dense} drawn as shading`}`;
 }
 
 /** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
@@ -40,6 +40,6 @@ export function describeOmittedMessages(
   if (crowded.length === 0) return null;
   const words = crowded.map((of) => crowdedWords(of, protocol)).join(' and ');
   return arrangement === 'causal'
-    ? `too many ${words} to order here; zoom in`
+    ? `too many ${words} to show in causal order; zoom in`
     : `${words} drawn as shading; zoom in to see arrows`;
 }

@@ -70,7 +70,7 @@ export function findMarkerAtPosition(
 
 /** The short name of each kind of marker. */
 export const LANE_MARKER_LABELS: Record<TimelineMarkerKind, string> = {
-  'configuration-adopted': 'configuration adopted',
+  'configuration-adopted': 'configuration appended',
   'configuration-committed': 'configuration committed',
   'configuration-rolled-back': 'configuration rolled back',
   'snapshot-saved': 'snapshot saved',
