@@ -237,7 +237,7 @@ describe('the timeline', () => {
     expect(hit).toBe(placed[0]);
     if (!hit) throw new Error('nothing was hit');
     expect(buildTooltipText({ kind: 'mark', placed: hit }, [])).toEqual({
-      title: 'n2: configuration adopted',
+      title: 'n2: configuration appended',
       lines: [
         'at 0.500 s',
         'n1 adopts the configuration of entry 13: n1 n2 n3',
