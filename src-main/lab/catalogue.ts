@@ -42,13 +42,17 @@ const catalogueSchema = z.object({
       /** The original file's size and modification time when it was copied. */
       original: printSchema.optional(),
       /**
-       * The result of verifying the trace. An empty list of problems means that it is valid. The result stays
-       * accurate unless the copy is a hard link to the original file, which may change.
+       * The result of verifying the private copy of an external trace. An empty list of problems means that
+       * the copy is valid. The result can become outdated only if the copy is a hard link to the original
+       * file.
        */
       verified: z.object({ problems: z.array(z.string().max(2_000)).max(16) }).optional(),
       /** The title that the user gave the run. */
       title: z.string().optional(),
-      /** The cached summary, valid while the file has this size and modification time. */
+      /**
+       * The cached summary of the run. It is valid as long as the trace file has the size and modification
+       * time stored with it.
+       */
       summary: printSchema.extend({ value: summarySchema }).optional(),
     }),
   ),
@@ -93,7 +97,7 @@ export class RunCatalogue {
     return undefined;
   }
 
-  /** True if the file is unchanged since its private copy was made. */
+  /** True if the original trace file has not changed since it was copied into the data folder. */
   isUnchanged(runId: RunId, file: string): boolean {
     return isSame(this.#known(runId)?.original, readFileSizeAndMtime(file));
   }
@@ -195,7 +199,9 @@ export class RunCatalogue {
   }
 }
 
-/** A lock is treated as stale after this long. A live process holds it only for one small write. */
+/**
+ * A lock file is treated as stale after this long. A running process holds the lock only for one small write.
+ */
 const LOCK_MS_MAX = 1_000;
 const LOCK_WAIT_MS = 5;
 
@@ -219,8 +225,8 @@ function isSame(one: FileFingerprint | undefined, other: FileFingerprint | undef
 }
 
 /**
- * Reads the catalogue. Returns undefined if it is unreadable, so custom titles are lost and every trace must
- * be queried again.
+ * Reads the catalogue. Returns undefined if the file is unreadable. In that case, the titles that the user
+ * gave to runs are lost, and every run's summary must be read from its trace again.
  */
 function read(file: string): Runs | 'of a later lab' | undefined {
   try {

@@ -14,7 +14,7 @@ export interface DataRoot {
   foreign: string;
   /**
    * The folder with one marker file per run that is being recorded. Each marker names the recording process
-   * and its spool folder. Created on first use.
+   * and the folder of the run's raw event files (spools). Created on first use.
    */
   recordings: string;
   logs: string;

@@ -65,8 +65,9 @@ export class ExerciseService {
   }
 
   /**
-   * Returns the variant of an exercise for this student. Students who sit next to each other usually get
-   * different bugs, and solving one variant moves on to another. Throws if the exercise does not exist.
+   * Returns the variant of an exercise for this student. The variant determines the planted bug, so that
+   * neighbouring students usually get different bugs. A student who solves one variant gets another one next
+   * time. Throws if the exercise does not exist.
    */
   begin(name: string): Exercise {
     const exercise = this.#courses.find(name);
@@ -89,7 +90,10 @@ export class ExerciseService {
     await this.attempt(runId).catch(() => undefined);
   }
 
-  /** Resets the results and recorded attempts for the next student. */
+  /**
+   * Clears the current student's results and recorded attempts, so that the next student can use this
+   * computer.
+   */
   async resetForNextStudent(): Promise<void> {
     const runs = this.#results.student.attempts.map(({ runId }) => runId);
     if (runs.some((runId) => this.#runs.live.has(runId)))

@@ -29,7 +29,10 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** The results reader is stopped after this long without a query, and restarted on demand. */
+/**
+ * The process that reads experiment results is stopped after this long without a query, and restarted on
+ * demand.
+ */
 const IDLE_MS = 30_000;
 /** The polling interval for results while an experiment is writing them. */
 const POLL_MS = 2_000;

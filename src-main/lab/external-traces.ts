@@ -20,14 +20,15 @@ import { checkTraceHeader } from '../trace/reader/check-trace-file.ts';
 import { saveUpload } from './upload.ts';
 
 /**
- * If the file system cannot clone files, larger traces are hard-linked, because copying would take too long.
+ * The size above which a trace is hard-linked instead of copied, because copying would take too long. This
+ * applies only if the file system cannot clone files.
  */
 const COPIED_BYTES_MAX = 2 * 2 ** 30;
 const CHUNK_BYTES = 8 * 2 ** 20;
 const COPY_TRIES = 3;
 /**
- * The size of the write-ahead log's header. If the header changes while a live trace is being copied, a
- * checkpoint has happened and the copy must be repeated.
+ * The size of the header of SQLite's write-ahead log (WAL). If the header changes while a trace is being
+ * copied, SQLite has checkpointed the WAL and the copy must be repeated.
  */
 const WAL_HEAD_BYTES = 32;
 const SIDE_FILES = ['-wal', '-journal'];
@@ -105,12 +106,18 @@ export class ExternalTraceStore {
     incoming.remove();
   }
 
-  /** Returns a run's private file, making sure that it is not linked to the original. */
+  /**
+   * Returns the path of the private copy of an external trace, ready for writing. If the copy is a hard link
+   * to the original, it is first replaced by a real copy.
+   */
   writable(runId: RunId): Promise<string> {
     return this.unshared(this.fileOf(runId));
   }
 
-  /** Makes a private file writable, replacing a hard link with a real copy. */
+  /**
+   * Makes the private copy of a trace writable. If it is a hard link to the original, it is replaced by a
+   * real copy.
+   */
   async unshared(file: string): Promise<string> {
     const stats = statSync(file);
     if (stats.nlink > 1) {
@@ -122,7 +129,10 @@ export class ExternalTraceStore {
     return file;
   }
 
-  /** True if the private file is a hard link, so changes to the original would affect it. */
+  /**
+   * True if the private copy of an external trace is a hard link, so that changes to the original would
+   * affect it.
+   */
   isLinked(runId: RunId): boolean {
     return (statSync(this.fileOf(runId), { throwIfNoEntry: false })?.nlink ?? 1) > 1;
   }
@@ -211,7 +221,7 @@ async function copyInParts(from: string, to: string, progress: CopyProgress): Pr
 async function stateOf(file: string): Promise<string> {
   const { mtimeMs, size } = statSync(file);
   let head = '';
-  // Opening a pipe would block forever.
+  // Read the WAL only if it is a regular file, because opening a pipe would block forever.
   if (statSync(`${file}-wal`, { throwIfNoEntry: false })?.isFile() !== true) return `${mtimeMs} ${size}`;
   try {
     const handle = await open(`${file}-wal`, 'r');
@@ -221,7 +231,7 @@ async function stateOf(file: string): Promise<string> {
       await handle.close();
     }
   } catch {
-    // The log was just removed.
+    // The WAL file was removed in the meantime.
   }
   return `${mtimeMs} ${size} ${head}`;
 }

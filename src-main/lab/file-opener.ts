@@ -31,8 +31,8 @@ export class FileOpener {
   }
 
   /**
-   * Opens local files and returns the last run. The logs of one cluster's servers become one run, and any
-   * other files become one run each.
+   * Opens local files and returns the id of the last run that was opened. If the files are the logs of one
+   * cluster's servers, they are combined into one run. Otherwise, each file becomes a separate run.
    */
   async open(path: string, more: readonly string[] = []): Promise<RunId> {
     if (more.length > 0) {
@@ -118,7 +118,7 @@ export class FileOpener {
     }
   }
 
-  /** Moves an imported run into place, unless that run already exists. */
+  /** Moves an imported run to its final folder, unless that run already exists. */
   #settle(folder: string, runId: RunId): void {
     const own = this.#saved.folderOf(runId);
     if (!existsSync(own)) renameSync(folder, own);

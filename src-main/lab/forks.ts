@@ -148,8 +148,8 @@ async function onProcesses(
       notRestored: fork.restoration.notRestored,
     };
   } catch (error) {
-    // The fork failed. If it wrote no trace, delete its folder, because the restored disks are of no use on
-    // their own.
+    // Forking failed. If no trace was written, delete the new run's folder, because the restored disks are of
+    // no use without one.
     if (folder !== undefined && !existsSync(getTraceFilePath(folder)))
       rmSync(folder, { recursive: true, force: true });
     throw error;

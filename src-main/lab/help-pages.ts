@@ -74,7 +74,10 @@ function withPictures(markdown: string, folder: string): string {
   });
 }
 
-/** Builds the licences page. Returns undefined if there is no build, in which case nothing is bundled. */
+/**
+ * Builds the page that lists the licences of bundled software. Returns undefined if the app has not been
+ * built, because nothing is bundled then.
+ */
 function licencesPage(): HelpPage | undefined {
   const folder = path.join(getResourceFolder(), '..');
   const built = LICENCES.map((file) => path.join(folder, 'out', file)).filter((file) => existsSync(file));

@@ -16,7 +16,7 @@ import { FileError, readText } from '../../scenarios/text-file.ts';
 
 const NAME_CHARS_MAX = 60;
 const HASH_CHARS = 8;
-/** The folder for claim results. Experiments cannot use this name. */
+/** The name of the folder that holds the results of claims. A user's experiment cannot have this name. */
 const CLAIMS = 'claims';
 const ENDING = '.yaml';
 

@@ -24,8 +24,8 @@ export function computeSplitVoteProbability({ servers, alive, latency }: FirstEl
 }
 
 /**
- * Returns the expected number of terms needed to elect a leader, given the probability of a split in each
- * term.
+ * Returns the expected number of terms needed to elect a leader, given the probability of a split vote in
+ * each term.
  */
 export function computeExpectedTermsToElect(split: number): number {
   return 1 / (1 - split);

@@ -10,7 +10,10 @@ import {
 } from './closed-form.ts';
 import type { ElectionBatchResult, ElectionBatchRequest } from './split-messages.ts';
 
-/** The configurations to check, from a fast network to one where nearly half of the elections split. */
+/**
+ * The cluster sizes and latencies to simulate. They range from a fast network to one on which nearly half of
+ * the elections end in a split vote.
+ */
 export const SPLIT_VOTE_CASES: readonly FirstElectionParameters[] = [
   { servers: 5, alive: 4, latency: 0.01 },
   { servers: 5, alive: 4, latency: 0.1 },

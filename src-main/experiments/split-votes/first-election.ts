@@ -1,4 +1,4 @@
-/** Simulates the first term of a cluster whose timers all start at the same time. */
+/** Simulates the first election of a cluster whose election timers all start at the same time. */
 import { PROTOCOLS } from '../../consensus/protocols.ts';
 import { Simulation } from '../../simulation/engine/simulation.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type Schedule } from '../../simulation/schedule/schedule.ts';

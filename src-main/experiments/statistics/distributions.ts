@@ -69,8 +69,9 @@ export function computeKolmogorovTailProbability(x: number): number {
 }
 
 /**
- * Returns the largest distance to a distribution of which only some quantiles are known, evaluated at those
- * quantiles. This is a lower bound on the Kolmogorov–Smirnov distance, because nothing is interpolated.
+ * Returns the largest distance between a sample's distribution and a reference distribution of which only
+ * some quantiles are known. The two are compared only at those quantiles, so the result is a lower bound on
+ * the Kolmogorov–Smirnov distance.
  */
 export function computeDistanceToQuantiles(sorted: ArrayLike<number>, known: readonly CdfPoint[]): number {
   return known.reduce(
@@ -116,7 +117,9 @@ function countBelow(sorted: ArrayLike<number>, value: number): number {
   return low;
 }
 
-/** Returns the sum of t³ - t over all groups of t equal values. */
+/**
+ * Returns the tie correction for the Mann–Whitney test: the sum of t³ - t over all groups of t equal values.
+ */
 function tiesOf(one: ArrayLike<number>, other: ArrayLike<number>): number {
   const counts = new Map<number, number>();
   for (const values of [one, other])

@@ -39,9 +39,10 @@ export function getMinSampleSize(share: number): number {
 }
 
 /**
- * Returns the exact percentile bootstrap interval of a quantile, without resampling. A resample's quantile is
- * at most the j-th value if at least `rank` of its draws are among the first j, and that count is binomial
- * (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, §13.3).
+ * Returns the exact percentile bootstrap interval of a quantile. No resampling is needed: a resample's
+ * quantile is at most the j-th smallest value if at least `rank` of its draws are among the j smallest
+ * values, and the number of such draws is binomial (Efron & Tibshirani, An Introduction to the Bootstrap,
+ * 1993, §13.3).
  */
 export function computeQuantileInterval(
   sorted: ArrayLike<number>,

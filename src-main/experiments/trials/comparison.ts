@@ -5,7 +5,9 @@ import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 
-/** A measure's sorted values, and the smallest value at which any trial timed out. */
+/**
+ * A measure's sorted values over the trials, and the smallest value at which a trial timed out (`seenTo`).
+ */
 interface Sample {
   readonly values: Float64Array;
   readonly seenTo: number;
@@ -35,8 +37,8 @@ export class ReferenceSample {
   compare(trials: readonly TrialResult[], measure: string): StatisticalComparison | null {
     const [here, there] = [sampleOf(trials, measure), this.#samples.get(measure)];
     if (there === undefined || here.values.length === 0 || there.values.length === 0) return null;
-    // A trial that timed out gives only a lower bound, so values above the earliest timeout cannot be ranked
-    // against it. Treat all such values as ties.
+    // A trial that timed out gives only a lower bound, so it cannot be ranked against larger values. Treat
+    // all values above the smallest such bound as ties.
     const allSeenTo = Math.min(here.seenTo, there.seenTo);
     const [one, other] = [here, there].map(({ values }) =>
       values.map((value) => (value > allSeenTo ? Infinity : value)),

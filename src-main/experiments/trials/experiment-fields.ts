@@ -20,8 +20,8 @@ const trialsForm = z.union(
         atLeast: z.int().min(5, 'must be at least 5').max(TRIALS_MAX).default(30),
         atMost: z.int().min(5, 'must be at least 5').max(TRIALS_MAX),
         /**
-         * Stop running trials once the median of the primary measure is known to this relative precision:
-         * both ends of its confidence interval are within this fraction of it.
+         * The relative precision at which to stop running trials. They stop once both ends of the confidence
+         * interval for the primary measure's median are within this fraction of the median.
          */
         medianWithin: z.number(createRangeErrorOptions('a fraction such as 0.05')).gt(0).lt(1),
       })
@@ -39,8 +39,8 @@ const LABEL =
   'a list may contain only strings, numbers and booleans; for structured values, use a mapping that names each value';
 const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
 /**
- * One of the values listed for a grid parameter. A value such as `007` becomes a string or a number,
- * depending on the field it is substituted into.
+ * The schema for one value of a parameter in an experiment's grid. A value such as `007` becomes a string or
+ * a number, depending on the field it is substituted into.
  */
 export const gridValueSchema = z.union(
   [label, z.instanceof(ScalarWithSource).refine(({ value }) => value !== null)],
@@ -86,9 +86,9 @@ export const experimentFieldsSchema = z.strictObject({
   /** Overrides that are deep-merged into the scenario. */
   with: anyRecord.optional(),
   grid: gridForm.optional(),
-  /** The number of trials per grid point. */
+  /** The number of trials per grid point (parameter combination). */
   trials: trialsForm.default(100),
-  /** Trial n uses this seed plus n - 1 at every grid point. */
+  /** The seed of the first trial. Trial n uses `seed + n - 1`, whatever the parameter values. */
   seed: z
     .int(createRangeErrorOptions('an integer seed'))
     .min(0)
@@ -110,20 +110,23 @@ export const experimentFieldsSchema = z.strictObject({
    */
   disks: z.enum(['real', 'memory'], 'expected real or memory').default('real'),
   /**
-   * Parameter values that are only meaningful in the simulation. Grid points with one of them are skipped on
-   * real processes.
+   * Parameter values that are only meaningful in the simulation. When the experiment runs on real processes,
+   * it skips the parameter combinations that use one of these values.
    */
   onlySimulated: z.record(z.string(), z.array(label)).default({}),
-  /** The JSON key under which the results for the grid points are listed in the output. */
+  /** The key under which the JSON output lists the results of the parameter combinations. */
   rows: z
     .string()
     .regex(/^[a-z][A-Za-z]*$/, 'expected a name made of letters, such as "ranges"')
     .default('points'),
-  /** Published curves to compare the first measure with, and the parameter whose values select a curve. */
+  /**
+   * Compares the primary measure with curves from a published paper. `curves` names the set of curves. `by`
+   * names the grid parameter whose value selects a curve from that set.
+   */
   published: z.strictObject({ curves: z.string(), by: z.string() }).optional(),
   /**
-   * The parameters of the measured election. The predicted split-vote rate is then reported next to the
-   * measured one.
+   * The inputs of the closed-form model that predicts the split-vote rate. If set, the predicted rate is
+   * reported next to the measured one.
    */
   closedForm: splitVoteModelSchema.optional(),
 });

@@ -19,7 +19,7 @@ export interface Experiment extends Omit<
   'scenario' | 'with' | 'grid' | 'published' | 'format'
 > {
   readonly points: readonly ExperimentGridPoint[];
-  /** The indexes in `points` of the grid points to run. */
+  /** The grid points (parameter combinations) that are selected to run, as indexes into `points`. */
   readonly chosen: readonly number[];
 }
 
@@ -36,7 +36,7 @@ export function createExperimentSchema(folder: string | null): z.ZodType<Experim
   });
 }
 
-/** Combines an experiment's fields with its expanded grid points. */
+/** Builds an experiment from the fields of its file and its grid points (one per parameter combination). */
 export function createExperimentFromGrid(
   fields: ExperimentFields,
   points: readonly ExperimentGridPoint[],
@@ -153,8 +153,8 @@ function pointAt({ points }: Experiment, at: number): ExperimentGridPoint {
 }
 
 /**
- * Keeps only the grid points at which the parameter has one of these values. Throws {@link FileError} if
- * there are none.
+ * Keeps only the grid points (parameter combinations) in which the named parameter has one of the given
+ * values. Throws {@link FileError} if there are none.
  */
 export function filterGridPoints(
   experiment: Experiment,

@@ -40,7 +40,8 @@ export function hashExperimentInputs(
   const inputs = {
     ...{ engine, seed, measures },
     points: points.map(({ options }, at) => ({ text: texts[at], options: inOrder(options) })),
-    // Omit the default, so that the hash matches files written before `disks` existed.
+    // Leave `disks` out if it has its default value, so that the hash matches results files written before
+    // that field existed.
     ...(engine === 'process' && disks === 'memory' ? { disks } : {}),
   };
   return createHash('sha256').update(JSON.stringify(inputs)).digest('hex');

@@ -93,8 +93,9 @@ export function buildGridPoints(
 }
 
 /**
- * Reports an error if the primary measure needs a leader but every grid point uses a leaderless protocol.
- * Other mismatches are allowed, so that protocols can be compared; the affected results are left empty.
+ * Reports an error if the primary measure needs a leader but every parameter combination uses a leaderless
+ * protocol. If only some combinations are leaderless, their results are left empty, so that protocols can
+ * still be compared.
  */
 function checkLeader(
   { measures: [first = ''] }: ExperimentFields,
@@ -159,7 +160,10 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Builds the scenario for one combination. Returns undefined after reporting an error. */
+/**
+ * Builds the scenario for one combination of parameter values. If that fails, reports an error and returns
+ * undefined.
+ */
 function scenarioAt(
   base: Base,
   { labels, typed }: ParameterCombination,

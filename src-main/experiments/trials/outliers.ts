@@ -6,8 +6,8 @@ import { getSortedMeasureValues } from './values.ts';
 const FAR_OUT_MAX = 2;
 
 /**
- * Returns the numbers of the median trial, the slowest trials if they are extreme outliers, and the first
- * failed trial.
+ * Returns the numbers of the trials whose traces should be kept: the median trial, the slowest trials if they
+ * are extreme outliers, and the first failed trial.
  */
 export function selectTracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
   const values = getSortedMeasureValues(trials, measure);

@@ -13,12 +13,13 @@ export interface ParameterCombination {
   /** The display label of each parameter's value. */
   readonly labels: Readonly<Record<string, ParameterLabel>>;
   readonly values: Readonly<Record<string, unknown>>;
-  /** The values with their source text preserved, for {@link PlaceholderResolver}. */
+  /** The parameter values together with their original YAML text, for use by {@link PlaceholderResolver}. */
   readonly typed: Readonly<Record<string, unknown>>;
 }
 
 /**
- * Each parameter has either a mapping of named values or a list of scalars, which serve as their own labels.
+ * An experiment's parameters and their possible values. The values are given either as a mapping from label
+ * to value, or as a list of scalars that also serve as labels.
  */
 export type ParameterGrid = Readonly<
   Record<string, readonly (ParameterLabel | ScalarWithSource)[] | Readonly<Record<string, unknown>>>
@@ -49,8 +50,8 @@ function valuesIn(given: ParameterGrid[string]): readonly (readonly [ParameterLa
   const values = given.map((value) =>
     value instanceof ScalarWithSource ? (value.value as ParameterLabel) : value,
   );
-  // The parsed values can serve as labels only if they are all distinct and parsing lost no digits. Otherwise
-  // use the source text.
+  // Use the parsed values as labels only if they are all distinct and parsing lost no digits. Otherwise use
+  // the original YAML text.
   const areClear = new Set(values.map(String)).size === values.length && !values.some(hasLostDigits);
   return given.map((value, at) => [
     value instanceof ScalarWithSource && !areClear ? value.text : (values[at] ?? ''),
@@ -67,8 +68,8 @@ function isList(given: ParameterGrid[string]): given is readonly (ParameterLabel
 }
 
 /**
- * Resolves a parameter value for the scenario field at `path`. Keys and values of client calls get the source
- * text, and other fields get the parsed YAML value.
+ * Resolves a parameter value for the scenario field at `path`. A field that holds a client operation's key or
+ * value gets the original YAML text, and any other field gets the parsed value.
  */
 function resolveForPath(value: unknown, path: readonly (string | number)[]): unknown {
   if (value instanceof ScalarWithSource) return isClientKeyOrValueField(path) ? value.text : value.value;

@@ -165,8 +165,8 @@ export class ResultsFile {
   }
 
   /**
-   * Marks the experiment as finished and stores the number of trials for each grid point. A count of 0 means
-   * that the grid point was not selected to run.
+   * Marks the experiment as finished and stores the number of trials for each grid point (parameter
+   * combination). A count of 0 means that the grid point was not selected to run.
    */
   finish(trials: readonly number[]): void {
     const set = this.#database.prepare('UPDATE point SET trials = ? WHERE point = ?');
@@ -178,7 +178,10 @@ export class ResultsFile {
     })();
   }
 
-  /** For each grid point, the number of trials included in its statistics, or null while it is incomplete. */
+  /**
+   * For each grid point (parameter combination), the number of trials included in its statistics. Null while
+   * its trials are incomplete.
+   */
   get counted(): (number | null)[] {
     return this.#database.prepare('SELECT trials FROM point ORDER BY point').pluck().all() as (
       | number

@@ -65,8 +65,9 @@ export async function runExperiment(run: ExperimentRunOptions): Promise<boolean>
 }
 
 /**
- * Returns the trial count for the next stage: 50% more, unless the primary measure is already precise enough.
- * Precision is checked only between stages, so that results do not depend on thread timing.
+ * Trials run in stages. Returns the total number of trials to reach in the next stage: 50% more than now,
+ * unless the primary measure is already precise enough. Precision is checked only between stages, so that
+ * results do not depend on thread timing.
  */
 function nextStage(experiment: Experiment, results: ResultsFile, point: number, count: number): number {
   const { trials, measures } = experiment;
@@ -132,7 +133,9 @@ async function runTrials(
 
 const ORDER_TRIALS = 10;
 
-/** Groups trials into small batches, each for a single grid point. */
+/**
+ * Groups trials into small batches. All trials in a batch use the same grid point (parameter combination).
+ */
 function toBatches(keys: readonly TrialKey[], record: boolean): TrialBatch[] {
   const batches = new Map<string, { point: number; numbers: number[]; record: boolean }>();
   for (const { point, number } of keys) {

@@ -22,10 +22,11 @@ import {
 } from './trial.ts';
 
 /**
- * Runs a trial without keeping a trace. Throws if the grid point does not exist.
+ * Runs a simulated trial without keeping a trace. Throws if the trial's grid point (parameter combination)
+ * does not exist.
  *
- * @param scratch The folder for temporary files. A caller that may terminate the thread should supply it and
- *   remove it afterwards.
+ * @param scratch The folder for temporary files. A caller that may terminate the thread should supply this
+ *   folder and remove it afterwards.
  */
 export async function runSimulatedTrial(
   experiment: Experiment,
@@ -41,7 +42,7 @@ export async function runSimulatedTrial(
   }
 }
 
-/** Runs a trial and writes its trace. The result is the same as without a trace. */
+/** Runs a simulated trial and writes its trace. Recording does not change the trial's result. */
 export async function recordSimulatedTrial(
   experiment: Experiment,
   key: TrialKey,

@@ -1,4 +1,4 @@
-/** Summarizes an experiment's results, with one row of statistics per grid point. */
+/** Summarizes an experiment's results, with one row of statistics per grid point (parameter combination). */
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts';
 import type { ConfidenceInterval, MeasureStatistics } from '../model/results.ts';
@@ -18,12 +18,15 @@ import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 
 export interface GridPointSummary {
   readonly labels: Readonly<Record<string, ParameterLabel>>;
-  /** The number of trials that produced the primary measure. */
+  /** The number of trials that produced a value for the primary measure. */
   readonly trials: number;
-  /** How many of those trials timed out. `censoredAt` is the smallest value at which one did. */
+  /**
+   * The number of trials that timed out before the primary measure was complete. `censoredAt` is the smallest
+   * value at which a trial timed out.
+   */
   readonly censored: number;
   readonly censoredAt: number | null;
-  /** The number of trials that did not produce the primary measure. */
+  /** The number of trials that produced no value for the primary measure. */
   readonly failed: number;
   /** The reason why the first failed trial failed. */
   readonly failure: string | null;
@@ -36,8 +39,9 @@ export interface GridPointSummary {
    */
   readonly medianNotWithin: number | null;
   /**
-   * The Kolmogorov–Smirnov distance from the published reference distribution, evaluated only at the
-   * published quantiles that lie below the earliest trial timeout. Null if there is no such distribution.
+   * The Kolmogorov–Smirnov distance between the measured and the published distribution. If any trial timed
+   * out, only the published quantiles below the earliest timeout are compared. Null if there is no published
+   * distribution.
    */
   readonly ksDistance: number | null;
   readonly noise: NoiseSummary | null;
@@ -47,7 +51,8 @@ export interface GridPointSummary {
 type SummarisedExperiment = Pick<Experiment, 'measures' | 'quantiles' | 'trials' | 'closedForm'>;
 
 /**
- * Summarizes the completed trials of each grid point, ignoring any beyond the trial count stored for it.
+ * Summarizes the completed trials of each grid point (parameter combination). If the results file stores a
+ * trial count for a grid point, trials beyond that count are ignored.
  *
  * @param reference The index of the grid point that the others are compared with.
  */

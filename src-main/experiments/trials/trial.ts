@@ -26,7 +26,7 @@ export interface TrialResult extends TrialKey {
   readonly trace: string | null;
 }
 
-/** Returns a trial's seed. Trial n has the same seed at every grid point. */
+/** Returns a trial's seed. It depends on the trial number, but not on the parameter values. */
 export function getTrialSeed(experimentSeed: number, { number }: TrialKey): number {
   return experimentSeed + number - 1;
 }

@@ -6,7 +6,9 @@ export interface TrialWorkerData {
   readonly experiment: Experiment;
   /** The folder for traces. */
   readonly folder: string;
-  /** The folder for temporary files. The code that started the thread removes it. */
+  /**
+   * The folder for temporary files. The code that starts the worker thread is responsible for removing it.
+   */
   readonly scratch: string;
 }
 

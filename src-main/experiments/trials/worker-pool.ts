@@ -25,7 +25,7 @@ export async function runTrialPool(
   const left = batches[Symbol.iterator]();
   const failed = new AbortController();
   const ending = signal === undefined ? failed.signal : AbortSignal.any([failed.signal, signal]);
-  // A terminated thread cannot clean up, so the pool owns the scratch folder.
+  // A terminated thread cannot clean up after itself, so the pool creates and removes the scratch folder.
   const scratch = createScratchFolder('trials');
   try {
     const workers = Array.from({ length: Math.min(threads, batches.length) }, () =>
