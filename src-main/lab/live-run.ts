@@ -26,15 +26,18 @@ import { getTraceFilePath } from './run-folder.ts';
 
 const SNAPSHOTS_PER_SECOND = 30;
 /**
- * The snapshot rate when the UI is not showing this run, and only a scenario or command is waiting for its
- * state.
+ * How many times per second the recorder sends the cluster's state when the UI is not showing the run and
+ * only a scenario or command is waiting for that state.
  */
 const SNAPSHOTS_PER_SECOND_UNWATCHED = 10;
 /** The timeout for a command that needs the replicas' agreement. */
 const COMMAND_MS_MAX = 30_000;
-/** The maximum recorded length of an invalid command. */
+/** The maximum length of an invalid command that is recorded in the trace. Longer commands are truncated. */
 const REFUSED_LENGTH_MAX = 2_000;
-/** How long to wait for a cancelled scenario. It ends immediately unless it is waiting for a node's reply. */
+/**
+ * How long to wait for a cancelled scenario to end. A scenario normally ends immediately, unless it is
+ * waiting for a node's reply.
+ */
 const PERFORMED_MS_MAX = 1_000;
 
 export interface LiveRunPlan {
@@ -44,7 +47,7 @@ export interface LiveRunPlan {
   scenario?: Scenario;
   /** The exercise that the scenario sets up or demonstrates. */
   exercise?: Exercise;
-  /** Set if the run starts from a point in time of another run. */
+  /** Set if the run is a fork, which starts from the state that another run had at a given time. */
   fork?: ForkedRunInitialState;
   bug?: PlantedBug;
   /** Whether to freeze the cluster at the first rule violation. */
@@ -171,7 +174,7 @@ export class LiveRun {
       .catch((error: Error) => ended(error.message));
   }
 
-  /** The nodes of a forked run that have the entries committed in the original run. */
+  /** For a forked run, the nodes whose logs contain the entries that were committed in the original run. */
   get sameCommitted(): readonly NodeId[] {
     return this.#cluster.sameCommitted;
   }
@@ -202,8 +205,8 @@ export class LiveRun {
   }
 
   /**
-   * Executes a command and records it with its origin, even if it is rejected. Rejects with a user-facing
-   * message.
+   * Executes a command. The command and its origin are recorded in the trace even if it is not allowed. On
+   * failure, rejects with a user-facing message.
    */
   execute(command: Command, origin: string): Promise<CommandResult> {
     const asker = { origin, msMax: COMMAND_MS_MAX, signal: this.#aborted.signal };

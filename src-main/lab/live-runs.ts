@@ -9,11 +9,11 @@ import type { SavedRuns } from './saved-runs.ts';
 export interface LiveRunsEvents {
   /** Called when a run has started, ended or changed. */
   changed(): void;
-  /** Reports an error from background work that has no caller. */
+  /** Reports an error from a background task, which has no caller to throw to. */
   failed(error: string): void;
   /**
-   * Returns the reason why something else, such as a running experiment, prevents starting a cluster now.
-   * Undefined if nothing does.
+   * Returns the reason why a cluster cannot be started now, such as a running experiment. Returns undefined
+   * if there is no such reason.
    */
   obstacle(): string | undefined;
 }
@@ -26,7 +26,10 @@ export class LiveRuns {
   readonly #ends = new Map<RunId, Set<(reason: string) => void>>();
   /** The runs that are starting. Their folders exist, but they are neither live nor saved. */
   readonly #starting = new Map<RunId, Promise<unknown>>();
-  /** For each run, the function that removes the marker file that shows it is being recorded. */
+  /**
+   * For each run, a function that removes its marker file. The marker file indicates that the run is being
+   * recorded.
+   */
   readonly #recorded = new Map<RunId, () => void>();
   #closed = false;
 

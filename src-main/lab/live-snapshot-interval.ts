@@ -1,21 +1,21 @@
 /**
- * Decides how often to send live snapshots to the UI. They are throttled when little is happening, because
- * each redraw has the same CPU and GPU cost however little has changed.
+ * Decides how often to send the state of a running cluster to the UI. Updates are throttled when little is
+ * happening, because a redraw costs the same CPU and GPU time no matter how little has changed.
  */
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 
-/** The interval while clients are active and only counters change. */
+/** The interval between UI updates while clients are active and only counters change. */
 const SERVING_MS = 100;
-/** The interval while the cluster is idle and only the clock advances. */
+/** The interval between UI updates while the cluster is idle and only the clock advances. */
 const IDLE_MS = 250;
 
-/** Returns the minimum delay between two snapshots. */
+/** Returns the minimum delay between sending two snapshots of the cluster's state to the UI. */
 export function getLiveSnapshotIntervalMs(before: LiveSnapshot, after: LiveSnapshot): number {
   if (hasNotableChange(before, after) || isFrozen(after)) return 0;
   return isServing(after) ? SERVING_MS : IDLE_MS;
 }
 
-/** True if there is a new notable event, vote or finding. */
+/** True if the newer snapshot has a new significant event, vote or rule violation. */
 function hasNotableChange(before: LiveSnapshot, after: LiveSnapshot): boolean {
   return (
     before.notable.at(-1)?.id !== after.notable.at(-1)?.id ||

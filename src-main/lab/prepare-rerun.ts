@@ -23,7 +23,7 @@ import type { RunHeader } from '../trace/trace-messages.ts';
 import { createScenarioFromRecording, type RunQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 
-/** A rerun that is ready to start, with the preview to show first. */
+/** A rerun that is ready to start, together with the preview that the user sees before starting it. */
 export interface PreparedRerun extends RerunPlan {
   readonly run:
     | { readonly kind: 'processes'; readonly plan: RunPlan }
@@ -158,7 +158,10 @@ function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: P
   return bug === undefined ? { options: resolved } : { bug, options: resolved };
 }
 
-/** Prepares the rerun of a randomly generated simulation schedule, which defines its own options. */
+/**
+ * Prepares the rerun of a simulated run that followed a randomly generated fault schedule. The schedule
+ * includes its own protocol options.
+ */
 function ofSchedule(
   info: TraceInfo,
   schedule: Schedule,

@@ -1,7 +1,9 @@
 /**
- * Uses marker files to track which runs are being recorded, by which app process, and where their spools (raw
- * event files) are. The app restarts a recorder that dies, so a trace counts as abandoned only once the app
- * process is gone too. The marker is also the only way to find the spools of a trace outside the data folder.
+ * Tracks the runs that are being recorded, with one marker file per run. A marker names the app process that
+ * records the run and the folder of the run's raw event files (spools).
+ *
+ * The app restarts a recorder that dies, so a trace counts as abandoned only once the app process is gone
+ * too. For a trace outside the data folder, the marker is also the only way to find the spools.
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -26,7 +28,7 @@ const noteSchema = z.object({
   traceFile: z.string(),
   /** The run's folder, with its raw event files (spools) and the nodes' disks. */
   folder: z.string(),
-  /** True if the folder should be removed once the events in it have been added to the trace. */
+  /** True if the run's folder should be removed once its raw event files have been merged into the trace. */
   temporary: z.boolean(),
   pid: z.number(),
   token: z.string(),
@@ -36,11 +38,11 @@ const noteSchema = z.object({
    */
   host: z.string().optional(),
   owner: z.string().optional(),
-  /** The path to which an existing trace with the same name was moved. */
+  /** The backup path of an older trace that had the same name as this run's trace. */
   older: z.string().optional(),
   /**
-   * True once the nodes are up. From then on, the previous trace with the same name is not restored after a
-   * crash.
+   * True once the run's nodes are up. After that point, crash recovery no longer restores an older trace that
+   * this run replaced.
    */
   started: z.boolean().optional(),
   /** The reason why the trace could not be closed. */
@@ -91,8 +93,8 @@ export class RecordingRegistry {
   }
 
   /**
-   * Notes that this process could not close the run's trace. The next process to open it recovers it from the
-   * spool files.
+   * Records that this process could not close the run's trace. The next process that opens the trace recovers
+   * it from the run's raw event files (spools).
    */
   leave(runId: RunId, reason: string): void {
     this.#change(runId, { reason });
@@ -111,9 +113,9 @@ export class RecordingRegistry {
   }
 
   /**
-   * Recovers a trace from its spool files if the process that recorded it is gone, and then removes those
-   * files. If the trace is still being recorded or recovery fails, it is left unchanged and can still be
-   * opened.
+   * Recovers a trace from its raw event files (spools) if the process that recorded it is gone, and then
+   * removes those files. If the trace is still being recorded or recovery fails, the trace is left unchanged
+   * and can still be opened.
    */
   async finish(traceFile: string, reaper: ChildProcessReaper, progress?: RecoveryProgress): Promise<void> {
     const absolute = path.resolve(traceFile);
@@ -165,7 +167,8 @@ export class RecordingRegistry {
       if (existsSync(note.folder))
         notify(`Recovery is not possible yet. The remaining events are kept in ${note.folder}.`);
     } else if (existsSync(path.dirname(note.traceFile))) {
-      // The trace was never created, so its spool files cannot be recovered. Delete them.
+      // The trace was never created, so there is nothing to recover. Delete the run's raw event files
+      // (spools).
       if (note.temporary || path.dirname(note.folder) === path.resolve(runs))
         rmSync(note.folder, { recursive: true, force: true });
       rmSync(file, { force: true });
@@ -173,8 +176,8 @@ export class RecordingRegistry {
   }
 
   /**
-   * Renames marker files back if the process that took them for cleanup was killed, so that they are cleaned
-   * up again.
+   * A process claims a marker file for cleanup by renaming it. If that process was killed, restores the
+   * file's name so that the cleanup is retried.
    */
   #takeBack(): void {
     for (const name of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {

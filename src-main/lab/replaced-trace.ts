@@ -15,8 +15,8 @@ export function findBackupPath(traceFile: string): string | undefined {
 }
 
 /**
- * Moves a trace to its backup path. The main file moves last, so until then the name still refers to the
- * older trace.
+ * Moves a trace and its SQLite side files to the backup path. The main file is moved last, so that after a
+ * crash partway through, the file at the original path is still the older trace.
  */
 export function moveTraceToBackup(traceFile: string, older: string): void {
   for (const side of [...SQLITE_SIDE_FILE_SUFFIXES, ''])

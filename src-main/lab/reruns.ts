@@ -34,7 +34,10 @@ export class RerunManager {
     }
   }
 
-  /** Cancels the simulated reruns of a run. A cluster that has already started keeps running. */
+  /**
+   * Cancels the simulated reruns of a run. A rerun on real processes is not affected: once started, its
+   * cluster keeps running.
+   */
   cancel(runId: RunId): void {
     for (const [controller, first] of this.#inProgress) if (first === runId) controller.abort();
   }

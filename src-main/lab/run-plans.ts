@@ -16,7 +16,10 @@ import { readScenarioText, loadBuiltInScenario, type Scenario } from '../scenari
 import { getProtocolName } from '../trace/model/protocols.ts';
 import type { LiveRunPlan } from './live-run.ts';
 
-/** A live run plan without its folder, which the UI does not choose. */
+/**
+ * The plan for a live run, without the folder in which it is stored. The backend chooses the folder, not the
+ * UI.
+ */
 export type RunPlan = Omit<LiveRunPlan, 'folder'> & {
   /**
    * A sentence that lists the profile options that the protocol does not support. Absent if there are none.

@@ -83,7 +83,7 @@ export class RunManager {
         : this.saved.query(runId, query, params);
   }
 
-  /** Runs a query and returns the reader's JSON text unparsed. */
+  /** Runs a query on the run's trace and returns the result as unparsed JSON text. */
   async queryText<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<string> {
     if (query === 'info') return JSON.stringify(await this.query(runId, query, params));
     return this.saved.queryText(runId, this.live.get(runId)?.traceFile, query, params);
@@ -112,12 +112,15 @@ export class RunManager {
     return live ? this.live.summary(live) : this.saved.summary(runId);
   }
 
-  /** Edits a bookmark, through the recorder if the run is live and through a writer process otherwise. */
+  /**
+   * Edits a bookmark in the run's trace. The recorder writes the change if the run is live, and a separate
+   * process writes it otherwise.
+   */
   bookmark(runId: RunId, change: BookmarkChange): Promise<void> {
     return this.live.get(runId)?.bookmark(change) ?? this.saved.bookmark(runId, change);
   }
 
-  /** Returns the run's trace file for checking. */
+  /** Returns the run's trace file, so that it can be checked for rule violations. */
   checkable(runId: RunId): Promise<CheckableTrace> {
     const live = this.live.get(runId);
     if (live === undefined) return this.saved.checkable(runId);

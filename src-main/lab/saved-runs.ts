@@ -75,8 +75,9 @@ export class SavedRuns {
   }
 
   /**
-   * Returns a run's trace file for writing, and closes the run's reader. If the file is a hard link to an
-   * external trace, it is first replaced by a copy. Rejects if the run does not exist or cannot be written.
+   * Returns a run's trace file for writing, and closes the process that is reading it. If the file is a hard
+   * link to an external trace, it is first replaced by a copy. Rejects if the run does not exist or cannot be
+   * written.
    */
   async writableTrace(runId: RunId): Promise<string> {
     const file = this.fileOf(runId);
@@ -227,7 +228,8 @@ export class SavedRuns {
   }
 
   /**
-   * Closes the run's reader after its pending queries, because the file has changed or is no longer needed.
+   * Closes the run's reader process once its pending queries finish. Call this when the trace file has
+   * changed or is no longer needed.
    */
   forget(runId: RunId): void {
     this.#readers.forget(runId);
@@ -237,7 +239,10 @@ export class SavedRuns {
     await Promise.all([this.#verifications.close(), this.#readers.close()]);
   }
 
-  /** Calls `work` after the run's reader and verification have exited. Windows cannot move or replace a trace that a process has open. */
+  /**
+   * Calls `work` after the processes that read and verify the run's trace have exited. Windows cannot move or
+   * replace a file that a process has open.
+   */
   #whileClosed<T>(runId: RunId, work: () => T | Promise<T>): Promise<T> {
     return this.#readers.whileClosed(runId, async () => {
       await this.#verifications.drop(runId);
@@ -283,8 +288,8 @@ export class SavedRuns {
   }
 
   /**
-   * Reads the run id of a staged trace and moves it to its final folder. A trace that cannot be opened is
-   * removed.
+   * Reads the run id from a trace in the staging folder, and moves the trace to its final folder. A trace
+   * that cannot be opened is removed.
    */
   async #settle(
     incoming: StagedTrace,
@@ -302,7 +307,8 @@ export class SavedRuns {
         await reader.close();
       }
       const { runId } = summary;
-      // This is a copy of a local run, so use the local one, which has more information.
+      // The trace is a copy of a run that was recorded on this machine. Use the original run, which has more
+      // information.
       if (existsSync(getTraceFilePath(this.folderOf(runId)))) return await this.summary(runId);
       return await this.#whileClosed(runId, () => {
         this.#readers.resetLimitViolations(runId);

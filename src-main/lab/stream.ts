@@ -1,6 +1,6 @@
 /**
- * Throttles the snapshots of a subscription. Only the latest snapshot is sent, and only after the UI has
- * received the previous one.
+ * Throttles the updates (snapshots) of a subscription. Only the latest snapshot is sent, and only after the
+ * UI has received the previous one.
  */
 
 const INTERVAL_MS_MIN = 1000 / 30;

@@ -45,8 +45,8 @@ export class StudentResultsStore {
   }
 
   /**
-   * Returns the variant number for an exercise. It depends on the student's id code, and increases each time
-   * the exercise is solved.
+   * Returns the number that selects this student's variant of an exercise. The number depends on the
+   * student's id code, and increases each time the student solves the exercise.
    */
   variantFor(exercise: string): number {
     const { seat, attempts } = this.student;
@@ -78,7 +78,8 @@ export class StudentResultsStore {
       try {
         return parseStudentResults(this.#file, readText(this.#file));
       } catch {
-        // The file is from a later version or was edited by hand. Keep it and start a new one.
+        // The file was written by a newer version or edited by hand. Keep it under another name and start a
+        // new file.
         renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
       }
     const seat = Array.from({ length: SEAT_LENGTH }, () => SEAT_LETTERS[randomInt(SEAT_LETTERS.length)]).join(
@@ -96,8 +97,8 @@ export class StudentResultsStore {
 }
 
 /**
- * Summarizes the parts of a grade whose changes are worth saving. Other parts are left out because they
- * change constantly while the cluster runs.
+ * Summarizes a grade so that changes worth saving can be detected. Fields that change constantly while the
+ * cluster runs are left out.
  */
 function gist({ solved, objectives, bonus, questions, help }: AttemptGrade): string {
   const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);

@@ -65,7 +65,10 @@ export function subscribe(
   }
 }
 
-/** Emits snapshots until the returned function is called, or until it calls `end` with a reason. */
+/**
+ * A function that starts a stream. The stream emits snapshots until the caller invokes the returned function,
+ * or until the stream itself calls `end` with a reason.
+ */
 type Watch<S extends StreamName> = (
   emit: (snapshot: StreamSnapshot<S>) => void,
   end: (reason: string) => void,

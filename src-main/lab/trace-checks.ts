@@ -1,6 +1,6 @@
 /**
- * Checks traces for the UI, with one process per run. The process stops when its last subscriber leaves, and
- * results are cached.
+ * Checks traces for rule violations on behalf of the UI, with one process per run. A process stops when its
+ * last subscriber leaves, and results are cached.
  */
 import type { TraceCheckStatus, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
@@ -78,7 +78,10 @@ export class TraceCheckManager {
     };
   }
 
-  /** Call this before the run's file is closed, moved or removed. Resolves when no checker has the file open. */
+  /**
+   * Cancels the checks of a run, and resolves when no checker has its trace open. Call this before the trace
+   * file is closed, moved or removed.
+   */
   async drop(runId: RunId): Promise<void> {
     for (const checking of [...this.#running])
       if (checking.runId === runId) this.#fail(checking, 'The run ended while it was being checked.');

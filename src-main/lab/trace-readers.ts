@@ -6,8 +6,8 @@ const READER_IDLE_MS = 60_000;
 const READERS_MAX = 4;
 
 /**
- * How to open a trace. With `fold`, a trace whose recording was interrupted is first recovered from its spool
- * files.
+ * How to open a trace. With `fold`, a trace whose recording was interrupted is first recovered from its raw
+ * event files (spools).
  */
 export type TraceOpenMode = 'fold' | 'as it is';
 
@@ -24,8 +24,8 @@ interface OpenReader {
   /** True if the reader accepts no new queries and will exit after the pending ones. */
   forgotten: boolean;
   /**
-   * True if the reader was killed for exceeding a limit. The flag ensures that the kill is counted once, even
-   * if several queries fail because of it.
+   * True if the reader was killed for exceeding its time or memory limit. The flag ensures that the kill is
+   * counted once, even if several queries fail because of it.
    */
   exceeded: boolean;
 }
@@ -38,7 +38,7 @@ export class TraceReaderPool {
   readonly #alive = new Set<OpenReader>();
   /** Runs whose file is being moved or replaced. New queries wait for the promise, which never rejects. */
   readonly #locks = new Map<RunId, Promise<unknown>>();
-  /** How many times each run's reader was killed for exceeding a limit. */
+  /** How many times each run's reader was killed for exceeding its time or memory limit. */
   readonly #excesses = new Map<RunId, number>();
 
   /** @param open Starts a reader for a file, or rejects with a user-facing message. */
@@ -87,7 +87,8 @@ export class TraceReaderPool {
   }
 
   /**
-   * Closes the run's reader after its pending queries, because the file has changed or is no longer needed.
+   * Closes the run's reader process once its pending queries finish. Call this when the trace file has
+   * changed or is no longer needed.
    */
   forget(runId: RunId): void {
     const open = this.#readers.get(runId);
@@ -114,8 +115,8 @@ export class TraceReaderPool {
   }
 
   /**
-   * Stops every reader and waits for it to exit. It does not wait for a reader that is still opening its
-   * trace, which can take minutes.
+   * Stops every reader process and waits for them to exit. It does not wait for readers that are still
+   * opening a trace, because opening can take minutes.
    */
   async close(): Promise<void> {
     for (const runId of [...this.#readers.keys()]) this.forget(runId);

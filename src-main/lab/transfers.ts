@@ -74,8 +74,8 @@ export class ImportExportManager {
   }
 
   /**
-   * Exports a trace to the path from the save dialog or, without a dialog, as a browser download. Returns
-   * null if the user cancelled.
+   * Exports a trace to the path that the user picks in the save dialog. In a browser, which has no such
+   * dialog, the export is offered as a download. Returns null if the user cancelled.
    */
   async export(
     { format, table, redact }: MethodParams<'exportTrace'>,

@@ -41,10 +41,13 @@ export function getUiFolder(): string {
   return folder;
 }
 
-/** The policy for text-only pages, which allows no scripts or other resources. */
+/** The Content Security Policy for text-only pages. It allows no scripts or other resources. */
 const TEXT_POLICY = "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/** Returns a policy that blocks other origins and all inline content except styles with this load's nonce. */
+/**
+ * Returns a Content Security Policy that blocks other origins and all inline content, except styles that
+ * carry the given nonce.
+ */
 function contentSecurityPolicy(nonce: string): string {
   return [
     "default-src 'none'",

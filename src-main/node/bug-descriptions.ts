@@ -10,8 +10,8 @@ export interface BugDescription {
   /** The real system that had this bug or a similar one. */
   readonly seen?: string;
   /**
-   * Further rules that this bug violates in randomized simulations, besides the rule that its demonstration
-   * scenario violates.
+   * Additional rules that this bug violates in randomized simulations, beyond the one shown by its
+   * demonstration scenario.
    */
   readonly alsoBreaks?: readonly RuleId[];
 }

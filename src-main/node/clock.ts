@@ -41,8 +41,8 @@ export class ProcessClock implements Clock {
   }
 
   /**
-   * Sets the deadline. If it moves later, as it does on every heartbeat, the existing timer is kept and
-   * re-armed when it fires.
+   * Sets the time at which the main loop must next wake up. If that time moves later, as it does on every
+   * heartbeat, the existing timer is kept and re-armed when it fires.
    */
   alarm(at: Milliseconds | undefined): void {
     if (this.#stopped) return;

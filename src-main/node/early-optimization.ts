@@ -4,8 +4,8 @@ const SAMPLE_INTERVAL_MS = 100;
 /** A process counts as busy if it handles this many operations in one sampling interval (300 per second). */
 const BUSY_OPERATIONS = 30;
 /**
- * The number of consecutive busy samples required. One is not enough, because a node that is merely catching
- * up is also busy for one sample.
+ * The number of consecutive busy sampling intervals after which a process counts as being under load. One is
+ * not enough, because a node that is merely catching up is also busy for one interval.
  */
 const BUSY_SAMPLES = 2;
 
@@ -21,8 +21,9 @@ export function enableEarlyJitOptimization(): void {
 }
 
 /**
- * Calls `act` once, as soon as the operation rate becomes high. It is used to turn on early JIT optimization
- * only under load: in an idle cluster, that would cost a third of all CPU time with no benefit.
+ * Calls `act` once, as soon as the operation rate becomes high. This is used to enable early JIT optimization
+ * only under load, because in an idle cluster the optimization would take a third of all CPU time with no
+ * benefit.
  *
  * @param operations Returns the number of operations that this process has handled so far.
  */

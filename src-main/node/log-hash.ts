@@ -3,8 +3,9 @@ import type { ChainHash, LogIndex } from '../consensus/replica.ts';
 import type { InspectableReplica } from '../consensus/status.ts';
 
 /**
- * Returns the chain hash of the log up to `index`, even if those entries are not known to be committed.
- * Returns undefined if the log does not include `index` or has a gap before it.
+ * Returns the chain hash (a cumulative hash of the entries) of the log up to `index`, even if those entries
+ * are not known to be committed. Returns undefined if the log does not include `index` or has a gap before
+ * it.
  */
 export function computeLogHashAt(
   { log, status }: InspectableReplica,

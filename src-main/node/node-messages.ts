@@ -39,15 +39,15 @@ export interface NodeStartMessage {
   /** The initial membership, or `EMPTY_CONFIGURATION` for a node that joins later. */
   configuration: Configuration;
   /**
-   * The node's data folder, which holds `log.db` (replica rows), `state.db` (state machine) and snapshots. It
-   * is created if missing.
+   * The node's data folder, which holds `log.db` (the replica's log and protocol state), `state.db` (the
+   * state machine) and snapshots. It is created if missing.
    */
   folder: string;
   /** The expected id of the node's disk. An empty disk is initialized with this id. */
   storageId: string;
   /**
-   * A file outside the data folder that records the last write, so that the node can detect a disk that was
-   * rolled back to an older copy.
+   * A file outside the data folder that records the node's last disk write, so that the node can detect that
+   * its disk was rolled back to an older copy.
    */
   witness?: string;
   /**
@@ -75,7 +75,8 @@ export interface NodeStartMessage {
   /** The bug to inject deliberately, if any. */
   bug?: PlantedBug;
   /**
-   * If set, the `ready` message includes the chain hash at this index, provided that the log has the entry.
+   * If set, the `ready` message includes the cumulative hash of the log up to this index, provided that the
+   * log has that entry.
    */
   hashAt?: LogIndex;
   /** The faults that affect this node or its inbound links. */
@@ -147,7 +148,7 @@ export interface LoadGeneratorStartMessage {
   timeoutMs: number;
   /** The default read mode. */
   reads: 'log' | ReadMode;
-  /** True if the protocol has no leader, so each client sticks to its own node. */
+  /** True if the protocol is leaderless. Each client then sends its operations to its own preferred node. */
   asksAny: boolean;
   /** The first operation number. Defaults to 1. */
   operationsFrom?: number;
@@ -160,9 +161,9 @@ export interface LoadGeneratorStartMessage {
 export type MessageToLoadGenerator =
   | LoadGeneratorStartMessage
   /**
-   * Sets the workload. Clients access `keys` keys, with `readRatio` (0..1) as the fraction of reads. They
-   * issue `perSecond` operations per second, or run in a closed loop if that is absent. 0 clients stops the
-   * workload.
+   * Sets the workload. `keys` is the number of distinct keys, and `readRatio` (0..1) is the fraction of
+   * reads. The clients issue `perSecond` operations per second, or run in a closed loop if that is absent.
+   * Setting `clients` to 0 stops the workload.
    */
   | {
       kind: 'workload';

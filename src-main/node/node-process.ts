@@ -155,8 +155,8 @@ export class NodeProcess {
   }
 
   /**
-   * Starts listening, connects to the peers and starts the replica's timers. Resolves with the requested
-   * chain hash, if the log has that entry.
+   * Starts listening, connects to the peers and starts the replica's timers. If the start message set
+   * `hashAt` and the log has that entry, resolves with the log's cumulative hash at that index.
    *
    * @throws Error if the port is in use.
    */

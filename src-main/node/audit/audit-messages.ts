@@ -27,8 +27,8 @@ export interface DiskContents {
   last: LogIndex;
   applied: LogIndex;
   /**
-   * Describes how the state differs from the result of the committed entries up to `applied`. Null if it
-   * matches or cannot be checked.
+   * Describes how the node's key-value state differs from the state produced by applying the committed
+   * entries up to `applied`. Null if the two match or cannot be compared.
    */
   stateFlaw: string | null;
 }
@@ -42,8 +42,8 @@ export interface AuditResult {
   /** The number of writes that were acknowledged to a client. */
   acknowledgedWrites: number;
   /**
-   * Acknowledged writes that are not stored on a quorum of disks, either as a log entry at the right index or
-   * in the state.
+   * Acknowledged writes that are not stored on a quorum of disks. A disk stores a write if it is in the log
+   * at the right index or reflected in the key-value state.
    */
   lost: { operation: string; index: number | null; holders: number }[];
   /** The last committed configuration. */

@@ -13,8 +13,8 @@ export interface AuditedDisk {
   readonly compacted: LogIndex;
   readonly last: LogIndex;
   /**
-   * Returns the chain hash at an index, computed from the entries themselves. It is defined from `compacted`
-   * up to the end of the log or its first gap.
+   * Returns the cumulative hash of the log up to an index, computed from the stored entries. It is defined
+   * for indexes from `compacted` up to the end of the log or its first gap.
    */
   hashAt(index: LogIndex): ChainHash | undefined;
   /** Returns the operation id of the entry at an index, if there is one. */

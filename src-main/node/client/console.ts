@@ -16,7 +16,7 @@ export class ClientConsole {
   readonly #recorder: TraceEventRecorder;
   #number: number;
 
-  /** Operation numbers start at `firstNumber`. */
+  /** Operation numbers start after `firstNumber`. */
   constructor(session: ClientSession, clock: ClientClock, recorder: TraceEventRecorder, firstNumber = 1) {
     this.#session = session;
     this.#clock = clock;

@@ -52,8 +52,8 @@ export class LeaderSearch {
   }
 
   /**
-   * Sets the leader and sends it all queued operations, except those that were already sent to it and may
-   * still get a reply.
+   * Sets the leader and sends it all queued operations, except those that the leader has already been sent
+   * and may still answer.
    */
   found(node: NodeConnection): void {
     this.#leader = node;

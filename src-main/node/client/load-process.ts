@@ -21,8 +21,8 @@ import { Workload } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 
 /**
- * After each restart, the load generator numbers its operations in a new range of this size, so that ids are
- * unique within a run.
+ * The size of the range of operation numbers that the load generator uses between restarts. Each restart
+ * begins a new range, so that ids are unique within a run.
  */
 const numbersPerIncarnation = 1e9;
 
@@ -87,8 +87,8 @@ export class LoadGeneratorProcess {
   }
 
   /**
-   * Measures the workload for `ms` milliseconds. A new measurement takes over from one in progress, which
-   * then reports only what it has seen so far.
+   * Measures the workload for `ms` milliseconds. If another measurement is in progress, it stops collecting
+   * data and reports only what it has collected so far.
    */
   measure(ms: number, done: (measured: WorkloadMetrics) => void): void {
     const meter = new LatencyMeter();

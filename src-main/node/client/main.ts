@@ -1,6 +1,6 @@
 /**
- * The entry point of the load process. It is forked with `serialization: 'advanced'` and exchanges `MessageToLoadGenerator`
- * and `MessageFromLoadGenerator` messages over IPC.
+ * The entry point of the load generator process. It is forked with `serialization: 'advanced'` and exchanges
+ * `MessageToLoadGenerator` and `MessageFromLoadGenerator` messages over IPC.
  */
 import { connectToParent } from '../child.ts';
 import { enableEarlyJitOptimization, runOnceWhenBusy } from '../early-optimization.ts';

@@ -144,8 +144,8 @@ export class NodeConnection {
 
   /**
    * Resumes waiting for the reply to an operation that was sent to this node. Returns false if the operation
-   * is not in flight. It also returns false if an operation sent after it has been answered, because then
-   * this request or its reply was lost.
+   * is not in flight, or if the node has already answered a later operation, which means that this request or
+   * its reply was lost.
    */
   waitsFor(operation: ClientOperation): boolean {
     const attempt = this.#inFlight.get(operation.id);
