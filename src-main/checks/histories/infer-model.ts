@@ -8,8 +8,8 @@ import { isTransactional, parseTransactionStepType, getTransactionSteps } from '
 import { toModelValueList } from './values.ts';
 
 /**
- * The candidate models, which are told apart by the calls that they support. If several support all calls of
- * a history, the first one is chosen.
+ * The candidate models, which differ in the calls that they support. If several support all calls of a
+ * history, the first one is chosen.
  */
 const KINDS = ['cas-register', 'kv', 'append-kv', 'mutex', 'queue', 'set'] as const;
 
