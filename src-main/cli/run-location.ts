@@ -200,7 +200,7 @@ function isTaken(file: string): boolean {
   try {
     return new RecordingRegistry(openDataRoot().recordings).isTaken(file);
   } catch {
-    return false; // Without a data folder there is no registry of recordings, so the file cannot be listed as being recorded.
+    return false; // Without a data folder, no recording can be registered for this file.
   }
 }
 
