@@ -44,7 +44,7 @@ export class Cluster implements RunningCluster {
   }
 
   /**
-   * Starts the recorder, the nodes and the load process, and resolves when all are ready. If one fails to
+   * Starts the recorder, the nodes and the load generator, and resolves when all are ready. If one fails to
    * start, all are stopped, the files created for the run are removed, and the promise rejects with the
    * reason.
    */
@@ -116,7 +116,10 @@ export class Cluster implements RunningCluster {
     return this.#run.recording.bookmark(change);
   }
 
-  /** Records an operator command and returns the event's id, which is the cause of the resulting events. */
+  /**
+   * Records an operator command in the trace and returns the event's id. Events that result from the command
+   * cite this id as their cause.
+   */
   recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
     return this.#run.spool.recordOperator(command, origin, refused);
   }
@@ -231,8 +234,8 @@ export class Cluster implements RunningCluster {
 
   /**
    * Starts a new or previously removed node with an empty disk and no configuration, and sends its address to
-   * the others. It takes part once the configuration lists it with its storage id. Rejects if the node cannot
-   * start.
+   * the other nodes. The node becomes a member once the cluster configuration lists it and the id of its
+   * disk. Rejects if the node cannot start.
    */
   async addNode(id: NodeId, cause?: EventId): Promise<ClusterMember> {
     this.#assertRunning();

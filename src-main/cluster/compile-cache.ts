@@ -1,6 +1,6 @@
 /**
- * The location of Node.js's compile cache. The sources run directly, and without the cache each process would
- * spend half of its startup time stripping types and compiling.
+ * The location of Node.js's compile cache. A checkout runs the TypeScript sources directly, and without the
+ * cache each process would spend half of its startup time stripping types and compiling.
  */
 import path from 'node:path';
 

@@ -32,10 +32,10 @@ export interface ImportExportLimits extends ProcessLimits {
 }
 
 /**
- * The resource limits for an import. A million events need 550 MiB and ten million need 980 MiB, including
- * SQLite's cache and index sorting. The total time grows with the file, so the time limits apply to the time
- * between two progress reports. They must allow for building a long trace's indexes, during which no progress
- * is reported.
+ * The resource limits for importing a trace. A million events need 550 MiB and ten million need 980 MiB,
+ * including SQLite's cache and index sorting. Because the total time grows with the file, the time limits
+ * apply to each interval between two progress reports. They must be long enough to build the indexes of a
+ * long trace, during which no progress is reported.
  */
 export const IMPORT_LIMITS: ImportExportLimits = {
   heapMibMax: 512,

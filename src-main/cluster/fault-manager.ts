@@ -77,8 +77,8 @@ export class FaultManager {
   }
 
   /**
-   * Starts several faults at once. On a node that is down, they take effect when it starts. If one conflicts,
-   * it throws {@link RejectedError} before starting any.
+   * Starts several faults at once. A fault on a node that is down takes effect when the node starts. If any
+   * of them conflicts with an active fault, this throws {@link RejectedError} and starts none.
    */
   async injectAll(faults: readonly Fault[], cause?: EventId): Promise<FaultId[]> {
     for (const fault of faults) {
@@ -243,7 +243,8 @@ export class FaultManager {
     }
     const unresponsive = await this.#notifyNodes([fault.node]).unresponsive;
     if (fault.type !== 'clock-step' || unresponsive.length > 0) return unresponsive;
-    // A clock step is instantaneous, so end it right away. It can then be applied again.
+    // A clock step is a one-off jump, so end the fault right away. That allows another clock step to be
+    // injected.
     const step = this.#active.on(fault.node).filter((one) => one.fault === fault);
     return this.#lift(
       step.map(({ id }) => id),
@@ -312,8 +313,8 @@ export class FaultManager {
   }
 
   /**
-   * Finishes ending faults once all nodes have acknowledged it. If a fault killed its node in the meantime,
-   * the node is restarted.
+   * Finishes ending faults once all nodes have acknowledged that they are deactivated. If one of the faults
+   * killed its node in the meantime, the node is restarted.
    */
   async #recalled(recalled: readonly TrackedFault[], cause?: EventId): Promise<void> {
     if (this.#closed) return;
@@ -334,7 +335,10 @@ export class FaultManager {
     return this.#nodes.present.some((node) => node.id === id && !node.alive);
   }
 
-  /** Records that a fault could not be ended on time, as a rejected `end-fault` command. */
+  /**
+   * Records that a timed fault could not be ended when its time was up. It appears in the trace as a rejected
+   * `end-fault` command.
+   */
   #couldNotEnd(fault: FaultId, error: unknown): void {
     if (this.#closed) return;
     const refused = getErrorMessage(error);

@@ -26,15 +26,15 @@ export interface ForkedCluster {
 const ORIGIN = 'fork';
 const DELAYED_ELECTION_MS = 120_000;
 /**
- * The time to wait for links to connect. A failed connection is retried within 80 ms, or later on a busy
- * machine.
+ * How long to wait for the nodes to connect to each other. A failed connection is retried within 80 ms, or
+ * later on a busy machine.
  */
 const LINKS_MS = 250;
 const HEAD_START_MS = { min: 600, max: 2_000 };
 
 /**
- * Returns options with a very long election timeout, so that nodes wait until all are up. Otherwise, the
- * first node to start would begin an election alone.
+ * Returns options with a very long election timeout, so that no election starts until all nodes are up.
+ * Otherwise, the first node to start would begin an election alone.
  */
 export function withElectionsDelayed(protocol: string, options: ProtocolOptions): ProtocolOptions {
   if (!canWait(protocol, options)) return options;
@@ -50,8 +50,8 @@ function canWait(protocol: string, options: ProtocolOptions): boolean {
 }
 
 /**
- * Records the first events of the new trace: the original run, what could not be restored, and the inherited
- * log entries.
+ * Records the first events of a forked run's trace: which run it came from, what could not be restored, and
+ * the log entries that it inherited.
  */
 export function recordForkOrigin(
   cluster: ForkedCluster,
@@ -64,8 +64,8 @@ export function recordForkOrigin(
 }
 
 /**
- * Starts the nodes that were up. Paused nodes start first and are paused again before the others contact
- * them. The former leader is then asked to start an election.
+ * Starts the nodes that were up at the fork point. Nodes that were paused start first, and are paused again
+ * before the others contact them. The former leader is then asked to start an election.
  */
 export async function startForkedNodes(
   cluster: ForkedCluster,
@@ -117,7 +117,8 @@ async function elect(
 }
 
 /**
- * Verifies the chain hash that each started node reports for the last committed entry.
+ * Verifies that each started node has the entries that the original run committed, by comparing the log hash
+ * at the last committed entry.
  *
  * @returns The nodes whose logs contain all committed entries.
  * @throws Error if a node has different entries.

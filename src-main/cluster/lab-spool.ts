@@ -29,7 +29,10 @@ export class SupervisorEventWriter {
     return id;
   }
 
-  /** Records an operator command and returns the event's id, which is the cause of the resulting events. */
+  /**
+   * Records an operator command in the trace and returns the event's id. Events that result from the command
+   * cite this id as their cause.
+   */
   recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
     return this.record({ kind: 'operator', command, origin, ...(refused === undefined ? {} : { refused }) });
   }
@@ -39,7 +42,8 @@ export class SupervisorEventWriter {
   }
 
   /**
-   * Runs a write and reports the first failure. Unwritten events stay buffered until a later write succeeds.
+   * Writes to the event file and reports the first failure. Unwritten events stay buffered until a later
+   * write succeeds.
    */
   #write(out: () => void): void {
     try {

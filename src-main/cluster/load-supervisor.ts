@@ -58,8 +58,8 @@ export class LoadGeneratorSupervisor {
   #ending = false;
 
   /**
-   * @param start The start message. It is sent again after each restart, with a new incarnation number and
-   *   seed.
+   * @param start The start message for the load generator. It is sent again after each restart, with a new
+   *   incarnation (start count) and seed.
    */
   constructor(
     start: LoadGeneratorStartMessage,
@@ -185,7 +185,7 @@ export class LoadGeneratorSupervisor {
     });
   }
 
-  /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
+  /** Measures the workload for `ms` milliseconds. Rejects if the load generator exits first. */
   measure(ms: number): Promise<WorkloadMetrics> {
     const child = this.#child;
     if (!child?.running)

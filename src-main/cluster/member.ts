@@ -11,7 +11,7 @@ import type { InjectedFault } from '../trace/model/faults/fault.ts';
 /** How long a node or the load generator has to shut down gracefully. */
 export const STOP_GRACE_MS = 5_000;
 
-/** The facts about a member that scenarios can query. */
+/** The state of a cluster member that scenarios can query. */
 export interface ControlledNode {
   readonly id: NodeId;
   readonly alive: boolean;
@@ -28,15 +28,18 @@ export interface ClusterMember extends ControlledNode {
   /** True if the member was removed from the cluster and is not started again. */
   readonly removed: boolean;
   /**
-   * The hash of its log that the member reported at startup, for the index given in its start message.
-   * Undefined if its log does not have that entry.
+   * The log hash that the member reported at startup, at the index that the supervisor asked for in the start
+   * message. Undefined if the member's log has no entry at that index.
    */
   readonly hash: ChainHash | undefined;
   /** The error that the member's most recent process reported, if it failed. */
   readonly error: string | undefined;
   /** The member's data folder. */
   readonly folder: string;
-  /** The file outside the data folder that records the last write, used to detect a rolled-back disk. */
+  /**
+   * The path of a file that records the member's last disk write. It is outside the data folder, so it can
+   * reveal that the disk was rolled back.
+   */
   readonly witness: string | undefined;
   /** The folder of the latest copy of the member's disk, if one was made. */
   readonly diskCopy: string;

@@ -2,8 +2,8 @@
 import { readProcessUsage } from './process-usage.ts';
 
 /**
- * The name and pid of each running process. A node has its own name, and the others are `load`, `recorder`,
- * `checker`, `audit` and `lab`.
+ * The name and pid of each running process. Node processes are named by their node id, and the others are
+ * `load`, `recorder`, `checker`, `audit` and `lab`.
  */
 export type NamedProcesses = Iterable<readonly [name: string, pid: number | undefined]>;
 

@@ -1,6 +1,6 @@
 /**
- * Migrates external traces that an earlier version recorded. The time that this takes grows with the size of
- * the trace.
+ * Migrates external traces that an earlier version of the app recorded to the current format. Migration time
+ * grows with the size of the trace.
  */
 import { statSync } from 'node:fs';
 import type { MessageFromWriter, MessageToWriter } from '../trace/trace-messages.ts';
@@ -23,8 +23,8 @@ export function getMigrationLimits(file: string): MigrationLimits {
 }
 
 /**
- * Migrates a file to the current version in place, in a separate process. The file must be an independent
- * copy. Rejects with a user-facing message that refers to the file as `name`.
+ * Migrates a trace file to the current format in place, in a separate process. The file is modified, so pass
+ * a copy if the original must be kept. Rejects with a user-facing message that refers to the file as `name`.
  */
 export async function migrateTrace(file: string, name: string, reaper: ChildProcessReaper): Promise<void> {
   const limits = getMigrationLimits(file);

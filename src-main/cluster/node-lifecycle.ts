@@ -1,6 +1,6 @@
 /**
- * Adds nodes to a running cluster and removes them. This manages only the processes, and the configuration
- * decides which nodes are members.
+ * Adds nodes to a running cluster and removes them. This module only starts and stops the processes. Whether
+ * a node is a member is decided separately, by the cluster configuration.
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';

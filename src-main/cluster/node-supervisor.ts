@@ -58,7 +58,7 @@ export class NodeSupervisor implements ClusterMember {
   /** Resolves when the current process has started. */
   #started: Promise<void> = Promise.resolve();
   #ready = false;
-  /** True once the node has run on its current disk, so the disk must not be empty. */
+  /** True once the node has run on its current disk. After that, an empty disk at startup is an error. */
   #hasRun = false;
   #retired = false;
   readonly #answers = new PendingResponses<number>();

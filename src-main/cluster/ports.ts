@@ -83,9 +83,9 @@ export class ClusterPorts {
 }
 
 /**
- * Returns a block's node ports, ordered by how unlikely another program is to take them. Linux prefers
- * alternate ports of the ephemeral range for outgoing connections. Those ports come last, because one could
- * be taken while its node is down.
+ * Returns the node ports of a reserved block, starting with those that another program is least likely to
+ * take. Linux prefers every second port of the ephemeral range for outgoing connections. Those ports come
+ * last, because one could be taken while its node is down.
  */
 function quietFirst(first: number, { low }: Range): number[] {
   const ports = Array.from({ length: BLOCK - 1 }, (_, offset) => first + 1 + offset);

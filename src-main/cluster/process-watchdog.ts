@@ -9,7 +9,8 @@ export interface ProcessLimits {
   /** The limit on resident memory. If the system does not report it, only the heap limit applies. */
   rssBytesMax: number;
   /**
-   * The CPU time limit per task. Using CPU time means that a busy machine does not cause false rejections.
+   * The CPU time limit per task. Unlike a wall-clock limit, it does not reject a valid file just because the
+   * machine is busy.
    */
   cpuMsMax: number;
   /**
@@ -48,7 +49,10 @@ export class ProcessWatchdog {
     this.#hasUsage = hasUsage;
   }
 
-  /** Starts timing a new task. Earlier CPU time does not count, unless `fromStart` is true. */
+  /**
+   * Starts timing a new task. CPU time that the process used earlier does not count, unless `fromStart` is
+   * true.
+   */
   begin(limits: ProcessLimits, fromStart = false): void {
     const wallMsMax = this.#hasUsage ? Infinity : BUSY_FACTOR * limits.cpuMsMax;
     this.#limits = { ...limits, wallMsMax: Math.min(limits.wallMsMax, wallMsMax) };

@@ -43,7 +43,10 @@ const LOW_LATENCY_FLAGS = [
 ];
 const OPENING_MS_MAX = 1_000;
 const OPENING_MS_PER_MIB_MAX = 15;
-/** Larger traces are only partly inspected when they are opened (see `check-external-trace.ts`). */
+/**
+ * The maximum number of MiB that are inspected when a trace is opened. Larger traces are only partly
+ * inspected (see `check-external-trace.ts`).
+ */
 const INSPECTED_MIB_MAX = 32;
 const QUERY_LIMITS: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
 
@@ -142,8 +145,8 @@ export class ReaderProcess {
     reaper: ChildProcessReaper,
     options: TraceReaderOptions = {},
   ): Promise<ReaderProcess> {
-    // A trace in an older format is migrated first, which needs higher limits if it is large. An external
-    // trace is migrated in a private copy.
+    // A trace in an older format must be migrated first, which needs higher resource limits if the file is
+    // large. For an external trace, a private copy is migrated.
     const migrating = fileNeedsMigration(file) ? getMigrationLimits(file) : undefined;
     const reader = new ReaderProcess(file, reaper, options, migrating);
     try {

@@ -19,12 +19,15 @@ for p in $pids; do kill -9 "$p" 2>/dev/null; done
 export class ChildProcessReaper {
   readonly #shell: ChildProcess | undefined;
 
-  /** Starts the shell. Windows needs no reaper, because it has no SIGSTOP. */
+  /**
+   * Starts the shell that kills leftover child processes. It is not needed on Windows, where processes cannot
+   * be paused with SIGSTOP.
+   */
   constructor() {
     if (process.platform === 'win32') return;
     this.#shell = spawn('/bin/sh', ['-c', SCRIPT], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-    // Ignore errors from the shell. Without it, child processes that are not paused still exit when their IPC
-    // channel closes.
+    // Ignore errors from the cleanup shell. Even if it fails, child processes that are not paused still exit
+    // when their IPC channel closes.
     this.#shell.on('error', () => undefined);
     this.#shell.stdin?.on('error', () => undefined);
     this.#shell.unref();

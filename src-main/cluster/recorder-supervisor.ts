@@ -71,8 +71,8 @@ export class RecorderSupervisor {
   #lastError: string | undefined;
   #bookmarks = 0;
   /**
-   * All findings so far. They are resent to each new recorder, because the previous one may have died before
-   * writing them.
+   * All rule violations found so far. They are resent to each new recorder process, because the previous one
+   * may have died before writing them.
    */
   readonly #findings: NewFinding[] = [];
   #checkedNs: Nanoseconds | undefined;

@@ -1,6 +1,6 @@
 /**
- * Recovers an interrupted run: a recorder process adds the events that remain in the run's spool files to its
- * trace.
+ * Recovers an interrupted run: a recorder process adds the events that remain in the run's spools
+ * (per-process event files) to its trace.
  */
 import { existsSync, rmSync } from 'node:fs';
 import type { MessageFromRecorder, MessageToRecorder } from '../trace/trace-messages.ts';
@@ -17,9 +17,9 @@ export type RecoveryProgress = (backlogBytes: number) => void;
 const SILENCE_MS_MAX = 120_000;
 
 /**
- * Imports the remaining spool files into the trace, closes it as truncated and deletes those files. A trace
- * that is still being recorded or cannot be recovered is left unchanged, and can still be opened. `reason`
- * says why the run was interrupted, if that is known.
+ * Adds the events left in the spools (per-process event files) to the trace, closes the trace as truncated,
+ * and deletes the spools. A trace that is still being recorded or cannot be recovered is left unchanged, and
+ * can still be opened. `reason` says why the run was interrupted, if that is known.
  */
 export async function recoverInterruptedTrace(
   traceFile: string,

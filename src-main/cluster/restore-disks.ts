@@ -13,7 +13,7 @@ import { RejectedError } from './refused.ts';
 export interface ForkedRunInitialState {
   readonly from: { readonly runId: string; readonly title: string; readonly atNs: number };
   readonly restoration: RestoredClusterState;
-  /** The inherited log entries, for the new trace. */
+  /** The log entries inherited from the original run, to be recorded in the fork's trace. */
   readonly inherited: readonly InheritedEntriesEvent[];
 }
 

@@ -253,8 +253,8 @@ export class ClusterRun {
       if (verdict !== undefined && this.config.windows !== undefined)
         this.spool.record({ kind: 'verdict', keys: verdict.keys, rules: verdict.rules });
       const closed = (await this.recording?.close(reason)) ?? { events: 0, gaps: 0 };
-      // The trace now holds every event, so delete the spool files. Close our own first, because Windows
-      // cannot remove a folder while a file in it is open.
+      // The trace now holds every event, so delete the per-process event files. Close the supervisor's own
+      // file first, because Windows cannot remove a folder while a file in it is open.
       this.spool.close();
       rmSync(path.join(this.config.folder, 'spool'), { recursive: true, force: true });
       return { ...closed, verdict };

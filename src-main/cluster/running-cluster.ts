@@ -54,15 +54,15 @@ export interface ControllableCluster {
   restart(id: NodeId, cause?: EventId): Promise<void>;
   operate(id: NodeId, command: OperatorInput, cause: EventId): void;
   /**
-   * Starts a new or previously removed node with an empty disk. It takes part once the configuration lists
-   * it.
+   * Starts a new or previously removed node with an empty disk. The node becomes a member once the cluster
+   * configuration lists it.
    */
   addNode(id: NodeId, cause?: EventId): Promise<unknown>;
   retireNode(id: NodeId, cause?: EventId): Promise<void>;
   replaceDisk(id: NodeId, cause?: EventId): Promise<void>;
   /** Ends all faults. A node that fails to start is reported and does not affect the others. */
   heal(cause?: EventId): Promise<HealResult>;
-  /** Changes the options of all nodes. Any rejections appear in the trace. */
+  /** Changes the options of all nodes. If a node rejects the changes, that is recorded in the trace. */
   setOptions(changes: OptionChanges, cause: EventId): void;
   setWorkload(workload: Workload): void;
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult>;
@@ -89,7 +89,7 @@ export interface RunningCluster extends ControllableCluster {
    * Changes a bookmark in the trace that is being recorded. Rejects with a user-facing message if that fails.
    */
   bookmark(change: BookmarkChange): Promise<void>;
-  /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
+  /** Measures the workload for `ms` milliseconds. Rejects if the load generator exits first. */
   measure(ms: number): Promise<WorkloadMetrics>;
   /**
    * If `stopsAtFinding` is on, waits until all events so far have been checked for violations. Otherwise, a

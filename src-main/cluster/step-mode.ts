@@ -37,8 +37,8 @@ export class StepMode {
   }
 
   /**
-   * Freezes all clocks and holds all messages that no other fault blocks. This includes nodes that are down
-   * or join later.
+   * Freezes all clocks and holds all messages that no other fault blocks. Step mode also applies to nodes
+   * that are down or that join later.
    */
   async begin(cause?: EventId): Promise<void> {
     if (this.on) throw new RejectedError('The cluster is already in step mode.');
@@ -48,8 +48,8 @@ export class StepMode {
   }
 
   /**
-   * Freezes or resumes the clients' clock to match step mode. This is needed because step mode also ends when
-   * the user heals its faults one by one.
+   * Freezes the clients' clock if step mode is on, and resumes it otherwise. An explicit sync is needed
+   * because the user can also leave step mode by ending, one by one, the faults that implement it.
    */
   syncClientClock(): void {
     this.#clients?.setClockFrozen(this.on);

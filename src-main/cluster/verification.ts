@@ -17,8 +17,8 @@ export interface VerificationProgress {
 const PROGRESS_MS = 100;
 const HEAP_MIB_MAX = 64;
 /**
- * A valid file is read at hundreds of megabytes per second. One that takes a hundred times as long is assumed
- * to be malicious.
+ * The verification time limit per MiB. A valid file is read at hundreds of megabytes per second, so one that
+ * takes a hundred times as long is assumed to be malicious.
  */
 const MS_PER_MIB_MAX = 200;
 const MS_MAX_AT_LEAST = 10_000;

@@ -44,9 +44,9 @@ export function createEffectBuffer(): EffectBuffer {
 const NONE: readonly never[] = [];
 
 /**
- * Moves the buffered effects into an {@link ReplicaEffects} object. The caller passes the disk write separately, as
- * `persist`. Lists that are still empty stay in the buffer for the next step: most steps fill only one or two
- * lists, and allocating all of them again would cost more than the rest of the step.
+ * Moves the buffered effects into a {@link ReplicaEffects} object. The caller passes the disk write
+ * separately, as `persist`. Lists that are still empty stay in the buffer for the next step: most steps fill
+ * only one or two lists, and allocating all of them again would cost more than the rest of the step.
  */
 export function takeEffects(
   out: EffectBuffer,
@@ -81,8 +81,8 @@ export function takeRows(out: EffectBuffer): Omit<PersistRequest, 'id'> {
 }
 
 /**
- * Returns the list, or the shared empty array `NONE` if the list is empty. The buffer can then keep its own
- * empty list for the next step.
+ * Returns the list, or the shared empty array `NONE` if the list is empty. That lets the effect buffer reuse
+ * its own empty list in the next step.
  */
 function filled<T>(list: readonly T[]): readonly T[] {
   return list.length === 0 ? NONE : list;

@@ -57,8 +57,8 @@ export interface ReplicationOptions extends TimerSettings {
    */
   readonly snapshotEveryEntries: number;
   /**
-   * The number of entries to keep before a snapshot, so that slightly lagging nodes can catch up from the
-   * log.
+   * The number of entries to keep in the log although a snapshot covers them, so that slightly lagging nodes
+   * can catch up from the log.
    */
   readonly snapshotKeepEntries: number;
   readonly snapshotChunkBytes: number;
@@ -219,8 +219,9 @@ export function validateLimits(options: Partial<ReplicationOptions>): string | u
 }
 
 /**
- * Returns the lease duration on the leader's clock, measured from when the confirming heartbeat round was
- * sent. It is the minimum election timeout, reduced by the possible clock drift between leader and voter.
+ * Returns the lease duration on the leader's clock, counted from when the leader sent the heartbeats that a
+ * quorum acknowledged. It is the minimum election timeout, reduced by the possible clock drift between leader
+ * and voter.
  */
 export function computeLeaseDurationMs({
   electionTimeoutMs,

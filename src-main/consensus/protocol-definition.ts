@@ -70,8 +70,8 @@ export interface ReplicaConfig<Options, Bug> {
   /** All records that this node persisted before it restarted. Empty on the first start. */
   readonly rows: readonly StorageRow[];
   /**
-   * The last entry that the state machine on this disk has applied. Entries up to it are not applied again.
-   * It must be at least the index of the snapshot in `rows`.
+   * The index of the last entry that this node's state machine has already applied. Entries up to it are not
+   * applied again. It must be at least the index of the snapshot in `rows`.
    */
   readonly applied: LogIndex;
   /** Returns a uniform random number in [0, 1). */
