@@ -19,7 +19,10 @@ export type LogIndex = number;
 export type OperationId = string;
 export type PersistRequestId = number;
 export type ReadId = string;
-/** The chain hash of a log prefix, an integer below 2^53. Equal hashes mean equal prefixes. */
+/**
+ * A cumulative hash of all entries in a log prefix, as an integer below 2^53. Equal hashes mean equal
+ * prefixes.
+ */
 export type ChainHash = number;
 
 /**
@@ -38,7 +41,10 @@ export interface Entry {
   readonly id?: OperationId;
 }
 
-/** A protocol message. `term` and `type` are outside the body because every trace and filter needs them. */
+/**
+ * A protocol message. `term` and `type` are outside the body so that traces and message filters can read them
+ * for any protocol.
+ */
 export interface Message {
   readonly type: string;
   readonly from: NodeId;
@@ -117,7 +123,7 @@ export interface ReadRequest {
 export interface SnapshotMetadata {
   readonly index: LogIndex;
   readonly term: Term;
-  /** The chain hash of the log at `index`. */
+  /** The cumulative hash of the log entries up to `index`. */
   readonly hash: ChainHash;
   readonly configuration: Configuration;
 }
@@ -167,9 +173,9 @@ export type StateMachineResponse =
 export type ReplicaInput =
   | { readonly kind: 'timeout' }
   | { readonly kind: 'receive'; readonly message: Message }
-  /** All client proposals that arrived since the previous batch, in order of arrival. */
+  /** All client proposals that arrived since the previous `propose` input, in order of arrival. */
   | { readonly kind: 'propose'; readonly proposals: readonly Proposal[] }
-  /** All client reads that arrived since the previous batch, except reads that go through the log. */
+  /** All client reads that arrived since the previous `read` input, except reads that go through the log. */
   | { readonly kind: 'read'; readonly reads: readonly ReadRequest[] }
   | { readonly kind: 'persisted'; readonly id: PersistRequestId }
   /** The state machine has applied all entries up to and including `index`. */
@@ -249,7 +255,7 @@ export interface ReplicaEffects {
    * unless the node restarts.
    */
   readonly apply: readonly Entry[];
-  /** The chain hash of the log at the last entry of `apply`, or 0 if `apply` is empty. */
+  /** The cumulative hash of the log up to the last entry of `apply`, or 0 if `apply` is empty. */
   readonly applyHash: ChainHash;
   /** Reads that may be served from the state machine once it has applied `atIndex`. */
   readonly reads: readonly { readonly id: ReadId; readonly atIndex: LogIndex }[];
@@ -264,7 +270,7 @@ export interface Replica {
    * The time at which the caller must pass a `timeout` input to the replica. Undefined if no timer is armed.
    */
   readonly deadline: Milliseconds | undefined;
-  /** The name of the armed timer, for protocols that do not report every timer in a `timer` transition. */
+  /** The name of the armed timer. Set by protocols that do not report each timer in a `timer` transition. */
   readonly timer?: string;
   step(input: ReplicaInput, now: Milliseconds): ReplicaEffects;
 }
@@ -336,7 +342,10 @@ export type ReplicaTransition =
       readonly votes: number;
       readonly needed: number;
     }
-  /** Entries `first..last`, all from one term, were appended. `hash` is the chain hash at `last`. */
+  /**
+   * Entries `first..last`, all from one term, were appended. `hash` is the cumulative hash of the log up to
+   * `last`.
+   */
   | {
       readonly kind: 'append';
       readonly first: LogIndex;
@@ -377,7 +386,7 @@ export type ReplicaTransition =
     }
   /** Entries `first..last` were removed because they conflict with the leader's. */
   | { readonly kind: 'truncate'; readonly first: LogIndex; readonly last: LogIndex; readonly reason: string }
-  /** The commit index advanced. `hash` is the chain hash at `to`. */
+  /** The commit index advanced. `hash` is the cumulative hash of the log up to `to`. */
   | { readonly kind: 'commit'; readonly from: LogIndex; readonly to: LogIndex; readonly hash: ChainHash }
   /**
    * A leader's view of one follower. It is reported for every follower after an election, and again whenever
@@ -445,15 +454,15 @@ export type ReplicaTransition =
       readonly stage: 'saved' | 'sending' | 'sent' | 'receiving' | 'installed' | 'abandoned';
       readonly index: LogIndex;
       readonly term: Term;
-      /** The chain hash of the log at `index`. */
+      /** The cumulative hash of the log entries up to `index`. */
       readonly hash: ChainHash;
       readonly peer?: NodeId;
       readonly bytes?: number;
       readonly total?: number;
       readonly reason?: string;
       /**
-       * Slots after the installed snapshot are kept, because a Paxos acceptor must never forget an
-       * acceptance.
+       * Set if the slots after the installed snapshot were kept, as in Paxos, where an acceptor must never
+       * forget an acceptance.
        */
       readonly keepsBehind?: true;
     }
@@ -474,8 +483,8 @@ export type ReplicaTransition =
       readonly timeoutMs: Milliseconds;
     }
   /**
-   * A message or proposal was rejected. `peer` is the node that sent the message or the rejection. For a
-   * proposal, it is the replica itself.
+   * A message or proposal was rejected. If this replica rejected a message, `peer` is its sender. If another
+   * node rejected this replica's message, `peer` is that node. For a client proposal, `peer` is this replica.
    */
   | {
       readonly kind: 'refuse';

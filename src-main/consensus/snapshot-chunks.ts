@@ -16,7 +16,10 @@ export interface IncomingSnapshot {
   received: number;
   /** True once all chunks have arrived and the state machine is storing them. */
   keeping: boolean;
-  /** The sender to reply to, and the heartbeat round of the latest chunk. */
+  /**
+   * The node that sent the latest chunk, to which replies go. `round` is the number of that sender's
+   * heartbeat round.
+   */
   from: NodeId;
   round: number;
 }

@@ -7,8 +7,8 @@ import type { ProtocolId } from './protocols.ts';
 export interface StorageTable {
   readonly name: string;
   /**
-   * If true, the keys are consecutive from the log start recorded in row `snapshot/0`, and a gap means
-   * corruption.
+   * If true, the table's keys must be consecutive, starting from the log start recorded in row `snapshot/0`.
+   * A missing key then means that the disk is corrupt.
    */
   readonly isContiguous: boolean;
 }

@@ -17,8 +17,8 @@ export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
   create: createBasicPaxos,
   options: {
     forms: BASIC_PAXOS_OPTION_SCHEMAS,
-    // The same timers as the other protocols, so that any difference in results comes from the protocol
-    // itself.
+    // The timer defaults are the same as for the other protocols, so that any difference in results comes
+    // from the protocol itself.
     defaults: { ...BASIC_PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveBasicPaxosOptions,
     flaw: validateBasicPaxosOptions,

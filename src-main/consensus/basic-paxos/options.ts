@@ -32,7 +32,10 @@ const SHARED = [
   'clientSessions',
 ] as const satisfies readonly (keyof ReplicationOptions)[];
 
-/** Basic Paxos has no elections. It uses the election timeout only as the timeout for a snapshot chunk. */
+/**
+ * The options of basic Paxos. The protocol has no elections, so the election timeout serves only as the
+ * timeout for sending a snapshot chunk.
+ */
 export interface BasicPaxosOptions extends TimerSettings, Pick<ReplicationOptions, (typeof SHARED)[number]> {
   /**
    * The quorum size of each phase. Only quorums of different phases must overlap (Howard, Malkhi and
@@ -40,8 +43,8 @@ export interface BasicPaxosOptions extends TimerSettings, Pick<ReplicationOption
    */
   readonly quorums: QuorumSizes;
   /**
-   * The maximum backoff after a ballot is preempted, doubled on each further preemption. Without backoff, two
-   * proposers can preempt each other forever (Paxos Made Simple §2.4).
+   * The upper bound of the random backoff after a ballot is preempted. It doubles on each further preemption.
+   * Without backoff, two proposers can preempt each other forever (Paxos Made Simple §2.4).
    */
   readonly backOffMs: Milliseconds;
 }

@@ -1,4 +1,4 @@
-/** The planted bugs from `paxos/planted-bugs.ts` that also apply to single-slot proposers and acceptors. */
+/** The deliberately injected ("planted") bugs from `paxos/planted-bugs.ts` that also apply to basic Paxos. */
 import { countOwnPromise } from './proposer.ts';
 import { BUG_FREE_BASIC_PAXOS_RULES, type BasicPaxosRules } from './rules.ts';
 
@@ -7,7 +7,7 @@ const MUTATIONS = {
   'accept-below-promise': { allowsBallot: () => true },
   /** Accepting a value does not raise the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
-  /** The Promise is sent before it is on disk. */
+  /** The acceptor sends its Promise before the promise is on disk. */
   'promise-not-durable': { sendPromise: (basic, message) => basic.out.send.push(message) },
   /**
    * A proposer keeps its new ballot only in memory, so it can reuse the ballot after a restart. phxpaxos

@@ -162,8 +162,8 @@ function dispatch(basic: BasicPaxosState, input: ReplicaInput): void {
       onApplied(basic, input.index);
       return;
     case 'machine':
-      // Notify the proposer only if the snapshot is being installed. A snapshot that arrives after the node
-      // has caught up is discarded and affects no pending commands.
+      // Notify the proposer only if the snapshot is actually being installed. A snapshot that arrives after
+      // the node has caught up is discarded, so it affects no pending commands.
       if (handleStateMachineResponse(basic, input.answer) && basic.restoring) onSnapshotInstalled(basic);
       return;
     case 'operator':

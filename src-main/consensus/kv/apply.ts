@@ -12,8 +12,8 @@ export interface KeyValueResult {
    */
   readonly reason?: string;
   /**
-   * Set on a failed retry whose original attempt may have been applied. The client's session no longer holds
-   * that attempt's result.
+   * Set if a retry failed because the client's session no longer holds the result of the original attempt.
+   * That attempt may have been applied.
    */
   readonly uncertain?: true;
 }

@@ -8,7 +8,7 @@ import type { CachedResult, SessionRecord } from './sessions.ts';
 export interface StoreSnapshot {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string]>;
-  /** Ordered by last use. */
+  /** The client sessions, least recently used first. */
   readonly sessions: Iterable<SessionRecord>;
 }
 
@@ -98,7 +98,7 @@ function isRemembered(value: unknown): value is CachedResult {
   );
 }
 
-/** FNV-1a over UTF-16 units, 32 bits. Source: Fowler, Noll, Vo (draft-eastlake-fnv). */
+/** Computes the 32-bit FNV-1a hash of the text's UTF-16 code units (Fowler, Noll, Vo; draft-eastlake-fnv). */
 function checksum(text: string): string {
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);

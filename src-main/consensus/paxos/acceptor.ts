@@ -165,8 +165,8 @@ export function storeAcceptedValues(paxos: PaxosState, entries: readonly Entry[]
 function answer(paxos: PaxosState, message: AcceptMessage, held: readonly LogIndex[]): void {
   const { id, log, options } = paxos;
   const { from: proposer, term: ballot, body } = message;
-  // A slot that this node has compacted is already chosen. Report the last chosen slot in that case, so that
-  // the proposer catches up.
+  // If this node has compacted a proposed slot, that slot is already chosen. In that case, report the last
+  // chosen slot, so that the proposer catches up.
   const isCompacted = (body.entries[0]?.index ?? Infinity) <= log.start.index;
   const chosen = isCompacted ? { chosenTo: log.chosenTo } : undefined;
   const replyBody = { slots: toSlotRanges(held), round: body.round, ...chosen };

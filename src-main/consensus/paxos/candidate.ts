@@ -89,8 +89,9 @@ function newReport(from: LogIndex): ReportedAcceptedValues {
 
 /**
  * Merges one part of a multi-part promise into the values that the acceptor has reported so far. A value
- * counts as chosen only if the message that carries it says so. A later message cannot mark an earlier part's
- * value as chosen, because the acceptor may have learned a different value for that slot in between.
+ * counts as chosen only if the same part reports it as chosen. A later part's `chosenTo` does not apply to
+ * earlier parts, because the acceptor may have learned a different value for one of their slots in the
+ * meantime.
  */
 function mergePromisePart(
   paxos: PaxosState,

@@ -35,7 +35,10 @@ export function recordAcceptance(
   }
 }
 
-/** Marks a slot as chosen if a quorum has accepted it in the same ballot as this node's stored value. */
+/**
+ * Marks a slot as chosen if a quorum has accepted it in the ballot in which this node accepted its stored
+ * value.
+ */
 export function markChosenIfQuorum(paxos: PaxosState, index: LogIndex): void {
   const tally = paxos.tallies.get(index);
   if (tally === undefined || tally.by.size < paxos.quorums.accept) return;

@@ -18,7 +18,8 @@ export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
   create: createPaxos,
   options: {
     forms: PAXOS_OPTION_SCHEMAS,
-    // The same timers as Raft, so that any difference in results comes from the protocol itself.
+    // The timer defaults are the same as for Raft, so that any difference in results comes from the protocol
+    // itself.
     defaults: { ...PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolvePaxosOptions,
     flaw: validatePaxosOptions,

@@ -21,8 +21,8 @@ import { changeLeader, changeRole, stepDown } from './roles.ts';
 import type { PaxosState, PeerProgress } from './state.ts';
 
 /**
- * Makes the candidate the leader of its ballot and proposes `open`, which has one value for each slot that is
- * not known to be chosen.
+ * Makes the candidate the leader of its ballot and proposes the given entries (`open`), one for each slot
+ * that is not known to be chosen.
  */
 export function becomeLeader(paxos: PaxosState, open: readonly Entry[], reason: string): void {
   invariant(paxos.role === 'candidate', 'only a candidate becomes leader');
@@ -60,8 +60,9 @@ function resetLeaderState(paxos: PaxosState): void {
 }
 
 /**
- * Makes the candidate the leader of its ballot and proposes the given entries (`open`), one for each slot
- * that is not known to be chosen.
+ * Proposes entries by accepting them locally in the leader's ballot. If `learning` is `everybody`, also
+ * reports that acceptance to the other nodes. The Accept messages are sent separately, by {@link
+ * sendNewSlots}.
  */
 export function proposeEntries(paxos: PaxosState, entries: readonly Entry[]): void {
   if (entries.length === 0) return;

@@ -26,11 +26,11 @@ import type { Slot, SlotLog } from './slots.ts';
 export interface PendingDiskWrite {
   readonly id: PersistRequestId;
   /**
-   * The slots in this write. Rewriting a slot creates a new object, so an identity comparison shows whether a
-   * slot here is still current.
+   * The slots included in this disk write. Rewriting a slot creates a new object, so comparing object
+   * identity with the log shows whether a slot has been overwritten since.
    */
   readonly slots: readonly Slot[];
-  /** The node's own ballot if this write contains one, and otherwise 0. */
+  /** The ballot that this node started as a proposer, if this write persists one. Otherwise 0. */
   readonly ownBallot: Term;
 }
 
@@ -70,7 +70,7 @@ export interface LearnerRules {
 export interface LearnerState {
   readonly id: NodeId;
   readonly storageId: StorageId | undefined;
-  /** The whole object is replaced when options change at runtime. */
+  /** The replica's options. The whole object is replaced when they change at runtime. */
   options: LearnerOptions;
   readonly rules: LearnerRules;
   readonly random: () => number;

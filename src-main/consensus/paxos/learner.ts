@@ -18,8 +18,8 @@ export function markSlotChosen({ freshlyChosen }: LearnerState, slot: Slot): voi
 }
 
 /**
- * Extends the chosen prefix up to the first gap. Call it after marking all slots that a message reports as
- * chosen.
+ * Extends the chosen prefix (the unbroken run of chosen slots at the start of the log) as far as possible.
+ * Call this after marking all slots that a message reports as chosen.
  */
 export function extendChosenPrefix(learner: LearnerState): void {
   const { log, out, freshlyChosen } = learner;
@@ -46,8 +46,8 @@ function recordChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], 
 }
 
 /**
- * True if the node may store the slot. The slot must not be too far ahead of the chosen prefix, and with
- * `acceptInOrder` the previous slot must be present.
+ * True if the node may store a value in the slot. The slot must not be too far past the last contiguously
+ * chosen slot and, with `acceptInOrder`, the previous slot must be present.
  */
 export function mayStoreSlot({ log, options }: LearnerState, index: LogIndex): boolean {
   if (index > log.chosenTo + MAX_SLOTS_PAST_CHOSEN_PREFIX) return false;

@@ -1,6 +1,6 @@
 /**
- * The Paxos message types and their validation. `term` is the ballot that a message refers to. In catch-up
- * messages, it is the sender's promise.
+ * The Paxos message types and their validation. A message's `term` field holds the ballot that it refers to.
+ * In catch-up messages, it holds the sender's promised ballot.
  */
 import { validateConfiguration } from '../configuration.ts';
 import { MAX_SLOTS_PAST_CHOSEN_PREFIX } from './slots.ts';
@@ -22,13 +22,13 @@ export interface PrepareBody {
 
 /** Phase 1b: reports the values accepted from slot `from` onwards. */
 export interface PromiseBody {
-  /** Copied from the request. */
+  /** The first slot requested, copied from the Prepare. */
   readonly from: LogIndex;
-  /** In slot order. An omitted slot was never accepted or has been compacted. */
+  /** The accepted values, in slot order. An omitted slot was never accepted or has been compacted. */
   readonly entries: readonly AcceptedEntry[];
   /**
-   * All slots up to this one are chosen. The receiver may apply this only to the entries in this message, not
-   * to those in earlier parts of the promise.
+   * All slots up to this index are chosen. The receiver may use this index to mark only the entries in this
+   * message as chosen, not those from earlier parts of a multi-part promise.
    */
   readonly chosenTo: LogIndex;
   /** Set if more values remain. The proposer requests the next part from this slot. */
@@ -37,10 +37,10 @@ export interface PromiseBody {
 
 /** Phase 2a: asks an acceptor to accept values. */
 export interface AcceptBody {
-  /** In slot order. */
+  /** The values to accept, in slot order. */
   readonly entries: readonly Entry[];
   readonly chosenTo: LogIndex;
-  /** The leader's latest heartbeat round, which the reply echoes. */
+  /** The number of the leader's latest round of heartbeats. The reply echoes it. */
   readonly round: number;
 }
 
@@ -78,7 +78,7 @@ export interface LearnRequestBody {
 }
 
 export interface ChosenMessageBody {
-  /** Consecutive slots without gaps. */
+  /** The chosen values of consecutive slots, without gaps. */
   readonly entries: readonly AcceptedEntry[];
   readonly chosenTo: LogIndex;
 }
@@ -111,7 +111,7 @@ export interface ReadIndexBody {
 
 export interface ReadIndexReplyBody {
   readonly context: number;
-  /** Null if the read cannot be served. */
+  /** The index that must be applied before the read is served, or null if the read cannot be served. */
   readonly index: LogIndex | null;
   readonly reason?: string;
 }
