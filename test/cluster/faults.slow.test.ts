@@ -218,7 +218,8 @@ describe('the fault manager', () => {
       healed: [],
       refused: [{ node: hung, reason: expect.stringContaining('it has not responded') as string }],
     });
-    // The node has not yet confirmed the end of either fault, so both are still recorded as active.
+    // The frozen node has acknowledged neither the new fault nor the heal, so both faults are still recorded
+    // as active.
     expect(test.live.latest?.state.faults.map(({ type }) => type)).toEqual(['clog', 'slow-apply']);
     process.kill(pid, 'SIGCONT');
     await mended(test, hung, 1);
