@@ -6,7 +6,7 @@ SELECT count(*) FILTER (WHERE kind = 'send') AS sent, count(*) FILTER (WHERE kin
   count(*) FILTER (WHERE kind = 'complete' AND json_extract(body, '$.outcome') = 'unknown') AS unknown
 FROM event;
 
--- When each configuration was adopted and committed, and its members:
+-- The members of each configuration, and when it was appended to the log and committed:
 SELECT json_extract(body, '$.index') AS entry, json_extract(body, '$.configuration.voters') AS voters, json_extract(body, '$.configuration.outgoing') AS outgoing,
   json_extract(body, '$.configuration.learners') AS learners,
   min(at_ns) FILTER (WHERE json_extract(body, '$.stage') = 'adopted') AS adopted_ns,

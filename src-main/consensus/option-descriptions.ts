@@ -95,7 +95,7 @@ export const OPTION_DESCRIPTIONS: Readonly<Record<keyof AllProtocolOptions, Opti
   },
   learning: {
     purpose:
-      'which nodes are notified of an acceptance; with `everybody`, all nodes learn at once, at the cost of many more messages',
+      'which nodes an acceptor notifies when it accepts a value; with `everybody`, all nodes learn at once, at the cost of many more messages',
     source: 'Paxos Made Simple §2.3',
   },
   backOffMs: {

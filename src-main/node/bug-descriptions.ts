@@ -21,25 +21,25 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   'accept-keeps-promise': {
     mistake:
       'An acceptor does not raise its promise when it accepts a value or receives a heartbeat in a higher ballot.',
-    seen: 'Seen in ScyllaDB.',
+    seen: 'This bug was found in ScyllaDB.',
   },
   'ack-before-durable': {
     mistake: 'A follower acknowledges entries before they are on its disk.',
-    seen: 'Seen in etcd, where a single-member cluster replied to its client too early.',
+    seen: 'This bug was found in etcd, where a single-member cluster replied to its client too early.',
   },
   'adopts-any-value': {
     mistake:
       'A new leader adopts the first value reported for a slot instead of the one with the highest ballot.',
-    seen: 'Seen in OCons.',
+    seen: 'This bug was found in OCons.',
   },
   'append-truncates-match': {
     mistake: 'A follower truncates its log on AppendEntries, even where its entries match the message.',
-    seen: 'Seen in hashicorp/raft and akka-raft.',
+    seen: 'This bug was found in hashicorp/raft and akka-raft.',
     alsoBreaks: ['liveness'],
   },
   'applied-not-atomic': {
     mistake: 'The applied index is stored in a separate transaction, before the state that it describes.',
-    seen: 'Seen in etcd.',
+    seen: 'This bug was found in etcd.',
   },
   'ballot-reused': {
     mistake: 'A candidate keeps its ballot number only in memory.',
@@ -52,16 +52,16 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   'commit-old-term': {
     mistake:
       'A leader commits an entry from an earlier term because a majority has stored it (Figure 8 of the Raft paper).',
-    seen: 'Seen in logcabin, async-raft and PySyncObj.',
+    seen: 'This bug was found in logcabin, async-raft and PySyncObj.',
   },
   'compaction-forgets': {
     mistake: 'An acceptor reports a compacted slot as if it had never accepted a value there.',
-    seen: 'Seen in ScyllaDB, where accepted values expire.',
+    seen: 'This bug was found in ScyllaDB, where accepted values expire.',
   },
   'config-at-apply': {
     mistake:
       'A configuration takes effect when its entry is applied instead of when it is appended, and nothing prevents a second change in between.',
-    seen: 'Seen in valkey. etcd also activates configurations when they are applied, but has safeguards.',
+    seen: 'This bug was found in valkey. In etcd, a configuration also takes effect when it is applied, but etcd has safeguards.',
     alsoBreaks: ['liveness'],
   },
   'gap-applied-over': {
@@ -76,11 +76,11 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   'no-check-quorum': {
     mistake:
       'Followers vote for any candidate at any time, and leaders without a majority do not step down, even though CheckQuorum is on.',
-    seen: 'Seen in CockroachDB up to 23.1, which had CheckQuorum turned off.',
+    seen: 'This bug was found in CockroachDB up to 23.1, which had CheckQuorum turned off.',
   },
   'prevote-deadlock': {
     mistake: 'A PreVote request for an old term gets no reply.',
-    seen: 'Seen in etcd.',
+    seen: 'This bug was found in etcd.',
   },
   'promise-not-durable': { mistake: 'A Promise is sent before it is on disk.' },
   'promise-omits-chosen': {
@@ -89,16 +89,16 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   },
   'retry-applies-twice': {
     mistake: 'The state machine has no client sessions, so a retried operation is applied again.',
-    seen: 'Seen in jetcd 0.8.2 by Jepsen.',
+    seen: 'Jepsen found this bug in jetcd 0.8.2.',
   },
   'snapshot-drops-log': {
     mistake: 'Saving a snapshot also removes newer entries, unless the node knows that they are committed.',
-    seen: 'Seen in camunda, when a snapshot came from the leader.',
+    seen: 'This bug was found in camunda, where it occurred when a snapshot came from the leader.',
     alsoBreaks: ['committed-is-durable', 'leader-append-only'],
   },
   'stale-promise': {
     mistake: 'A candidate also counts promises that it received for one of its earlier ballots.',
-    seen: 'Seen in MyPaxos.',
+    seen: 'This bug was found in MyPaxos.',
   },
   'stale-read': {
     mistake:
@@ -107,14 +107,14 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   },
   'step-down-clears-vote': {
     mistake: 'A candidate that reverts to follower in the same term forgets its vote.',
-    seen: 'Seen in CCF.',
+    seen: 'This bug was found in CCF.',
   },
   'vote-not-durable': {
     mistake: 'The reply to a RequestVote is sent before the vote is on disk.',
-    seen: 'Seen in PySyncObj and robustmq.',
+    seen: 'This bug was found in PySyncObj and robustmq.',
   },
   'wiped-node-rejoins': {
     mistake: 'A node that restarts with an empty disk votes as if it still had its old one.',
-    seen: 'Seen in rethinkdb.',
+    seen: 'This bug was found in rethinkdb.',
   },
 };

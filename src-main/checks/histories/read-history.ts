@@ -28,7 +28,7 @@ export const HISTORY_FORMAT_DESCRIPTIONS: Readonly<Record<HistoryFormat, string>
   jepsen:
     'Jepsen’s log as text (`INFO jepsen.print - 3 :invoke :cas [1 2]`, any version) or as JSON lines, and Jepsen’s `history.txt`',
   edn: 'one EDN map per operation: `{:process 0, :type :invoke, :f :read, :value nil}`',
-  json: 'the same in JSON, as accepted by elle-cli: one array, or a sequence of objects',
+  json: 'one JSON object per operation, with the same fields as `edn`, as accepted by elle-cli: one array, or a sequence of objects',
   'porcupine-kv': 'EDN with `:key`, as in Porcupine’s key-value histories',
   'etcd-operations':
     'the `operations.json` files of etcd’s robustness tests; pass the folder that contains `client-1` and the other clients',

@@ -21,9 +21,9 @@ export const MEASURE_DEFINITIONS = {
   commitLatencyP99: 'the 99th percentile of the time from when a write was due until its reply',
   throughput: 'acknowledged writes per second',
   lostWrites:
-    "the number of acknowledged writes that are in neither the last leader's log nor its snapshot. In basic Paxos, the server with the highest commit index takes the leader's place",
+    "the number of acknowledged writes that are in neither the last leader's log nor its snapshot. Basic Paxos has no leader, so the server with the highest commit index is checked instead",
   messagesPerCommand: 'the number of messages between servers, including replies',
-  bytesPerCommand: 'the size of those messages',
+  bytesPerCommand: 'the total size of the messages that `messagesPerCommand` counts',
   syncsPerCommand:
     'the number of fsyncs on all servers. In protocols with a leader, only fsyncs that changed a log are counted',
   ballotsPerDecision:
@@ -34,15 +34,15 @@ export const MEASURE_DEFINITIONS = {
     'the number of committed entries that the next leader was missing when it became a candidate; in Raft, a node that is missing any cannot win',
   messagesPerHeartbeat:
     'the number of empty `AppendEntries` messages and their replies per heartbeat interval',
-  bytesPerHeartbeat: 'the size of those messages',
+  bytesPerHeartbeat: 'the total size of the messages that `messagesPerHeartbeat` counts',
   messagesPerDecision: 'the number of replication messages other than heartbeats',
-  bytesPerDecision: 'the size of those messages',
+  bytesPerDecision: 'the total size of the messages that `messagesPerDecision` counts',
   messagesPerElection:
     'the number of vote or promise requests and their replies, from the loss of the leader until the next leader is elected, including terms with split votes',
-  bytesPerElection: 'the size of those messages',
+  bytesPerElection: 'the total size of the messages that `messagesPerElection` counts',
   messagesPerLeaderChange:
-    'the number of election messages, plus the messages that the next leader needed to catch up. Paxos may need many of these, because a lagging node can win',
-  bytesPerLeaderChange: 'the size of those messages',
+    'the number of election messages, plus the messages that the next leader needed to catch up. Paxos may need many catch-up messages, because a lagging node can win',
+  bytesPerLeaderChange: 'the total size of the messages that `messagesPerLeaderChange` counts',
   electionRoundTrips:
     'round trips from the election timeout until the new leader is elected; if there were several elections, the last one counts',
   recoveryRoundTrips: "round trips from the election timeout until the new leader's first commit",

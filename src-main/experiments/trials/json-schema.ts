@@ -8,9 +8,9 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
 > = {
   description: 'A description of the experiment.',
   scenario:
-    'The scenario of each trial: the name of a built-in scenario, a file next to this one (`./my.yaml`), or an inline scenario. `<nodes>` is replaced by the value of that grid parameter, as written, and `<timers.heartbeatMs>` by one of its fields.',
-  with: 'Overrides that are deep-merged into a scenario loaded from another file.',
-  grid: 'The parameters to vary, each with a list of values or a mapping that names them. Without a grid, there is one configuration.',
+    'The scenario of each trial: the name of a built-in scenario, a file next to this one (`./my.yaml`), or an inline scenario. In the scenario, a placeholder such as `<nodes>` is replaced by the value of the grid parameter `nodes`, as written. `<timers.heartbeatMs>` is replaced by the field `heartbeatMs` of the parameter `timers`.',
+  with: 'Fields that override those of a scenario that is loaded from another file. Nested mappings are merged field by field.',
+  grid: 'The parameters to vary, each with a list of values or a mapping from names to values. Without a grid, there is one configuration.',
   trials:
     'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5%.',
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
@@ -25,10 +25,10 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   onlySimulated:
     'Parameter values that apply only to the simulation. Configurations with one of them are skipped on real processes.',
   published:
-    'Published curves to compare the first measure with, and the parameter whose values select a curve.',
+    'Compares the first measure with published results. `curves` names a set of published curves, and `by` names the grid parameter whose value selects the curve for each configuration.',
   closedForm:
     'The parameters of the measured election: the number of `servers`, how many are `alive`, the latency of a vote request (`latencyMs`) and the timeout range (`timeoutMs`). The predicted split-vote rate is then shown next to the measured one.',
-  rows: 'The name of the JSON field that holds the list of configurations.',
+  rows: 'The name of the field in the `--json` output that lists the results of each configuration.',
 };
 
 /** Overrides the JSON Schema of grid values so that editors see plain scalars. */

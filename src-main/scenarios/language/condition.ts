@@ -87,7 +87,7 @@ const PHRASE_RULES: readonly PhraseRule[] = [
     '(\\d+) nodes? (?:is|are) (up|down|paused)',
     '3 nodes are down',
     ([count, status]) => ({ kind: 'so-many', count: Number(count), status: status as 'up' }),
-    'exactly this many; also `up` and `paused`',
+    'exactly this many nodes; `up` or `paused` can replace `down`',
   ],
   [
     `${NODE} needs a snapshot`,
@@ -101,13 +101,13 @@ const PHRASE_RULES: readonly PhraseRule[] = [
     `${NODE} is (?:an? |the )?(${ROLES.join('|')})`,
     'n2 is leader',
     ([node = '', role]) => ({ kind: 'role', node, role: role as RoleName }),
-    'or any other role',
+    'any other role can replace `leader`',
   ],
   [
     `${NODE} is (up|down|paused)`,
     'n2 is down',
     ([node = '', status]) => ({ kind: 'status', node, status: status as 'up' }),
-    'also `up` and `paused`',
+    '`up` or `paused` can replace `down`',
   ],
   [
     `${SOME} campaigns`,
@@ -131,7 +131,7 @@ const PHRASE_RULES: readonly PhraseRule[] = [
       stage: STAGES[stage as keyof typeof STAGES],
       ...on(everywhere ?? node),
     }),
-    'also `appended`, `durable` and `applied`; use `everywhere` instead of `on n2` for all running nodes; the Paxos forms are `slot 1 accepted on n2` and `slot 1 chosen`',
+    '`appended`, `durable` or `applied` can replace `committed`; use `everywhere` instead of `on n2` for all running nodes; the Paxos forms are `slot 1 accepted on n2` and `slot 1 chosen`',
   ],
   [
     '(?:entry|slot) (\\d+) (?:is )?not (?:committed|chosen)',
@@ -142,13 +142,13 @@ const PHRASE_RULES: readonly PhraseRule[] = [
     `(?:term|ballot) (\\d+) reached(?: on ${NODE})?`,
     'term 5 reached',
     ([term, node]) => ({ kind: 'term', term: Number(term), ...on(node) }),
-    'also `on n2`; the Paxos form is `ballot 201 reached`',
+    'add `on n2` to test one node; the Paxos form is `ballot 201 reached`',
   ],
   [
     `snapshot (installed|saved)(?: on ${NODE})?`,
     'snapshot installed on n3',
     ([stage, node]) => ({ kind: 'snapshot', stage: stage as 'saved', ...at(node) }),
-    'also `saved`',
+    '`snapshot saved on n3` is also valid',
   ],
   [
     'configuration committed',
@@ -160,7 +160,7 @@ const PHRASE_RULES: readonly PhraseRule[] = [
     `(\\d+) messages? held(?: on ${NODE})?`,
     '3 messages held on n2',
     ([count, node]) => ({ kind: 'held', atLeast: Number(count), ...at(node) }),
-    'at least this many',
+    'at least this many messages are held',
   ],
   [
     '(\\d+) operations? acknowledged',
@@ -171,13 +171,13 @@ const PHRASE_RULES: readonly PhraseRule[] = [
     `(everybody|${NODE}) (?:is )?caught up`,
     'n2 is caught up',
     ([node = '']) => ({ kind: 'caught-up', node }),
-    'also `everybody`',
+    'use `everybody is caught up` for all nodes',
   ],
   [
     `(everybody|${NODE}) (?:is )?connected`,
     'n2 is connected',
     ([node = '']) => ({ kind: 'connected', node }),
-    'also `everybody`',
+    'use `everybody is connected` for all nodes',
   ],
   ['(?:all )?faults (?:are )?over', 'faults are over', () => ({ kind: 'over', fault: 'all' })],
   [

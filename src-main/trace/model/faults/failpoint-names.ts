@@ -56,7 +56,8 @@ export const FAILPOINT_DESCRIPTIONS = {
   'restore-after': 'The state machine has been restored from the leader’s snapshot.',
   'configuration-before-write':
     'A new configuration is active on this node, because it takes effect when appended, but it is not durable.',
-  'configuration-after-write': 'The new configuration is durable, but no node has counted that yet.',
+  'configuration-after-write':
+    'The new configuration is durable on this node, but no node has counted this copy towards a quorum yet.',
 } as const;
 export type FailpointName = keyof typeof FAILPOINT_DESCRIPTIONS;
 export const FAILPOINT_NAMES = Object.keys(FAILPOINT_DESCRIPTIONS) as readonly FailpointName[];

@@ -28,12 +28,12 @@ export const MODEL_NAMES: readonly string[] = MODELS.map(({ name }) => name);
 /** A description of each model and the calls that it supports. */
 export const MODEL_DESCRIPTIONS: Readonly<Record<string, string>> = {
   register: '`read`, `write`',
-  'cas-register': 'the same, plus `cas [old new]`, which fails if the current value is not `old`',
+  'cas-register': '`read`, `write` and `cas [old new]`, which fails if the current value is not `old`',
   kv: 'one register per key (`:key`, or `[key value]` as the value), plus `delete`',
   'append-kv': 'one string per key, extended by `append`; starts empty',
   mutex: '`acquire`, `release`',
   queue: '`enqueue`, `dequeue`; first in, first out',
-  'unordered-queue': 'the same, but items can be dequeued in any order',
+  'unordered-queue': 'like `queue`, but items can be dequeued in any order',
   set: '`add`, and `read`, which returns each element once; starts empty',
   counter: '`add`, and `read`, which returns the sum; starts at 0',
   'list-append': 'atomic transactions on lists, `[[:append 8 1] [:r 9 nil]]`',
