@@ -78,7 +78,8 @@ inCluster('process and clock faults', (whole) => {
     await window.heal();
   });
 
-  // `test/cluster/faults.slow.test.ts` covers these effects, and the test above covers the forms.
+  // Runs only in the full test campaign, because `test/cluster/faults.slow.test.ts` covers these effects and
+  // the test above covers the fault forms in the UI.
   itInCampaign('clock faults make nodes time out', async () => {
     const window = await whole();
     const { page } = window;
@@ -87,8 +88,8 @@ inCluster('process and clock faults', (whole) => {
     let stood = '';
     const bystander = async () => (await window.followers()).find((node) => node !== stood) ?? '';
 
-    // A heartbeat that arrives at the same time is processed first and resets the timeout. In that case, step
-    // the clock again.
+    // If a heartbeat arrives just as the clock jumps, the node processes it first and resets its election
+    // timer. In that case, make the clock jump again.
     await window.until('the election timeout expires immediately', async () => {
       const follower = (stood = await bystander());
       const steppedNs = await window.now();

@@ -18,8 +18,9 @@ afterAll(() => rm(path.dirname(trace), { recursive: true, force: true }));
 const cursorOf = async (page: Page) => parseFloat((await page.getByTestId('cursor').textContent()) ?? '');
 const said = (page: Page) => page.getByTestId('announcement').textContent();
 /**
- * Waits until the cursor, which lags by up to 100 ms, shows the announced time of the last step. Returns the
- * cursor time in seconds, because the announcement is rounded to milliseconds.
+ * Waits until the displayed cursor time, which lags by up to 100 ms, matches the time announced for the last
+ * step. Returns the cursor time in seconds, which is more precise than the announced time (rounded to
+ * milliseconds).
  */
 async function arrived(page: Page): Promise<number> {
   const atS = parseFloat((await said(page)) ?? '');
@@ -165,7 +166,8 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await takeScreenshot(window, 'timeline-entry');
     await expectAccessible(page);
 
-    // Follow an entry from a cell in the logs. Entries that the isolated leader appends are never committed.
+    // Trace a log entry by selecting its cell in the log grid. Entries that the isolated leader appends are
+    // never committed.
     await page.keyboard.press('Home');
     await page.keyboard.press('e');
     await expect.poll(() => said(page)).toMatch(/leader of term 1/);
@@ -261,8 +263,8 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await page.keyboard.press('Home');
     let at = 0;
     for (const [key, words] of stops) {
-      // Each announcement has a different timestamp. Wait for it to change, so that the previous one is not
-      // checked by mistake.
+      // Wait for the announcement to change, so that the previous one is not checked by mistake. It always
+      // changes, because it includes a timestamp.
       const before = await said(page);
       await page.keyboard.press(key);
       await expect.poll(() => said(page), { message: key }).not.toBe(before);
@@ -394,7 +396,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
       .toBe(shown);
     await page.getByRole('heading', { name: /moves from term \d+ to 2/ }).waitFor();
 
-    // The URL holds the same location, so it survives a reload.
+    // The URL stores the same time as the link, so the cursor position survives a reload.
     await expect
       .poll(() => new URL(page.url()).searchParams.get('at'))
       .toBe(new URL(link).searchParams.get('at'));
@@ -427,7 +429,7 @@ inWindow('desktop', 'a live run', (open) => {
       .getByText(/^Operation /)
       .waitFor();
     await page.getByText('put lamp on: ok').waitFor();
-    // Later steps on the other nodes are added to the list while the run continues.
+    // While the run continues, the steps that the other nodes take later are added to the list.
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
       await steps(page)
         .filter({ hasText: `${node} applied` })

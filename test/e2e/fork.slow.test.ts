@@ -77,7 +77,8 @@ inWindow('desktop', 'forking a run', (open) => {
     await takeScreenshot(window, 'fork-home');
   });
 
-  // `test/cluster/paxos-fork.slow.test.ts` covers these forks, and the test above covers the dialog.
+  // Runs only in the full test campaign, because `test/cluster/paxos-fork.slow.test.ts` covers these forks
+  // and the test above covers the fork dialog.
   itInCampaign('continues a basic Paxos run, and does not ask for an election timeout', async () => {
     const window = await open();
     const { page } = window;

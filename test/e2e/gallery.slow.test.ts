@@ -65,7 +65,8 @@ async function openRecent(page: Page, title: string): Promise<void> {
 async function refusesNotes(window: LabWindow): Promise<void> {
   const { page } = window;
   await dropFile(page, 'no-trace.qlab', Buffer.from('this is a text, not a trace'));
-  // The desktop app opens files by path, and a file that the page created has no path.
+  // The error differs in the desktop app, which opens files by path: a file that the page created has no
+  // path.
   const reason = window.kind === 'desktop' ? /Only local files/ : /no-trace\.qlab/;
   await page.getByRole('alert').filter({ hasText: reason }).waitFor({ timeout: WAIT_MS });
   await checkAllSizes(window, 'home-refused');
@@ -73,7 +74,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
 }
 
 inOneWindow('desktop', 'the gallery', (look) => {
-  // The browser test below covers the rejection.
+  // Runs only in the full test campaign, because the browser test below already covers a rejected file.
   itInCampaign('shows an empty Home, and the reason why a file was rejected', async () => {
     const window = await look();
     await window.page
@@ -129,8 +130,8 @@ inOneWindow('desktop', 'the gallery', (look) => {
   });
 });
 
-// This test needs a browser: the desktop app opens files by path, and a page cannot create a file that has
-// one. The desktop tests pass files as arguments.
+// This test runs in a browser, because the desktop app opens files by path and a file that the page creates
+// has no path. The desktop tests pass files as command-line arguments instead.
 inWindow('browser', 'a dropped file', (open) => {
   it('is rejected with a reason if it is not a trace, and otherwise opens and appears in the list of runs', async () => {
     const window = await open();

@@ -44,8 +44,8 @@ inAnyWindow('the main workflow', (open) => {
     const again = await runCli('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
     const result = JSON.parse(again.stdout) as { elections: { leader: string }[] };
     expect(result).toMatchObject({ ok: true, failure: null, nodes: 5 });
-    // The scenario kills the leader again. Whether a new one is elected before the run ends depends on the
-    // timers.
+    // Accept either of the last two leaders, because the scenario kills the leader again, and a successor may
+    // or may not be elected before the run ends.
     const leaders = result.elections.map(({ leader }) => leader);
     expect(leaders.slice(-2)).toContain(`n${first.number}`);
   });

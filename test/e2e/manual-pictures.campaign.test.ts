@@ -1,6 +1,6 @@
 /**
- * Takes the manual's screenshots in the real window. Only `npm run docs:pictures` writes the files; the campaign checks that the views still
- * open.
+ * Takes the manual's screenshots in the real window. Only `npm run docs:pictures` writes the image files; the
+ * full test campaign just checks that the views still open.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -15,7 +15,10 @@ const FOLDER = path.resolve(import.meta.dirname, '../../resources/docs/images');
 /** npm sets this variable to the name of the script that it is running. */
 const areWritten = process.env['npm_lifecycle_event'] === 'docs:pictures';
 const WAIT_MS = 30_000;
-/** At this size, the Timeline next to the inspector is as wide as a Help page. */
+/**
+ * The window size for screenshots. At this size, the Timeline (with the inspector beside it) is as wide as a
+ * Help page.
+ */
 const SIZE = { width: 1168, height: 620 };
 const HEIGHT_MAX = 330;
 

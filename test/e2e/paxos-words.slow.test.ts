@@ -1,4 +1,4 @@
-/** Checks that no view of a Paxos run uses Raft terms in its text, accessible labels or tooltips. */
+/** Checks that no view of a Paxos run uses Raft terminology in its text, accessible labels or tooltips. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright';
@@ -32,7 +32,10 @@ async function go(page: Page, query: Record<string, string>): Promise<void> {
   }, query);
 }
 
-/** Waits for `sign`, then returns the Raft terms in the page's text, titles and labels. */
+/**
+ * Waits for the element `sign` to appear, then returns any Raft terminology in the page's text, titles and
+ * labels.
+ */
 async function findRaftTerms(page: Page, sign: Locator): Promise<string[]> {
   await sign.first().waitFor({ timeout: WAIT_MS });
   const texts = await page.evaluate(() =>

@@ -11,7 +11,10 @@ import { LIVE_ATTEMPTS_MAX, takeScreenshot, takeThemeScreenshots } from './harne
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 30_000;
-/** Node processes are slow to start and to elect a leader on a busy machine with few cores. */
+/**
+ * The timeout for live clusters. On a busy machine with few cores, node processes are slow to start and to
+ * elect a leader.
+ */
 const LIVE_MS = 90_000;
 
 let trace: PaxosTrace;

@@ -137,7 +137,7 @@ inWindow('browser', 'a report', (open) => {
     expect(await pictures.count()).toBe(2);
     for (const picture of await pictures.all()) {
       const size = await picture.evaluate((image: HTMLImageElement) => [image.naturalWidth, image.width]);
-      // The image has twice the resolution at which it is displayed.
+      // The image has at least twice as many pixels across as the width at which it is displayed.
       expect(size[0]).toBeGreaterThanOrEqual(2 * (size[1] ?? Infinity) - 2);
     }
     const wide = await shown.evaluate(

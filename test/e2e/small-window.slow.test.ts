@@ -1,6 +1,6 @@
 /**
- * Tests that a small window clips nothing: content that does not fit is either hidden completely or pointed
- * to by a hint.
+ * Tests that nothing is cut off in a small window: content that does not fit is either hidden completely, or
+ * a hint tells the user that there is more.
  */
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
@@ -84,8 +84,8 @@ inOneWindow('browser', 'a small window', (look) => {
     await expect.poll(() => cutIn(bar), { message: 'on a projector' }).toEqual([]);
     await changeDensity();
 
-    // After the run stops, no other button moves under the pointer. The remaining actions are also available
-    // in a menu.
+    // When the run stops, no other button may take the place of "Stop run" under the pointer. The remaining
+    // actions are also available in a menu.
     await window.resize(1280, 800);
     const stop = bar.getByRole('button', { name: 'Stop run' });
     const place = await stop.boundingBox();

@@ -1,4 +1,4 @@
-/** Tests what Space does after a button has moved the cursor. */
+/** Tests what the Space key does after a button has moved the playback cursor. */
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';

@@ -22,13 +22,15 @@ const moment = (page: Page, name: RegExp) =>
   page.getByRole('list', { name: 'Key moments' }).getByRole('button', { name });
 
 inWindow('browser', 'answering a user’s question', (open) => {
-  // `ended.slow.test.ts` covers the key moments.
+  // Runs only in the full test campaign, because `ended.slow.test.ts` already covers the key moments of the
+  // run summary.
   itInCampaign('why was there no leader for so long?', async () => {
     const { page } = await open({ open: [crash] });
     await moment(page, /leader n\d lost/).click({ timeout: WAIT_MS });
     const happened = page.getByRole('region', { name: 'What happened' });
     await happened
-      // On a busy machine, a leader may be lost before the scenario kills one.
+      // Accept either wording, because on a busy machine a leader may lose its quorum before the scenario
+      // kills one.
       .getByText(
         /^n\d (?:was killed|could no longer commit) at [\d.]+ s; .* started an election [\d.,]+ ms later \(detection\)\./,
       )
@@ -37,7 +39,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.getByRole('button', { name: /^detection/ }).waitFor();
   });
 
-  // `follow.slow.test.ts` follows a write on a live run.
+  // Runs only in the full test campaign, because `follow.slow.test.ts` already traces a write in a live run.
   itInCampaign('what happened to my write?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: 'Start cluster' }).click({ timeout: WAIT_MS });
@@ -50,7 +52,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
       .getByTestId('outcome')
       .getByText(/^It took effect, and the client got the reply after [\d.]+ ms\.$/)
       .waitFor({ timeout: WAIT_MS });
-    // The Timeline has stopped following live in order to show the write.
+    // To show the write, the Timeline has stopped following the live position, so it offers "Follow live".
     await page
       .getByRole('button')
       .filter({ hasText: /^\s*Follow live\s*(End)?\s*$/ })
@@ -67,7 +69,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
       page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
     await press('Start cluster');
     await page.getByTestId('election-chip').waitFor({ timeout: WAIT_MS });
-    // A follower that is missing the leader's first entry would get no votes.
+    // Pick a follower that is up to date, because one that lacks the leader's first entry would get no votes.
     const follower = page.locator('button[data-role="follower"]', { hasNotText: 'behind' }).first();
     await follower.waitFor({ timeout: WAIT_MS });
     await press('Freeze and step');
@@ -85,7 +87,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
       .waitFor({ timeout: WAIT_MS });
   });
 
-  // `checks.slow.test.ts` covers findings.
+  // Runs only in the full test campaign, because `checks.slow.test.ts` already covers findings.
   itInCampaign('what did this Raft implementation do wrong?', async () => {
     const { page } = await open({ open: [broken] });
     await moment(page, /first finding/).click({ timeout: WAIT_MS });

@@ -44,7 +44,7 @@ async function onTimeline({ page }: LabWindow): Promise<Page> {
 
 /** Waits until the Timeline has drawn the data for the visible range and is no longer changing. */
 async function drawn(page: Page): Promise<Shown> {
-  // The last action is drawn in a later frame.
+  // Wait two frames, because the result of the last action is not drawn immediately.
   await waitForFrames(page, 2);
   const look = () =>
     page.evaluate(() => {
@@ -156,7 +156,10 @@ function logStrips(page: Page): Promise<{ full: number; pale: number }[]> {
     probe.clearRect(0, 0, 1, 1);
     probe.drawImage(canvas, 0, 0);
     const { data } = probe.getImageData(0, 0, width, height);
-    /** Returns the opacity of the mark at a pixel, where 0 is the bare strip. */
+    /**
+     * Returns the opacity of whatever is drawn over the log strip at a pixel. 0 means that only the strip's
+     * background is there.
+     */
     const inkAt = (at: number): number => {
       const shares = line.map((under, of) => ((data[at + of] ?? 0) - under) / ((ink[of] ?? 0) - under));
       return Math.max(...shares) - Math.min(...shares) < 0.03 ? (shares[0] ?? 0) : NaN;

@@ -28,7 +28,7 @@ async function nextRight(page: Page, act: () => Promise<unknown>): Promise<Drawn
     window.timelineFrames = [];
   });
   await act();
-  // The action is drawn in a later frame. Frames before that still show the previous state.
+  // Wait two frames, because the first frames after the action may still show the previous state.
   await waitForFrames(page, 2);
   const found = await page.waitForFunction(
     () => window.timelineFrames?.findLast(({ isRight }) => isRight),
@@ -74,8 +74,8 @@ describe('the Timeline of a saved run (desktop)', () => {
   beforeEach((context) => skipIfMissing(context, findMissingRequirement('desktop')));
 
   /**
-   * Zooms to the last election of the run, which contains every kind of item, and moves the cursor to its
-   * start.
+   * Zooms to the last election of the run and moves the cursor to its start. That time range contains every
+   * kind of item that the Timeline draws.
    */
   const frameElection = (): Promise<DrawnFrame> =>
     nextRight(page, async () => {

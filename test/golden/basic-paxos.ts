@@ -1,6 +1,6 @@
 /**
- * The basic Paxos adapter for golden transcripts. It formats output like Multi-Paxos, but each ballot covers
- * one slot.
+ * The basic Paxos adapter for golden transcripts. Its output has the same format as for Multi-Paxos, but each
+ * ballot covers one slot.
  */
 import type { BasicPaxosOptionsInput } from '../../src-main/consensus/basic-paxos/options.ts';
 import { BASIC_PAXOS_BUGS } from '../../src-main/consensus/basic-paxos/planted-bugs.ts';

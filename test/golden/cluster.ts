@@ -27,7 +27,7 @@ export interface ClusterSetup {
 interface Line {
   readonly depth: number;
   readonly text: string;
-  /** False once a later, more complete line has replaced this one. */
+  /** Whether the line is printed. It becomes false when a later, more complete line replaces it. */
   shown: boolean;
 }
 
@@ -49,7 +49,7 @@ export class GoldenCluster implements ServerEnvironment {
   readonly #group = new Map<NodeId, number>();
   #lines: Line[] = [];
   #depth = 0;
-  /** The node that output lines refer to unless they name another. */
+  /** The implied subject of output lines: a line that names no node refers to this one. */
   #subject: NodeId | undefined;
   readonly #writes = new WeakMap<Write['persist'], string>();
 
@@ -202,7 +202,7 @@ export class GoldenCluster implements ServerEnvironment {
       const { replica, prompt } = server;
       if (replica === undefined) return;
       for (const text of this.protocol.transitionTexts(effects, replica)) {
-        // Skip a line that repeats the reply that was just delivered.
+        // Skip an output line that only repeats the content of the reply that was just delivered.
         if (input.kind === 'receive' && this.protocol.isSaidBy(input.message, text)) continue;
         this.#line(text);
       }
@@ -227,7 +227,7 @@ export class GoldenCluster implements ServerEnvironment {
   }
 
   applying(): void {
-    // `stepped` prints the applied entries.
+    // Nothing to do here, because `stepped` prints the applied entries.
   }
 
   restored(server: Server, index: number): void {
@@ -299,7 +299,7 @@ function replyText(reply: ReplicaReply): string {
   }
 }
 
-/** Returns a disk id: `d4`, or `d4-1` after one replacement. */
+/** Returns the id of a node's disk: `d4` for n4, or `d4-1` after that disk has been replaced once. */
 function diskOf(id: NodeId, count: number): string {
   return `d${id.slice(1)}${count === 0 ? '' : `-${count}`}`;
 }

@@ -39,7 +39,7 @@ export interface GoldenProtocol {
   transitionTexts(effects: ReplicaEffects, replica: InspectableReplica): string[];
   /** Formats one transition, or returns undefined to omit it. */
   transitionText(each: ReplicaTransition, telling: TransitionContext): string | undefined;
-  /** True if the line only repeats the message that was just delivered. */
+  /** True if the output line only repeats the content of the message that was just delivered. */
   isSaidBy(message: Message, text: string): boolean;
   /** Formats the changes in a leader's view of its followers. */
   progressTexts(before: ReplicaStatus, after: ReplicaStatus): string[];

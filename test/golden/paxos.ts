@@ -57,7 +57,7 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
         Array.from({ length: last - first + 1 }, (_, at) => textAt(log, first + at)).join(', '),
     };
     return transitions.flatMap((each) => {
-      // The outgoing message or reply already gives the reason.
+      // Omit a rejection whose reason already appears in an outgoing message or reply.
       if (each.kind === 'refuse' && said.includes(JSON.stringify(each.reason))) return [];
       return changeText(each, telling) ?? [];
     });
@@ -172,7 +172,10 @@ function persistText({ deletes, puts }: PersistRequest, _log: ReadonlyLog): stri
   return parts.join('; ');
 }
 
-/** Formats a transition in Paxos terms, and falls back to the Raft wording for the shared kinds. */
+/**
+ * Formats a state transition with Paxos terminology. Transitions that Paxos shares with Raft use the Raft
+ * wording.
+ */
 function changeText(each: ReplicaTransition, telling: TransitionContext): string | undefined {
   switch (each.kind) {
     case 'term':

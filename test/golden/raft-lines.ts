@@ -124,7 +124,10 @@ export function transitionTexts(effects: ReplicaEffects, { log, status }: RaftRe
   return texts;
 }
 
-/** The context for formatting a transition: its node, and the rest of its step. */
+/**
+ * The context for formatting a state transition: the node that made it, and the other transitions of the same
+ * step.
+ */
 export interface TransitionContext {
   readonly id: NodeId;
   readonly leads: boolean;
@@ -134,7 +137,9 @@ export interface TransitionContext {
   entries(each: Extract<ReplicaTransition, { kind: 'append' | 'accept' | 'choose' }>): string;
 }
 
-/** The fields needed to detect that one transition repeats another. */
+/**
+ * The fields of a transition that are needed to tell whether another transition would repeat its information.
+ */
 interface TransitionSummary {
   readonly kind: string;
   readonly reason?: unknown;

@@ -25,13 +25,13 @@ export const GOLDEN: Readonly<Record<ProtocolId, GoldenProtocol>> = {
   'basic-paxos': GOLDEN_BASIC_PAXOS,
 };
 
-/** Marks the events that show a rule violation. */
+/** The prefix of transcript lines whose events are evidence of a rule violation. */
 const MARK = '! ';
 const PLAIN = '  ';
 
 /**
- * Runs the schedule and returns its transcript. The last line gives the violation, and the events that show
- * it are marked.
+ * Runs the schedule and returns its transcript. The last line states the violation, and the events that are
+ * evidence of it are marked.
  */
 export function replay(schedule: Schedule): string[] {
   const events: TraceEvent[] = [];
@@ -80,7 +80,8 @@ class Replay {
     switch (event.kind) {
       case 'send':
         this.#sent.set(formatEventId(event), this.#protocol.messageText(this.#messageOf(event)));
-        // An unmarked message is shown only when it is delivered.
+        // Print a `send` event only if it is evidence of the violation. Other messages are printed when they
+        // are delivered.
         return this.#marked.has(formatEventId(event))
           ? [false, `${source} → ${event.to}  ${this.#sent.get(formatEventId(event)) ?? ''}`]
           : undefined;

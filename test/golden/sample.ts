@@ -42,9 +42,9 @@ function record(trace: string, home: string): void {
 }
 
 /**
- * Reads the key times of the run.
+ * Reads the times of the run's main events, such as the kill and the restart.
  *
- * @throws if the run would be a poor sample. On a busy machine, extra elections can happen.
+ * @throws if the run would be a poor sample, for example because a busy machine caused extra elections
  */
 function storyOf(database: SqliteDatabase): Story {
   const rows = <T>(sql: string): T[] => database.prepare(sql).all() as T[];

@@ -1,4 +1,4 @@
-/** Starts the installed app as the desktop does, and drives it as a user would. */
+/** Starts the installed app as a desktop environment would, and drives it as a user would. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { chromium, type Browser, type Page } from 'playwright';
 import { reportCheck, HOME, until, type AppProcess, type Machine } from './machine.ts';
@@ -7,7 +7,10 @@ const ENTRY = '/usr/share/applications/quorum-lab.desktop';
 const OWN_ENTRIES = `${HOME}/.local/share/applications`;
 const PORT = 9_333;
 export const PAINTED_MS_MAX = 10_000;
-/** A window whose page has not loaded shows little more than its background colour. */
+/**
+ * The number of distinct colours on screen above which the page counts as loaded. Before that, the window
+ * shows little more than its background colour.
+ */
 const COLOURS_MIN = 50;
 const ELECTED_MS_MAX = 10_000;
 
@@ -19,7 +22,10 @@ export interface OpenedApp {
   readonly errors: readonly string[];
 }
 
-/** Returns the command that launches a desktop entry as a desktop does, detached from its parent. */
+/**
+ * Returns the command that launches a `.desktop` file as a desktop environment would, detached from the
+ * parent process.
+ */
 const launch = (entry: string) => `gio launch ${entry} >>~/said 2>&1`;
 
 const isWindow = ({ args }: AppProcess) =>

@@ -5,7 +5,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 const SUITE = 'bookworm';
-/** Bind-mounted so that an X display started on the host is reachable in the chroot. */
+/**
+ * The folder of X11 sockets. It is bind-mounted so that an X display started on the host is reachable in the
+ * chroot.
+ */
 const DISPLAYS = '/tmp/.X11-unix';
 
 function run(command: string, args: readonly string[]): number {

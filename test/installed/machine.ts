@@ -15,8 +15,8 @@ const SCREEN = '/tmp/quorum-lab-display';
 const INSTALLED = '/usr/lib/quorum-lab/';
 
 /**
- * Prints the result of a check. A failed check makes the campaign fail at the end, but the remaining checks
- * still run.
+ * Prints the result of a check. A failed check makes the script exit with an error at the end, but the
+ * remaining checks still run.
  */
 export function reportCheck(what: string, holds: boolean): void {
   console.log(`${holds ? 'ok ' : 'NOT'} ${what}`);
@@ -50,7 +50,7 @@ export class Machine {
     this.#root = root;
   }
 
-  /** Converts a path on the machine to a path on the host. */
+  /** Converts a path inside the system under test (which may be a chroot) to a path on the host. */
   path(file: string): string {
     return path.join(this.#root, file);
   }

@@ -1,6 +1,6 @@
 /**
- * Builds a later version of a package for upgrade tests. Every built file gets a different name or a
- * different offset in the archive.
+ * Builds a later version of a package for upgrade tests. As in a real upgrade, every built file gets a
+ * different name or a different offset in the archive.
  */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';

@@ -8,8 +8,8 @@ const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe
 
 /** Asserts that axe finds no serious or critical accessibility violations on the page. */
 export async function expectAccessible(page: Page): Promise<void> {
-  // Load axe once per page and request only violations. Loading it and describing the passed checks take
-  // longer than running its rules.
+  // Load axe only once per page, and request only violations. Loading axe and describing the passed checks
+  // take longer than running its rules.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${SOURCE};undefined`);
   const serious = await page.evaluate(async () => {
     const { axe } = window as unknown as { axe: typeof Axe };

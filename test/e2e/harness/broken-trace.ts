@@ -27,7 +27,8 @@ export async function brokenTrace(): Promise<string> {
   const file = path.join(folder, 'stale-read.qlab');
   for (const schedule of schedulesThatShowIt()) {
     await writeSimulatedTrace(schedule, file, { ...sampleHeader(), title: 'Reads at an old leader' });
-    // A stale read can still return the current value, in which case the history is linearizable.
+    // Try further seeds if the history is linearizable, which happens when every stale read returns the
+    // current value by chance.
     if ((await checkTrace(file)).linearizability.verdict === 'not-linearizable') return file;
     rmSync(file);
   }

@@ -22,15 +22,18 @@ export function inEveryWindow(title: string, body: (open: Open, kind: WindowKind
 }
 
 /**
- * For behaviour that does not depend on the host. The suites test it in one window, the desktop app if it is available and otherwise a
- * browser; the full campaign tests it in both.
+ * Runs tests of behaviour that is the same in the desktop app and a browser. The regular suites use the
+ * desktop app if it is available, and otherwise a browser. The full test campaign uses both.
  */
 export function inAnyWindow(title: string, body: (open: Open, kind: WindowKind) => void): void {
   if (isFullSize) inEveryWindow(title, body);
   else inWindow(findMissingRequirement('desktop') === undefined ? 'desktop' : 'browser', title, body);
 }
 
-/** Runs the tests that `body` declares in one kind of window, for behaviour that is specific to it. */
+/**
+ * Runs the tests that `body` declares in only one kind of window (desktop app or browser), for behaviour that
+ * is specific to that kind.
+ */
 export function inWindow(
   kind: WindowKind,
   title: string,

@@ -20,7 +20,7 @@ const CALM_PER_SECOND = 15;
 export type Fields = Readonly<Record<string, string>>;
 
 interface Bridge {
-  /** Resolves to the result as JSON. */
+  /** Calls an API method and resolves with its result as JSON text. */
   call(method: string, params: object): Promise<string>;
 }
 
@@ -115,8 +115,8 @@ export class FaultWindow {
   }
 
   /**
-   * Returns a point on a directed link: halfway along, where no other link of a five-node cluster crosses it,
-   * and offset to the side of its direction.
+   * Returns a screen position at which to click a directed link. It is halfway along the link, where no other
+   * link of a five-node cluster crosses, and slightly to the side on which this direction is drawn.
    */
   async onLine(link: string): Promise<{ x: number; y: number }> {
     const [from = '', to = ''] = link.split('>');

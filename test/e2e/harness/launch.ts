@@ -1,6 +1,6 @@
 /**
  * Launches the real window: either the desktop app in Electron, or a browser connected to `quorum-lab serve`.
- * Both get their own data root and show the same page.
+ * Each gets its own data folder, and both show the same page.
  */
 import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -19,7 +19,7 @@ export type WindowKind = 'desktop' | 'browser';
 export interface LaunchOptions {
   /** Traces and links to pass as command-line arguments. */
   readonly open?: readonly string[];
-  /** An existing data root. It is not removed on close. */
+  /** An existing data folder for the lab to use. It is not removed when the window closes. */
   readonly home?: string;
   /** The page size in CSS pixels, before zoom. */
   readonly size?: { readonly width: number; readonly height: number };
@@ -29,7 +29,7 @@ export interface LabWindow {
   readonly kind: WindowKind;
   readonly page: Page;
   readonly problems: Problems;
-  /** The data root. */
+  /** The lab's data folder. */
   readonly home: string;
   /** The id of the process that hosts the lab. */
   readonly pid: number;
@@ -40,7 +40,7 @@ export interface LabWindow {
   zoom(factor: number): Promise<void>;
   /** Takes a PNG screenshot of the page. */
   screenshot(): Promise<Buffer>;
-  /** Shuts down the page and the lab gracefully, and removes the temporary data root. */
+  /** Shuts down the page and the lab gracefully, and removes the temporary data folder. */
   close(): Promise<void>;
 }
 
@@ -49,8 +49,8 @@ const SIZE = { width: 1280, height: 800 };
 const SHOWN = '#app > *';
 const CLOSE_MS_MAX = 20_000;
 /**
- * Playwright's loader, which delays the app until Playwright has attached. Without it, the two race and
- * occasionally deadlock.
+ * Playwright's loader, which delays the app until Playwright has attached. Without it, the app and Playwright
+ * race and occasionally deadlock.
  */
 const DRIVER = path.join(
   path.dirname(createRequire(import.meta.url).resolve('playwright-core/package.json')),
@@ -68,8 +68,8 @@ export function launch(kind: WindowKind, options: LaunchOptions = {}): Promise<L
 }
 
 /**
- * Without a GPU, Chromium still starts a GPU process and falls back to software rendering when it fails. A
- * page that loads in the meantime occasionally waits for that process forever.
+ * Disables the GPU process. Otherwise, on a machine without a GPU, Chromium starts that process and falls
+ * back to software rendering when it fails. A page that loads in the meantime occasionally hangs forever.
  */
 const NO_GRAPHICS_CARD = '--disable-gpu';
 
@@ -139,7 +139,8 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
         ({ BrowserWindow }, zoomed) => BrowserWindow.getAllWindows()[0]?.webContents.setZoomFactor(zoomed),
         factor,
       ),
-    // Playwright's own screenshots would keep the initial size of the window.
+    // Use Electron's `capturePage`, because Playwright's screenshots ignore resizing and keep the window's
+    // initial size.
     async screenshot() {
       const png = await electron.evaluate(async ({ BrowserWindow }) => {
         const image = await BrowserWindow.getAllWindows()[0]?.webContents.capturePage();
@@ -221,7 +222,8 @@ interface Served {
 }
 
 /**
- * Starts `quorum-lab serve` on a free port. Uses the build, which starts in half the CPU time of the sources.
+ * Starts `quorum-lab serve` on a free port. Uses the built CLI, which needs half as much CPU time to start as
+ * the sources do.
  */
 export function serveLab(home: string, open: readonly string[]): Promise<Served> {
   return startServer(home, ['out/main/cli.js', 'serve', ...open]);

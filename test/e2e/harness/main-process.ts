@@ -54,7 +54,7 @@ function connected(socketPath: string): Promise<Socket> {
     socket.once('error', reject);
     socket.once('connect', () => {
       socket.off('error', reject);
-      // Pending calls are rejected when the socket closes.
+      // Ignore socket errors, because pending calls are rejected anyway when the socket closes.
       socket.on('error', () => undefined);
       resolve(socket);
     });

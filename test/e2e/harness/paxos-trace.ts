@@ -1,6 +1,6 @@
 /**
- * Creates a simulated Paxos run with a hole, which cannot occur in Raft: a node is missing one slot but has
- * later ones.
+ * Creates a simulated Paxos run in which a node's log has a hole: one slot is missing, but later slots are
+ * filled. This cannot occur in Raft.
  */
 import { mkdtempSync } from 'node:fs';
 import os from 'node:os';
@@ -29,7 +29,7 @@ export interface Hole {
 
 export interface PaxosTrace {
   readonly file: string;
-  /** The hole that lasted longest. */
+  /** The log hole (missing slot) that lasted longest. */
   readonly hole: Hole;
   /** A slot whose value a later ballot adopted and re-proposed. */
   readonly adopted: Adopted;

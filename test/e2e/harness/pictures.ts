@@ -17,7 +17,10 @@ const SIZES = [
 ] as const;
 
 const LOOKS_MAX = 3;
-/** A live view never stops changing, but the second screenshot already shows the requested theme and size. */
+/**
+ * The maximum number of screenshot attempts for a live view. Such a view never stops changing, but the second
+ * attempt already shows the requested theme and size.
+ */
 export const LIVE_ATTEMPTS_MAX = 2;
 
 /**
@@ -44,8 +47,8 @@ export async function takePageScreenshot(page: Page, name: string): Promise<void
 }
 
 /**
- * Takes a large light screenshot and a small dark one, which together show most of what all four combinations
- * would.
+ * Takes a large screenshot in the light theme and a small one in the dark theme. These two show most of what
+ * all four combinations of size and theme would.
  */
 export async function takeThemeScreenshots(window: LabWindow, name: string): Promise<void> {
   if (!areWanted) return;

@@ -13,8 +13,8 @@ const root = path.resolve(import.meta.dirname, '../../..');
 export const cli = path.join(root, 'out/main/cli.js');
 const LOOK_MS = 200;
 /**
- * Enough operations that the Timeline cannot draw every message. A higher rate would slow down every window
- * that opens the trace.
+ * The client rate in operations per second. It is high enough that the Timeline cannot draw every message,
+ * but a higher rate would slow down every window that opens the trace.
  */
 const PER_SECOND = 150;
 

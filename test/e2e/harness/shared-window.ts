@@ -46,7 +46,7 @@ export function inSharedWindow(
   });
 }
 
-/** Reloads the page with a trace in its default view, or on Home if no trace is given. */
+/** Reloads the page so that it shows the given trace in its default view, or Home if no trace is given. */
 export type ShowTrace = (trace?: string) => Promise<LabWindow>;
 
 /**
@@ -68,7 +68,8 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: ShowTr
       if (!isNew) await page.goto(known ?? addresses.get(undefined) ?? '');
       if (known === undefined && trace !== undefined) {
         if (!isNew) await openAnother(window, trace);
-        // The URL gets the run first, and the view once the run is open.
+        // Wait for the `view` parameter. The app adds the run to the URL first, and adds the view only once
+        // the run is open.
         await expect
           .poll(() => new URL(page.url()).searchParams.has('view'), { timeout: OPEN_MS_MAX })
           .toBe(true);

@@ -18,7 +18,7 @@ const CUT_LEADER = { type: 'partition', links: ['@0>@1', '@1>@0', '@0>@2', '@2>@
 /**
  * Simulates three nodes and two clients. At 800 ms, the leader is isolated for 900 ms. It keeps accepting
  * writes, which are never committed and are removed when it rejoins. At 2.6 s, another node is killed for 500
- * ms. A fake finding is inserted at 1.2 s.
+ * ms. A fake finding (rule violation) is inserted at 1.2 s.
  */
 export async function simulatedTrace(options: Partial<RaftOptionsInput> = {}): Promise<string> {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-trace-'));

@@ -8,7 +8,10 @@ export type ChromiumFound =
   | { readonly available: true; readonly executable: string }
   | ({ readonly available: false } & Missing);
 
-/** In order of preference. The headless shell starts in a quarter of the CPU time of a full browser. */
+/**
+ * The browser commands to try, in order of preference. The headless shell needs only a quarter of the CPU
+ * time of a full browser to start.
+ */
 const COMMANDS = [
   'chromium-headless-shell',
   'chromium',
@@ -27,7 +30,10 @@ const APPLICATIONS = [
   'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe',
 ];
 
-/** Ubuntu's `chromium-browser` can be a script that only asks you to install a snap. On Windows `--version` opens a window. */
+/**
+ * Check that the browser really runs, because Ubuntu's `chromium-browser` can be a script that only asks you
+ * to install a snap. Skip the check on Windows, where `--version` opens a window.
+ */
 const runs = (file: string): boolean =>
   existsSync(file) &&
   (process.platform === 'win32' || spawnSync(file, ['--version'], { stdio: 'ignore' }).status === 0);

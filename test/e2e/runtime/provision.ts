@@ -1,4 +1,7 @@
-/** The Electron that the end-to-end tests drive: the official binary if it is available, otherwise the one from the npm registry. */
+/**
+ * Provides the Electron binary that the end-to-end tests drive: the official binary if it is available,
+ * otherwise one extracted from an npm package.
+ */
 import path from 'node:path';
 import { checkElectronBinary, localSystemInfo } from '../../../src-main/desktop/launcher/startup-checks.ts';
 import {

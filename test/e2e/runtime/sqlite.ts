@@ -17,8 +17,8 @@ const EXPERIMENTAL = [
 ];
 
 /**
- * Benchmarks need a fully optimized build. Tests are not timed, so they use a build that compiles almost
- * twice as fast.
+ * What the SQLite binding is built for. Benchmarks need a fully optimized build. Tests are not timed, so they
+ * use a build that compiles almost twice as fast.
  */
 export type Purpose = 'tests' | 'benchmarks';
 

@@ -24,7 +24,7 @@ function overview(): string {
   const shipped = listPlantedBugScenarios().map(({ scenario }) => scenario);
   const protocols = Object.keys(PROTOCOLS) as ProtocolId[];
   const rows = PLANTED_BUGS.toSorted().map((bug) => {
-    // Some bugs have a separate scenario for one protocol.
+    // Some bugs have an additional scenario that is specific to one protocol.
     const scenarios = shipped.filter((scenario) => scenario.bug === bug);
     const played = protocols.filter((id) =>
       scenarios.some((one) => listApplicableProtocols(one).includes(id)),
@@ -40,7 +40,10 @@ function overview(): string {
   return table(['bug', 'protocols of its scenario', 'protocols in random schedules'], rows);
 }
 
-/** Matches the last sentence of a description, which sets a task that this page would answer. */
+/**
+ * Matches the last sentence of a scenario's description, which sets the reader a task. It is left out,
+ * because this manual page gives the answer.
+ */
 const QUESTION = / Look (?:at|for) [^.]*\.$/;
 
 function sectionOf(bug: PlantedBug): string {

@@ -49,7 +49,10 @@ function tables(isDensity: boolean): TableMaker {
       .join('\n\n');
 }
 
-/** Formats described columns as a table, and lists self-explanatory columns by name only. */
+/**
+ * Formats the SQL columns that have a description as a table, and lists the self-explanatory ones by name
+ * only.
+ */
 function describedColumns(told: readonly (readonly [name: string, says: string])[]): string[] {
   const rows = told.filter(([, says]) => says !== '');
   const others = told.filter(([, says]) => says === '').map(([name]) => name);

@@ -34,7 +34,10 @@ function read<Value>(schema: z.ZodType<Value>, example: string, more = ''): Valu
   throw new Error(`The example "${example}" is invalid: ${found.error.message}`);
 }
 
-/** The step with which to parse each qualifier that is valid only on certain steps. */
+/**
+ * Some qualifiers (extra keys on a scenario step) are valid only on certain steps. This maps each of them to
+ * a step that its example can be parsed with.
+ */
 const BESIDE: Readonly<Record<string, string>> = {
   transition: 'promote: n6',
   awaited: 'promote: n6',

@@ -12,7 +12,7 @@ import type { TableMaker } from './tables.ts';
 
 type OptionName = keyof AllProtocolOptions;
 
-/** Options that only a profile sets. The protocol has no default for them. */
+/** The timer options. They must come from a profile, because the protocol has no defaults for them. */
 const TIMERS: ReadonlySet<string> = new Set(['electionTimeoutMs', 'heartbeatMs']);
 
 function namesOf(protocol: ProtocolId): OptionName[] {
