@@ -22,12 +22,12 @@ const main = (folder: string) => `src-main/${folder}`;
 const inWindow = (folder: string) => `src-renderer/${folder}`;
 
 /**
- * Groups from outermost to innermost. A folder may import any later group, but not another folder in its own
- * group.
+ * Groups of folders, from the highest layer to the lowest. A folder may import from any later group, but not
+ * from another folder in its own group.
  */
 const groups: readonly (readonly string[])[] = [
-  // The command line starts either host (`quorum-lab serve`) and checks the machine for both
-  // (`quorum-lab doctor`).
+  // `cli` is above both `desktop` and `browser`, because it starts a host (`quorum-lab serve`) and checks the
+  // machine's requirements for both (`quorum-lab doctor`).
   ['cli'],
   ['desktop', 'browser'],
   ['lab'],
@@ -43,7 +43,7 @@ const groups: readonly (readonly string[])[] = [
   ['consensus'],
 ];
 
-/** Pure modules inside a layer's folder. They may be imported wherever that folder may. */
+/** Pure modules inside a layer's folder. Any code that may import that folder may import them too. */
 const pureParts: Readonly<Record<string, readonly string[]>> = {
   trace: ['trace/model'],
   checks: ['checks/model'],
@@ -67,14 +67,14 @@ function chainLayer(folder: string, behind: readonly string[]): Layer {
 }
 
 /**
- * The groups of the window, in the same order. Code that two features share belongs to a later group than
- * both.
+ * The groups of folders in `src-renderer`, from the highest layer to the lowest. Code that two features share
+ * must be in a lower group than both.
  */
 const windowGroups: readonly (readonly string[])[] = [
   // The shell surrounds every page, so it imports the views.
   ['shell'],
   ['views'],
-  // Search covers the contents of every feature.
+  // Search is above all other features, because it searches their contents.
   ['features/search'],
   ['features/runs'],
   ['features/compare', 'features/report'],
@@ -104,7 +104,7 @@ const windowGroups: readonly (readonly string[])[] = [
   ['wording', 'bridge'],
 ];
 
-/** Drawing and wording need neither Vue nor any other package. */
+/** The `drawing` and `wording` folders may not import any package, not even Vue. */
 const plain = new Set(['drawing', 'wording']);
 
 function windowLayer(folder: string, behind: readonly string[]): Layer {
@@ -127,7 +127,7 @@ export const layers: readonly Layer[] = [
     path: main('trace/model'),
     mayImport: [main('consensus'), main('consensus/members.ts')],
     typesOnlyFrom: [main('consensus')],
-    // Faults come from both the window and scenarios, and are validated by one schema.
+    // This layer needs zod, because one schema validates faults from both the UI and scenarios.
     packages: ['zod'],
   },
   {

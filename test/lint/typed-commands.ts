@@ -1,6 +1,6 @@
 /**
- * ESLint rule: a message must name a command in a form that its reader can type. An installed lab has no npm
- * scripts and no `lab` command, and `formatCliCommand()` returns the right form.
+ * ESLint rule: a message must show a command in a form that the user can type. An installed lab has no npm
+ * scripts and no `lab` command, so use `formatCliCommand()`, which returns the right form.
  */
 import type { Rule } from 'eslint';
 

@@ -93,7 +93,8 @@ describe('the Debian package', () => {
     if (!display.available) return skipIfMissing(context, display);
     try {
       const program = path.join(installed, 'usr/lib/quorum-lab/quorum-lab-window');
-      // The sandbox helper is owned by root only when the package is really installed.
+      // Disable the sandbox. Its helper must be owned by root, which is true only when the package is really
+      // installed.
       const switches = ['--no-sandbox'];
       const onDisplay = { ...environment(), DISPLAY: display.name, WAYLAND_DISPLAY: '' };
       await openWindow(program, switches, onDisplay, async (page) => {

@@ -7,7 +7,10 @@ import type { LocalElectronArchive } from '../../src-main/desktop/packaging/loca
 import { runExternalProgram } from '../../src-main/desktop/packaging/tool.ts';
 
 const VERSION = '33.2.1';
-/** The fuse wire: the sentinel, the version, the number of fuses, and Electron's default for each fuse. */
+/**
+ * Electron's "fuse wire", the feature switches embedded in its binary: a sentinel, the version, the number of
+ * fuses, and the default of each fuse.
+ */
 const FUSES = Buffer.from('dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u000810110001', 'latin1');
 
 function archive(folder: string, platform: string, files: Readonly<Record<string, string | Buffer>>) {

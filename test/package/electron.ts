@@ -10,7 +10,10 @@ import { runCommand } from '../e2e/runtime/command.ts';
 import { PACKAGED_ELECTRON_VERSION } from '../e2e/runtime/packaged-electron.ts';
 import type { Electron } from '../e2e/runtime/provision.ts';
 
-/** Returns undefined for the official Electron, which the packager downloads itself. */
+/**
+ * Returns the archive to package, or undefined for the official Electron, which the packager downloads
+ * itself.
+ */
 export async function electronForPackages(runtime: Electron): Promise<LocalElectronArchive | undefined> {
   const sqliteBinding = runtime.environment['QUORUM_LAB_SQLITE_BINDING'];
   if (sqliteBinding === undefined) return undefined;

@@ -51,7 +51,8 @@ export async function openWindow(
     await look(page);
     return paintedMs;
   } finally {
-    // Killing the app also closes the connection. Closing the connection first can take half a minute.
+    // Kill the app, which also closes the debugging connection. Closing the connection first can take half a
+    // minute.
     app.kill();
     await ended;
   }

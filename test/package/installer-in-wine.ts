@@ -17,7 +17,7 @@ async function main(wine: Wine): Promise<void> {
   const staged = path.join(folder, 'stage');
   stagePackageFiles(root, staged);
   const app = await packWindowsApp(root, staged, folder, windowsElectron(folder));
-  // Installers are normally 32-bit programs, which `wine64` alone cannot run.
+  // Build a 64-bit installer. Installers are normally 32-bit programs, which `wine64` alone cannot run.
   const installer = packWindowsInstaller(root, app, '1.2.3', folder, ['-XTarget amd64-unicode']);
   const home = wine
     .run('cmd', '/c', 'echo %USERPROFILE%')

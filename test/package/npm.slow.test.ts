@@ -36,7 +36,8 @@ beforeAll(async () => {
   stagePackageFiles(root, staged);
   tarball = packNpm(staged, folder);
   const prefix = path.join(folder, 'prefix');
-  // npm passes the checkout's `ignore-scripts` on to this process, but users do not have it.
+  // Turn install scripts back on, as they are for users. Otherwise this process would inherit the checkout's
+  // `ignore-scripts` setting from npm.
   const flags = ['--global', '--prefer-offline', '--ignore-scripts=false'];
   const args = ['install', ...flags, '--prefix', prefix, tarball];
   const { stdout, stderr } = await run('npm', args, { cwd: empty });

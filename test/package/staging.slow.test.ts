@@ -1,5 +1,6 @@
 /**
- * Tests the steps that all packages share, on a minimal project in a folder whose name a shell would split.
+ * Tests the packaging steps that all platforms share. It uses a minimal project in a folder whose name would
+ * break an unquoted shell command.
  */
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

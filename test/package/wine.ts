@@ -22,7 +22,8 @@ export class Wine {
     ...process.env,
     WINEPREFIX: this.prefix,
     WINEDEBUG: '-all',
-    // Otherwise Wine offers to download Mono and Gecko, and adds entries to the user's menu.
+    // Disable these components. Otherwise Wine offers to download Mono and Gecko, and adds entries to the
+    // user's menu.
     WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
     DISPLAY: '',
   };
@@ -63,7 +64,7 @@ export class Wine {
 
   /** Kills every process of this prefix and removes the folder. */
   remove(): void {
-    // Wine's server writes to the prefix until it has exited.
+    // Wait for Wine's server to exit, because it keeps writing to the Wine prefix folder until then.
     for (const flag of ['--kill', '--wait']) spawnSync(WINE_SERVER, [flag], { env: this.#environment });
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -75,7 +76,7 @@ export async function inWine(main: (wine: Wine) => Promise<void>): Promise<void>
   try {
     if (!existsSync(WINE)) throw new Error(`${WINE} is missing. On Debian, run "apt install wine64".`);
     wine.run('wineboot', '--init');
-    // A new prefix of Wine 8 reports Windows 7, which Node rejects.
+    // Report Windows 10. By default a new Wine 8 prefix reports Windows 7, which Node rejects.
     wine.run('winecfg', '-v', 'win10');
     await main(wine);
   } catch (error) {

@@ -7,13 +7,13 @@ import { availableParallelism } from 'node:os';
  */
 export const FILES_AT_ONCE = 3;
 
-/** Node starts faster than this on a fast CPU. On a 2 GHz server CPU it takes 55 ms or more. */
+/** A CPU counts as fast if Node starts within this time. On a 2 GHz server CPU, Node takes 55 ms or more. */
 const QUICK_START_MS_MAX = 40;
 
 /**
- * Returns how many window test files to run in parallel. On a slow CPU, a window and its cluster are
- * CPU-bound. A third file then only makes each test take longer, and its cluster uses CPU time for as long as
- * the test runs.
+ * Returns how many end-to-end test files to run in parallel. On a slow machine with few cores, each file's
+ * window and cluster are CPU-bound. A third file would only make every test slower, and a slower test keeps
+ * its cluster running for longer.
  */
 export function windowsAtOnce(): number {
   if (availableParallelism() >= FILES_AT_ONCE) return FILES_AT_ONCE;

@@ -4,7 +4,7 @@
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The longest files of each project, in descending order. */
+/** The slowest test files of each Vitest project, slowest first. */
 const LONGEST = [
   'unit/scenarios/shipped-scenarios',
   'unit/exercises/shipped-exercises',

@@ -8,8 +8,8 @@ import { isProgramInstalled } from '../../src-main/desktop/packaging/tool.ts';
 export interface Missing {
   readonly reason: string;
   /**
-   * The Debian packages that provide the software. If there is none, this is empty and `reason` includes the
-   * remedy.
+   * The Debian packages that provide the missing software. If no package does, the list is empty and `reason`
+   * says what to do instead.
    */
   readonly packages: readonly string[];
 }
@@ -21,7 +21,7 @@ declare module 'vitest' {
   }
 }
 
-/** Does nothing if `missing` is undefined. */
+/** Skips the current test because software is missing. Does nothing if `missing` is undefined. */
 export function skipIfMissing(context: TestContext, missing: Missing | undefined): void {
   if (missing === undefined) return;
   context.task.meta.missingPackages = missing.packages;

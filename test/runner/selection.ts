@@ -2,7 +2,10 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 
-/** `full` is the campaign: every test file, at its full size. */
+/**
+ * The test suites. `full` is the test campaign, which runs every test file with all its cases instead of a
+ * sample.
+ */
 export type Suite = 'quick' | 'slow' | 'full';
 
 /** The stages that run tests. Each is also a folder under `test`. */
@@ -14,7 +17,7 @@ export type CheckStage = (typeof CHECK_STAGES)[number];
 
 export interface Selection {
   readonly checks: readonly CheckStage[];
-  /** Only stages that have files. Paths are relative to the checkout and use forward slashes. */
+  /** The stages that have selected test files. Paths are relative to the checkout and use forward slashes. */
   readonly tests: readonly { readonly stage: TestStage; readonly files: readonly string[] }[];
 }
 
@@ -46,8 +49,8 @@ function listTests(root: string): string[] {
 }
 
 /**
- * Resolves an argument to test files and folders. A source path selects the test folders named after its
- * area.
+ * Resolves a command-line argument to test files and folders. A path in the sources selects the test folders
+ * that are named after that source folder.
  */
 function placesOf(root: string, argument: string): string[] {
   if (TEST_STAGES.some((stage) => stage === argument)) return [`test/${argument}`];

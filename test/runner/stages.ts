@@ -16,11 +16,17 @@ const CACHE = 'node_modules/.cache/checks';
 /** A script, relative to the checkout, and its arguments. */
 type Command = readonly [script: string, ...args: string[]];
 
-/** The native compiler is ten times faster. ESLint and vue-tsc still need the JavaScript compiler. */
+/**
+ * The native TypeScript compiler, which is ten times faster than the JavaScript one. ESLint and vue-tsc still
+ * need the JavaScript one.
+ */
 const TSC = 'node_modules/typescript-native/bin/tsc';
 const VITEST: Command = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts'];
 
-/** ESLint does not notice when the code of a rule changes, so each version of the project's own rules has its own cache. */
+/**
+ * Returns the ESLint cache path. Each version of the project's own lint rules gets a separate cache, because
+ * ESLint does not notice when the code of a rule changes.
+ */
 function lintCache(): string {
   const folder = path.join(root, 'test/lint');
   const hash = createHash('sha256');
@@ -104,7 +110,7 @@ export async function runTests(stage: TestStage, files: readonly string[], suite
   const exitCode = await runCommand([...VITEST, '--project', `${stage}*`, ...reporters, ...files], {
     QUORUM_LAB_TALLY: tallyFile,
     ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
-    // Built child processes start in half the time.
+    // Start child processes from the build, which takes half as long as starting them from the sources.
     ...(stage === 'cluster' || (stage === 'unit' && suite !== 'quick')
       ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') }
       : {}),

@@ -1,7 +1,7 @@
 /** Determines the state of each stage, and formats the runner's summary lines. */
 import type { Skip, Tally } from './tally.ts';
 
-/** Which skips are acceptable: all, only those of tests that do not apply to the system, or none. */
+/** Which skipped tests are acceptable: any, only those that do not apply to this platform, or none. */
 export const SKIP_POLICIES = ['anything', 'platform', 'nothing'] as const;
 export type SkipPolicy = (typeof SKIP_POLICIES)[number];
 

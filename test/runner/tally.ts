@@ -11,7 +11,10 @@ export interface Entry {
 }
 
 export interface Skip extends Entry {
-  /** Absent if no software is missing: the test does not apply to this system or user. */
+  /**
+   * The packages that the test needs. Absent if the test was skipped for another reason: it does not apply to
+   * this system or user.
+   */
   readonly packages?: readonly string[] | undefined;
 }
 

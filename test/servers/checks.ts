@@ -1,6 +1,6 @@
 /**
- * Checks that the leaders imported from the logs match those that the members reported while they were
- * running.
+ * Checks that the leaders found by importing the servers' logs match the leaders that the servers reported
+ * while they were running.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -9,14 +9,14 @@ import { importLogs, type ImportResult } from './imported.ts';
 import type { Member, Program } from './program.ts';
 import { shiftTimestamps, type Clock } from './shifted-logs.ts';
 
-/** One clock per member, in the order of the members. */
+/** The simulated clock (time zone and offset) of each cluster member, in member order. */
 const CLOCKS: readonly Clock[] = [
   { zoneMin: 0, aheadMs: 0 },
   { zoneMin: -5 * 60, aheadMs: 3_000 },
   { zoneMin: 5 * 60 + 30, aheadMs: 0 },
 ];
 
-/** Prints the result of a check, and throws if it failed, which ends the campaign. */
+/** Prints the result of a check. If the check failed, throws an error, which ends the script. */
 export function assertCheck(what: string, holds: boolean, instead = ''): void {
   console.log(`${holds ? 'ok ' : 'NOT'} ${what}`);
   if (!holds) throw new Error(instead);
@@ -54,7 +54,7 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
 
 /**
  * Checks that the import reports the member's log as missing. Returns the name that the import uses for the
- * member, which is its id if the name is unknown.
+ * member, or the member's id if the other logs do not reveal its name.
  */
 function demandMissing({ name }: Member, { notes }: ImportResult, isNamed: boolean): string {
   const missing = notes.flatMap((note) => /^No log was provided for (\S+)\. /.exec(note)?.[1] ?? []);

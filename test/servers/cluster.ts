@@ -30,7 +30,7 @@ export class Cluster {
   readonly #program: Program;
   readonly #ports: ClusterPorts;
   readonly #processes = new Map<Member, ChildProcess>();
-  /** None of these programs exits when its parent dies. */
+  /** Kills the servers if this process dies, because none of these programs exits when its parent does. */
   readonly #reaper = new ChildProcessReaper();
   /**
    * The latest reply of each responding member: the term in which it is the leader, or null if it is not the

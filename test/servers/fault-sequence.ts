@@ -1,4 +1,6 @@
-/** The sequence of faults that the campaign applies: each way of losing a leader, and a restart. */
+/**
+ * The sequence of faults that `npm run campaign:servers` injects: each way of losing a leader, and a restart.
+ */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Cluster } from './cluster.ts';
 import type { Program } from './program.ts';

@@ -77,7 +77,8 @@ export class Links {
     const from = this.#members.find((member) => holds(this.#pidOf(member), inode));
     const dialled = { from, to, socket };
     socket.on('error', () => socket.destroy());
-    // Delay the connection too, because a member that accepts one may block until its first bytes arrive.
+    // Also delay opening the connection while the link is cut, because a member that accepts a connection may
+    // block until the first bytes arrive.
     if (this.#isCut(dialled)) this.#waiting.add(dialled);
     else this.#connect(dialled);
   }

@@ -11,7 +11,10 @@ import { shiftTimestamps } from './shifted-logs.ts';
 const MIB = 2 ** 20;
 const WHOLE_MIB = 300;
 const MEMORY_MIB_MAX = 512;
-/** The maximum slowdown for three times as many lines, with a margin for a shared machine. */
+/**
+ * The maximum factor by which the import may slow down when the logs have three times as many lines. It
+ * includes a margin for a busy machine.
+ */
 const SLOWER_MAX = 6;
 
 /** Imports padded logs of two sizes. Throws at the first failed check. */

@@ -26,7 +26,8 @@ export const nomad: Program = {
           retry_interval: '1s',
         },
       },
-      // Nomad calls Consul even with these features off. By default it would reach a real agent on this machine.
+      // Point Nomad at an unused port. It calls Consul even with these features off, and by default it would
+      // reach a real Consul agent on this machine.
       consul: {
         address: `127.0.0.1:${unusedPort}`,
         auto_advertise: false,

@@ -1,23 +1,27 @@
 /**
- * The interface between the campaign and a server program. Each program has one file that defines how to
- * start and query it.
+ * The interface between `npm run campaign:servers` and a server program such as etcd. Each program has one
+ * file that defines how to start and query it.
  */
 
 /** A cluster member and its addresses. */
 export interface Member {
   readonly name: string;
   /**
-   * The address that peers connect to, with `peerPort`. The link proxy listens there, and the member itself
-   * listens on 127.0.0.1.
+   * The IP address that peers use to reach this member, on `peerPort`. The link proxy listens on that
+   * address, and the member itself listens on 127.0.0.1.
    */
   readonly host: string;
   readonly peerPort: number;
   readonly apiPort: number;
   /**
-   * Used by programs that also run a gossip protocol. Gossip bypasses the link proxy, so it cannot be cut.
+   * The gossip port, for programs that also run a gossip protocol. Gossip bypasses the link proxy, so
+   * partitions do not affect it.
    */
   readonly gossipPort: number;
-  /** Reserved for this run, and nothing listens on it. It replaces the default address of a service that the program would call. */
+  /**
+   * A reserved port on which nothing listens. It replaces the default address of any external service that
+   * the program would otherwise contact.
+   */
   readonly unusedPort: number;
   /** The member's data folder. */
   readonly folder: string;
@@ -31,17 +35,17 @@ export interface Program {
   readonly versionArgs: readonly string[];
   /** What the other members' logs reveal about a member whose log is missing. */
   readonly tells: {
-    /** Whether they contain its name, even in the text format. */
+    /** Whether the other members' logs contain the missing member's name, even in the text format. */
     readonly names: boolean;
     /**
-     * Whether they contain every term in which it was the leader. Otherwise a term appears only if the others
-     * lost contact with that leader.
+     * Whether the other members' logs show every term in which the missing member was the leader. If false,
+     * such a term appears only when the others lost contact with that leader.
      */
     readonly terms: boolean;
   };
   /**
-   * Whether a deposed leader promptly reports that it is no longer the leader. If not, the campaign only
-   * kills leaders.
+   * Whether a deposed leader promptly reports that it is no longer the leader. If false, the test only kills
+   * leaders, and does not isolate or freeze them.
    */
   readonly noticesLoss: boolean;
   args(member: Member, all: readonly Member[]): readonly string[];
@@ -56,7 +60,10 @@ export interface Program {
   leadsIn(member: Member): Promise<number | null | undefined>;
 }
 
-/** Long enough for a busy machine, and short enough not to stall on a frozen member. */
+/**
+ * The timeout of a request to a member. It is long enough for a busy machine, and short enough not to stall
+ * on a frozen member.
+ */
 const ANSWER_MS_MAX = 1_000;
 /** The longer timeout for requests that write to the disks of all members. */
 export const WORK_MS_MAX = 30_000;

@@ -37,8 +37,8 @@ export const vault: Program = {
   name: 'vault',
   versionArgs: ['version'],
   tells: { names: true, terms: false },
-  // An isolated or frozen member may report itself as active for minutes after its Raft node has stepped
-  // down.
+  // An isolated or frozen Vault server may report itself as the active node for minutes after it has lost
+  // Raft leadership.
   noticesLoss: false,
   args: (member, all) => {
     const { name, host, peerPort, apiPort, folder, logsJson } = member;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
-/** Returns a run in which c1/1 is committed as entry 2 and acknowledged. */
+/** Returns a run in which the operation c1/1 is committed as entry 2 and acknowledged to the client. */
 function acknowledged(): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').invoke('c1/1', 'put');
   run.write('n1', ['n2'], 'no-op', 'c1/1 put x a').answer('n1', 'c1/1', 2);

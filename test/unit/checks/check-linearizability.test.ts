@@ -6,7 +6,10 @@ import type { Operation } from '../../../src-main/checks/model/linearizability/o
 
 const queue = findModel('queue') as Model;
 
-/** A history with too many orders to search. None is valid, because the dequeued value was never enqueued. */
+/**
+ * A history with too many possible orderings to search. No ordering is valid, because the dequeued value was
+ * never enqueued.
+ */
 const intractable: readonly Operation[] = Array.from({ length: 31 }, (_, at) => ({
   id: `o${at}`,
   process: String(at),

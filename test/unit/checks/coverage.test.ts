@@ -7,7 +7,7 @@ import { countOutcomes, getRuleOutcome } from '../../../src-main/trace/model/rul
 
 const LOGS = getImportFormatCoverage('server-logs', true);
 
-/** Live checks after n1 became leader and then truncated its log. */
+/** Returns an incremental checker that has seen n1 become leader and then truncate its log. */
 function liveChecks(coverage: Coverage): IncrementalRunChecker {
   const checks = new IncrementalRunChecker({ clientSessions: true, coverage });
   const head = (seq: number) => ({ source: 'n1', incarnation: 1, seq, atNs: seq, step: seq });

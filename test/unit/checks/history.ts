@@ -88,7 +88,7 @@ export class History {
     return formatEventId(event);
   }
 
-  /** Records a gap of `count` events from `source`. */
+  /** Records that `count` events from `source` are missing from the trace. */
   lose(source: string, count = 1): this {
     const incarnation = this.#nodes.get(source)?.incarnation ?? 1;
     const key = `${source} ${incarnation}`;
@@ -188,7 +188,7 @@ export class History {
     return this;
   }
 
-  /** Appends new entries on a leader. A configuration is adopted immediately. */
+  /** Appends new entries on a leader. A configuration entry takes effect as soon as it is appended. */
   create(id: string, ...written: EntrySpec[]): this {
     const node = this.#node(id);
     const first = node.entries.length + 1;
@@ -372,7 +372,7 @@ export class CheckResults {
     this.#checks = checks;
   }
 
-  /** The violated rules, in rule book order. */
+  /** The violated rules, in the order in which the rules are defined. */
   get broken(): RuleId[] {
     return this.#checks.reports.filter(({ verdict }) => verdict === 'violated').map(({ rule }) => rule);
   }

@@ -3,8 +3,8 @@ import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts
 import { History, MS } from './history.ts';
 
 /**
- * Returns a run in which n1 has committed two entries, followed by a stable phase in which n1 and n2 are
- * healthy.
+ * Returns a run in which n1 has committed two entries. It ends with a stable phase, a period in which n1 and
+ * n2 are healthy and must make progress.
  */
 function stable(leaderMustStay = true): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');

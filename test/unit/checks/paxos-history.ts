@@ -33,7 +33,10 @@ export class PaxosHistory {
     return event;
   }
 
-  /** @param log The slots on the node's disk. */
+  /**
+   * Restarts a node.
+   * @param log The slots on the node's disk.
+   */
   restart(id: string, log: Extract<TraceEvent, { kind: 'node-started' }>['log'] = []): this {
     this.#incarnations.set(id, (this.#incarnations.get(id) ?? 0) + 1);
     const found = { term: 0, votedFor: null, lastIndex: log.at(-1)?.last ?? 0, applied: 0, log };
@@ -66,7 +69,7 @@ export class PaxosHistory {
 
   /**
    * Makes `node` accept a value for the slot and write it to disk.
-   * @param operation Given only when the value is first proposed.
+   * @param operation The client operation in the value. Pass it only when the value is first proposed.
    */
   accept(node: string, slot: number, ballot: number, term = ballot, operation?: string): this {
     const entries =

@@ -54,7 +54,7 @@ it('a port used by another program is skipped, and a removed node’s port is re
 it.each([
   ['leaves room below', '32768\t60999', (port: number) => port < 32_768],
   ['leaves room above', '1024\t25000', (port: number) => port > 25_000],
-  // The operating system prefers even ports for outgoing connections.
+  // Expect odd ports, because the operating system prefers even ports for outgoing connections.
   ['covers all ports', '1024\t65535', (port: number) => port % 2 === 1],
 ])('if the ephemeral range %s, nodes get the ports least likely to be taken', async (_, range, isGood) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'ports-'));

@@ -13,7 +13,7 @@ function watched(tellsUsage: boolean, ms: number): { signals: string[]; exceeded
   const child = { pid: process.pid, signal: (signal: string) => void signals.push(signal) };
   const watch = new ProcessWatchdog(child, tellsUsage);
   watch.begin({ rssBytesMax: Infinity, cpuMsMax: 1_500, wallMsMax: 30_000 });
-  // This process uses almost no real CPU time for this.
+  // Advancing the fake timers uses almost no real CPU time.
   vi.advanceTimersByTime(ms);
   watch.end();
   return { signals, exceeded: watch.exceeded };

@@ -1,4 +1,4 @@
-/** The timeouts of a reader, tested with a fake process and fake timers. */
+/** Tests the timeouts of a trace reader process, with a fake process and fake timers. */
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';

@@ -1,6 +1,6 @@
 /**
- * The smallest protocol that the host can run. The first voter is always the leader, and a node treats every
- * entry on its disk as committed. It tolerates no faults.
+ * The smallest protocol that a node can run. The first voter is always the leader, and a node treats every
+ * entry on its disk as committed. The protocol tolerates no faults.
  */
 import type { ReplicaConfig, TimerSettings } from '../../../src-main/consensus/protocol-definition.ts';
 import { RaftLog } from '../../../src-main/consensus/raft/log.ts';

@@ -22,7 +22,10 @@ import { createFixedLeader } from './fixed-leader.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 const ID = 'fixed-leader';
 
-/** Each per-protocol registry, with its source file and the entry for the fixed-leader protocol. */
+/**
+ * Every registry in which a new protocol must be listed, with the registry's source file and the value to add
+ * for the fixed-leader protocol.
+ */
 const RECORDS: readonly (readonly [file: string, record: object, entry: unknown])[] = [
   [
     'consensus/protocols.ts',
@@ -43,7 +46,10 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
 
 const MISSED = new RegExp(`Property '"?${ID}"?' is missing`);
 
-/** A virtual file. If it existed on disk, the real sources would no longer compile. */
+/**
+ * The path of a file that exists only in memory. If it existed on disk, the real sources would no longer
+ * compile.
+ */
 const DECLARED = path.join(import.meta.dirname, 'declared-fixed-leader.ts');
 const DECLARATION = `
 import type { Timers } from '../../../src-main/consensus/protocol-definition.ts';

@@ -10,7 +10,10 @@ interface Planted {
   readonly bugs: readonly string[];
   readonly sound: object;
   rulesWith(bug: string | undefined): object;
-  /** The single rule that each bug replaces. Two bugs may replace the same rule. */
+  /**
+   * Maps each planted bug to the one protocol rule that it replaces with a faulty version. Two bugs may
+   * replace the same rule.
+   */
   readonly broken: Readonly<Record<string, string>>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * An in-memory server: a replica with a disk, a state machine and snapshots, which models what survives a
- * crash. It performs the effects of each step in the order that the replica contract requires. The test
+ * An in-memory server: a replica with a disk, a state machine and snapshots. It models which state survives a
+ * crash, and performs the effects of each step in the order that the replica contract requires. The test
  * decides when a write or a state machine job completes, unless `prompt` is set.
  */
 import type { ReplicaConfig } from '../../../src-main/consensus/protocol-definition.ts';

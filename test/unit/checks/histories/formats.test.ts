@@ -17,7 +17,10 @@ interface Op {
   readonly time: number;
 }
 
-/** The last read returns a value that was never written. Without it, the history is linearizable. */
+/**
+ * A sample history whose last read returns a value that was never written. Without that read, the history is
+ * linearizable.
+ */
 const OPS: readonly Op[] = [
   { process: 0, type: 'invoke', f: 'write', value: 3, time: 1_000_000 },
   { process: 'nemesis', type: 'info', f: 'start', value: null, time: 1_500_000 },

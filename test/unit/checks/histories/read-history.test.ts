@@ -100,7 +100,8 @@ describe('an external history', () => {
       ['0', 3],
       ['1', undefined],
     ]);
-    // A single register can also hold pairs. In that case, reads specify no key.
+    // A pair can be a plain value of a single register, not a key and a value. The parser can tell, because
+    // the reads then specify no key.
     const pairs = read(log(...ops('write [0 1]'), '7 :invoke :read nil', '7 :ok :read [0 1]'), 'jepsen');
     expect(keysOf(pairs)).toEqual([
       [undefined, '[0 1]'],
@@ -121,7 +122,7 @@ describe('an external history', () => {
     expect(verdictOf(read(`[${lines.join('\n')}]`))).toBe('linearizable');
     const logged = log('0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]');
     expect(verdictOf(read(logged, 'jepsen'))).toBe('not-linearizable');
-    // Even a timeout error does not make a :fail uncertain.
+    // A `:fail` operation definitely did not happen, even if its error is a timeout.
     const write = '{:process 0, :f :write, :value 1, ';
     expect(read(`${write} :type :invoke}\n${write} :type :fail, :error :timeout}`)).toEqual([]);
   });

@@ -51,8 +51,8 @@ function explained(name: string, history: readonly Operation[]): ViolationExplan
 }
 
 /**
- * Yields every subset of at most `sizeMax` operations, with each operation either in full or reduced to its
- * effect.
+ * Yields every subset of at most `sizeMax` operations. Each operation appears either unchanged or with only
+ * its effect, so that its result is not checked.
  */
 function* subsets(
   of: Model,

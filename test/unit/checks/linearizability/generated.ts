@@ -1,11 +1,17 @@
-/** Generates linearizable histories by running a correct object, and corrupts them. */
+/**
+ * Generates linearizable histories by running operations on a correct implementation, and can then corrupt
+ * them.
+ */
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 
 export interface HistoryShape {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** The number of distinct values. With few values, they repeat often and an order is harder to find. */
+  /**
+   * The number of distinct values. With few values, the same value is written often, which makes a valid
+   * ordering harder to find.
+   */
   readonly values: number;
   /** The fraction of operations that never return. */
   readonly open: number;
@@ -118,8 +124,8 @@ interface Times {
 }
 
 /**
- * Schedules sequential operations for each client and returns them in the order in which they take effect.
- * `draw` supplies the details of each.
+ * Assigns times to each client's operations, one after another, and returns them in the order in which they
+ * take effect. `draw` generates the other fields of each operation.
  */
 function scheduled<T>(
   operations: number,
@@ -167,7 +173,7 @@ export function smallHistory<State>(state: State, act: Act<State>, random: () =>
   );
 }
 
-/** Acquiring a held lock or releasing a free one returns false. */
+/** Performs a random lock operation. Acquiring a held lock or releasing a free one returns false. */
 export const useLock: Act<{ isHeld: boolean }> = (lock, random) => {
   const call = random() < 0.5 ? 'acquire' : 'release';
   const isDone = lock.isHeld === (call === 'release');
@@ -175,7 +181,10 @@ export const useLock: Act<{ isHeld: boolean }> = (lock, random) => {
   return { call, result: isDone ? null : false };
 };
 
-/** The appended strings overlap, so a read cannot always be split into its parts unambiguously. */
+/**
+ * Performs a random operation on a string. The appended strings overlap (`a`, `b`, `ab`), so a read does not
+ * always reveal which appends produced it.
+ */
 export const useText: Act<{ text: string }> = (held, random) => {
   const value = ['a', 'b', 'ab', ''][Math.floor(random() * 4)] ?? '';
   const drawn = random();

@@ -6,7 +6,9 @@ import { extendChainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/
 
 const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value });
 
-/** Creates a trace that inherits these entries from term 1, committed up to `committed`. */
+/**
+ * Creates the trace of a forked run that inherits these entries of term 1, committed up to index `committed`.
+ */
 function forked(
   entries: readonly { id: string; data: string }[],
   committed: number,

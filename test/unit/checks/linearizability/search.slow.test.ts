@@ -38,7 +38,10 @@ function op(
   return { id: `o${++operations}`, process: 'p', call, invoked, completed, ...fields, result };
 }
 
-/** The reference checker: tries every order that real time allows. It is slow but obviously correct. */
+/**
+ * The reference checker: tries every ordering of the operations that is consistent with their real-time
+ * order. It is slow but obviously correct.
+ */
 function hasOrder(of: Model, left: readonly Operation[], state: unknown = of.initial): boolean {
   if (left.every(({ completed }) => completed === null)) return true;
   const firstReturn = Math.min(...left.map(({ completed }) => completed ?? Infinity));
@@ -102,7 +105,8 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
   });
 
   it('returns unknown when it runs out of time or memory', () => {
-    // There are too many orders to search. None is valid, because the dequeued value was never enqueued.
+    // There are too many possible orderings to search. No ordering is valid, because the dequeued value was
+    // never enqueued.
     const enqueued = Array.from({ length: 30 }, (_, value) => op('enqueue', [value, 100 + value], { value }));
     const history = [...enqueued, op('dequeue', [200, 201], { result: 'none of these' })];
     const late = findLinearization(model('queue'), history, { ...patient, isOver: () => true });

@@ -25,8 +25,8 @@ interface Judged {
 const CALLS: Readonly<Record<string, 'get' | 'put' | 'cas'>> = { read: 'get', write: 'put', cas: 'cas' };
 
 /**
- * Feeds a windowed history the events that a load process would record.
- * @param places The index of each operation in the applied order, if it is known.
+ * Feeds the incremental history checker the events that the clients would record for these operations.
+ * @param places The log index at which each operation was applied, if it is known.
  */
 function judged(operations: readonly Operation[], places = new Map<string, number>()): Judged {
   const findings: HistoryFinding[] = [];
@@ -82,7 +82,10 @@ function placesOf(course: readonly TimedOperation[]): Map<string, number> {
   );
 }
 
-/** Returns true if any key is non-linearizable, checked without windows. */
+/**
+ * Returns true if the history of any key is not linearizable. As a reference result, it checks each key's
+ * whole history at once instead of incrementally.
+ */
 function isWrong(operations: readonly Operation[]): boolean {
   const keys = new Set(operations.map(({ key }) => key));
   return [...keys].some((key) => {

@@ -1,4 +1,7 @@
-/** Tests the checker process, which checks a run while its spools are still being written. */
+/**
+ * Tests the checker process, which checks a run while its spools (per-process event files) are still being
+ * written.
+ */
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -42,7 +45,7 @@ interface Follow {
   readonly found: NewFinding[];
   /** Resolves with the first batch of findings. */
   readonly first: Promise<readonly NewFinding[]>;
-  /** Every time up to which the checker has reported that it checked the run. */
+  /** The checker's progress reports. Each is the time up to which it had checked the run. */
   readonly reached: number[];
 }
 
@@ -106,7 +109,8 @@ describe('Live checking', () => {
     const { checking, first } = follow(run);
     breakElectionSafety(run);
     await first;
-    // This happens when only time windows of a run are kept.
+    // Delete a spool (per-process event file), as happens in a run that keeps only the events around
+    // findings.
     rmSync(`${run.spoolFolder}/n1-1.spool`);
     process.kill(checking.pid ?? 0, 'SIGKILL');
     run.close();
@@ -139,7 +143,7 @@ describe('Live checking', () => {
     expect(await gone.finish()).toBeUndefined();
     expect(gone.status(0, { stopsAtFinding: false, frozenAt: null })).toBeNull();
     run.close();
-    // Six processes start one after another, which is slow on a busy machine.
+    // This test needs a long timeout: six processes start one after another, which is slow on a busy machine.
   }, 120_000);
 
   it('returns unknown if events from a node are missing', async () => {
@@ -147,7 +151,7 @@ describe('Live checking', () => {
     const { checking } = follow(run);
     run.at(200).record('n2', { kind: 'leader', term: 1, leader: 'n1' });
     run.close();
-    // A frame of one byte whose checksum is wrong.
+    // Append a corrupt record: one byte of payload with a wrong checksum.
     appendFileSync(`${run.spoolFolder}/n2-1.spool`, Buffer.from([1, 0, 0, 0, 0, 0, 0, 0, 65]));
     const verdict = await checking.finish();
     const rule = verdict?.rules.find((one) => one.rule === 'election-safety');

@@ -24,8 +24,8 @@ function remembered(
 }
 
 /**
- * Most operations come from three clients, so their sessions overflow before a fourth client appears. Some
- * operations arrive late or twice.
+ * Most operations come from three clients, so that their sessions reach capacity before a fourth client
+ * appears. Some operations arrive late or twice.
  */
 const operations = fc.array(
   fc.record({

@@ -4,8 +4,8 @@ import { sentBy, value } from '../replica-driver.ts';
 import { PaxosDriver, type Setup } from './paxos-driver.ts';
 
 /**
- * A situation in which a rule matters, with the expected observation without the bug (`sound`) and with it
- * (`broken`).
+ * A test case that exposes a planted bug. `see` returns an observation, which should equal `sound` without
+ * the bug and `broken` with it.
  */
 interface Symptom {
   readonly bug: PaxosBug;

@@ -4,7 +4,7 @@ import { sentIn, SingleReplica, voteReplyIn } from './single-replica.ts';
 
 const LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
-/** The followers of Figure 7, and whether each would vote for the leader at the top. */
+/** The followers in Figure 7 of the Raft paper, and whether each would vote for the leader in that figure. */
 const FOLLOWERS = [
   { name: '(a) is missing an entry', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], votes: true, refusals: 1 },
   { name: '(b) is missing many entries', terms: [1, 1, 1, 4], votes: true, refusals: 1 },

@@ -314,7 +314,8 @@ describe('§6, dissertation §4.3 joint consensus', () => {
     replica.persistAll();
     replica.acknowledge('n4', 2);
     replica.acknowledge('n5', 2);
-    // Three of the four new voters, one of the three old ones.
+    // Three of the four new voters have the entry, but only one of the three old voters does, so it is not
+    // committed yet.
     expect(replica.status.commitIndex).toBe(1);
     replica.acknowledge('n2', 2);
     expect(replica.status.commitIndex).toBe(2);

@@ -19,8 +19,8 @@ const TYPES = [
 ];
 
 /**
- * The generators below produce every message field as valid, invalid or absent, so that validation gets past
- * its first check.
+ * The generators below make each message field valid, invalid or absent. Purely random JSON would almost
+ * always fail the first validation check and never reach the others.
  */
 const natural = fc.oneof({ weight: 4, arbitrary: fc.nat({ max: 5 }) }, fc.jsonValue());
 const boolean = fc.oneof({ weight: 4, arbitrary: fc.boolean() }, fc.jsonValue());

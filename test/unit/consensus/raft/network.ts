@@ -1,7 +1,7 @@
 /**
  * An in-memory cluster that advances one event at a time. A schedule can drop, duplicate and reorder
  * messages, delay writes, crash servers with writes pending, replace disks and change the membership. Every
- * step is checked against the safety properties of Figure 3 and for linearizable reads.
+ * step is checked against the safety properties in Figure 3 of the Raft paper, and for linearizable reads.
  */
 import {
   EMPTY_CONFIGURATION,
@@ -41,7 +41,10 @@ export class Network implements ServerEnvironment {
   inFlight: Message[] = [];
   /** Servers that are isolated from all others. Messages to and from them are dropped. */
   readonly isolated = new Set<NodeId>();
-  /** Operations that a leader has appended and has not reported as uncertain or redirected. */
+  /**
+   * Operations that a leader has appended, except those for which it later reported an unknown outcome or
+   * redirected the client.
+   */
   readonly proposed = new Set<OperationId>();
   elections = 0;
   truncations = 0;
@@ -200,7 +203,7 @@ export class Network implements ServerEnvironment {
   }
 
   durable(): void {
-    // Nothing to check here: the effect of a write is visible in the replies that it releases.
+    // Nothing to check here: a completed write shows its effect in the replies that were waiting for it.
   }
 
   /**

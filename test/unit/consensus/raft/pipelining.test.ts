@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { ReplicaEffects, LogIndex, NodeId } from '../../../../src-main/consensus/replica.ts';
 import { appendsIn, sentIn, SingleReplica, transitionsOf, type Setup } from './single-replica.ts';
 
-/** Returns a leader that pipelines entries to n2, whose first reply has ended the probe state. */
+/**
+ * Returns a leader that pipelines entries to n2. The leader has already received n2's first reply, so it is
+ * no longer probing n2's log.
+ */
 function streaming(options: Setup['options'] = {}): SingleReplica {
   const leader = new SingleReplica({ options: { termStartNoOp: false, ...options } });
   leader.becomeLeader();

@@ -17,8 +17,8 @@ import {
 } from './single-replica.ts';
 
 /**
- * A situation in which a rule matters, with the expected observation without the bug (`sound`) and with it
- * (`broken`).
+ * A test case that exposes a planted bug. `see` returns an observation, which should equal `sound` without
+ * the bug and `broken` with it.
  */
 interface Symptom {
   readonly bug: RaftBug;
@@ -183,7 +183,10 @@ describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
 describe('the randomised safety test', () => {
   const SCHEDULES = 1500;
 
-  /** Runs the same schedules for every bug. They are generated lazily, up to the first violation. */
+  /**
+   * Returns true if a random schedule violates a safety property with this bug. Every bug gets the same
+   * schedules, which are generated lazily until the first violation.
+   */
   function findsViolation(bug: RaftBug): boolean {
     const shapes = fc.sample(extendedSetup, { numRuns: SCHEDULES, seed: 7 });
     const actions = fc.array(fc.oneof(...ACTIONS_WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' });

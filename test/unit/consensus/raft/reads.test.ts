@@ -5,7 +5,8 @@ import { FIVE, sentOfType, SingleReplica, transitionsOf, type Setup } from './si
 
 const LEASE = { reads: 'lease', checkQuorum: true, clockDriftBound: 0.05 } as const;
 /**
- * The 150 ms election timeout, shortened to allow for drift on both clocks. Measured on the leader's clock.
+ * The lease duration on the leader's clock: the 150 ms election timeout, shortened to allow for drift on both
+ * the leader's and a follower's clock.
  */
 const LEASE_MS = (150 * 0.95) / 1.05;
 

@@ -67,7 +67,8 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
       ),
       { numRuns: 400, interruptAfterTimeLimit: 8_000 },
     );
-    // Check that the schedules did real work. Use averages, because a slow machine runs fewer schedules.
+    // Check that the schedules caused enough elections, commits and truncations to be meaningful. Use
+    // averages, because a slow machine runs fewer schedules.
     expect(elections / runs).toBeGreaterThan(2);
     expect(committed / runs).toBeGreaterThan(4);
     expect(truncations / runs).toBeGreaterThan(0.1);
@@ -133,7 +134,8 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
             { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50 },
             seed,
           );
-          // Leave out crashes, because a crashed leader cannot report its proposals as uncertain.
+          // Leave out crashes, because a crashed leader cannot tell its clients that the outcome of their
+          // proposals is unknown.
           for (const step of schedule.filter(
             (step) => step.kind !== 'crash' && !(step.kind === 'stir' && step.crashes),
           ))

@@ -4,7 +4,10 @@ import type { MembershipChange, ReadMode } from '../../../../src-main/consensus/
 import type { Network } from './network.ts';
 import type { Server } from '../server.ts';
 
-/** One action in a schedule. `at` selects a server or a message, modulo their number. */
+/**
+ * One action in a schedule. `at` is the index of a server or an in-flight message, taken modulo the number of
+ * servers or messages.
+ */
 export type Action =
   | { kind: 'timer' | 'start' | 'isolate' | 'crash' | 'snapshot'; at: number }
   | { kind: 'deliver'; at: number; repeat: boolean }
@@ -13,7 +16,7 @@ export type Action =
   | { kind: 'next-timer' | 'heal' | 'leave-joint' }
   | { kind: 'settle'; rounds: number }
   | { kind: 'stir'; seed: number; count: number; crashes: boolean }
-  /** The server's election timer fires, and only the servers in `mask` take part in what follows. */
+  /** Fires the server's election timer. Only the servers in `mask` take part in the resulting election. */
   | { kind: 'campaign'; at: number; mask: number; rounds: number }
   | { kind: 'read'; at: number; mode: ReadMode }
   | { kind: 'transfer'; to: number }
