@@ -1,4 +1,7 @@
-/** Reads and writes the `coverage` table, which lists the aspects of a run that the trace records. */
+/**
+ * Reads and writes the `coverage` table, which says which kinds of information about a run the trace
+ * contains.
+ */
 import { COVERAGE_ASPECTS, readCoverage, type Coverage } from './model/coverage.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 

@@ -1,13 +1,14 @@
 /**
- * Reconstructs all log entries of a run from its trace, including compacted ones. The entries that leaders
- * created, or that a forked run inherited, are linked into a tree by their chain hashes (the hash of the log
- * up to an entry). A node's log is the branch that ends in its last entry.
+ * Reconstructs all log entries of a run from its trace, including compacted ones. Entries are linked into a
+ * tree by their chain hashes (the hash of the whole log up to an entry). The tree holds the entries that
+ * leaders created and those that a forked run inherited. A node's log is the branch that ends in the node's
+ * last entry.
  */
 import { extendChainHash, EMPTY_LOG_HASH } from '../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, Term } from '../consensus/replica.ts';
 
 export interface HashedEntry extends Entry {
-  /** The chain hash of the log up to this entry. */
+  /** The hash of the whole log up to and including this entry. */
   readonly hash: ChainHash;
 }
 
@@ -19,7 +20,7 @@ export interface EntryTreeNode extends HashedEntry {
 export interface EntryBatch {
   readonly first: LogIndex;
   readonly term: Term;
-  /** The chain hash at the last entry of the batch. */
+  /** The hash of the whole log up to and including the last entry of the batch. */
   readonly hash: ChainHash;
   readonly entries: readonly { readonly id?: string; readonly data: string }[];
 }
@@ -47,8 +48,8 @@ export class EntryTree {
   }
 
   /**
-   * Adds a batch of entries. Returns false, and adds nothing, if it does not follow a known entry because
-   * earlier entries were not recorded or were redacted.
+   * Adds a batch of entries to the tree. Returns false, and adds nothing, if the batch cannot be linked to a
+   * known entry. That happens if earlier entries were not recorded or were redacted.
    */
   add({ first, term, hash, entries }: EntryBatch): boolean {
     const trunks = first === 1 ? [undefined] : (this.#byIndex[first - 1] ?? []);
@@ -78,9 +79,9 @@ function extendBranch(
 }
 
 /**
- * Yields the entries with their chain hashes.
+ * Yields each entry of a batch with its chain hash, which is the hash of the whole log up to that entry.
  *
- * @param before The chain hash of the log up to the entry that precedes the batch.
+ * @param before The chain hash of the entry that precedes the batch.
  */
 export function* hashEntries(
   before: ChainHash,

@@ -1,4 +1,6 @@
-/** Reconstructs the logs that a forked run started with, from its `inherited` events. Pure. */
+/**
+ * Reconstructs the logs that a forked run started with, from its `inherited` events. This module does no I/O.
+ */
 import { KeyValueStore } from '../consensus/kv/store.ts';
 import type { Entry } from '../consensus/replica.ts';
 import { collectLogEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts';
@@ -14,10 +16,14 @@ export interface InheritedState {
 
 export class InheritedEntries {
   readonly #tree = new EntryTree();
-  /** Entries that do not match their recorded chain hash, for example because they were redacted. */
+  /**
+   * Entries that could not be linked into the tree because they do not match their recorded log hash, for
+   * example after redaction.
+   */
   readonly #unchained: Entry[] = [];
   /**
-   * Values that a Paxos node had accepted. Earlier slots may be empty, so these values have no chain hash.
+   * Values that a Paxos node had accepted before the fork. Earlier log slots may be empty, so no log hash can
+   * be computed for these values.
    */
   readonly #accepted: Entry[] = [];
   /**
@@ -41,8 +47,8 @@ export class InheritedEntries {
   }
 
   /**
-   * Returns the state that the fork's clients started from, or undefined if the committed entries cannot be
-   * identified.
+   * Returns the key-value state and the uncommitted operations at the start of the forked run, or undefined
+   * if the committed entries cannot be identified.
    *
    * @param sessions True if the state machine used client sessions to skip duplicate operations.
    */

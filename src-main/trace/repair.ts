@@ -9,9 +9,9 @@ import { TraceRecording } from './recorder/recording.ts';
 const PROGRESS_INTERVAL_MS = 250;
 
 /**
- * Records the spooled events that are missing from the trace, then closes it as truncated. All of the run's
- * processes must have exited. A complete trace is left unchanged. `progress` is called periodically with the
- * remaining backlog.
+ * Copies the events that are missing from the trace out of the spools (per-process event files), then closes
+ * the trace and marks it as truncated. All of the run's processes must have exited. A complete trace is left
+ * unchanged. `progress` is called periodically with the number of bytes still to be read.
  *
  * @throws If the file is missing, is not a trace, or is still being recorded.
  */

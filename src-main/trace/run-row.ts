@@ -7,7 +7,7 @@ export function readRunProtocol(database: SqliteDatabase): string {
   return String(database.prepare('SELECT protocol FROM run').pluck().get());
 }
 
-/** Returns the run's quorum sizes, or majorities if its options cannot be read. */
+/** Returns the run's quorum sizes. Falls back to majority quorums if the run's options cannot be read. */
 export function readRunQuorums(database: SqliteDatabase): QuorumSizes {
   return readQuorums(readRunOptions(database));
 }

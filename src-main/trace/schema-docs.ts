@@ -7,8 +7,8 @@ interface TableDoc {
 }
 
 /**
- * The description of each table. The density tables (event counts per time slot) omit the columns `slot_ns`
- * and `slot`, which mean the same in all of them.
+ * The description of each table. The columns `slot_ns` and `slot` are not listed for the density tables
+ * (event counts per time bucket), because they mean the same in all of those tables.
  */
 export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
   run: {

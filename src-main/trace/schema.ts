@@ -238,35 +238,37 @@ export const SCHEMA_STATEMENTS: readonly string[] = [
 ];
 
 /**
- * The time slot widths of the density tables, which hold precomputed counts for zoomed-out views. The finest
- * comes first, and each is a multiple of the previous one. A chart bucket with a round width (1, 2 or 5 times
- * a power of ten) covers at most two slots, so a view reads only a few hundred rows.
+ * The widths of the time buckets ("slots") in the density tables, which hold precomputed counts for
+ * zoomed-out views. The narrowest comes first, and each width is a multiple of the previous one. A chart bar
+ * with a round width (1, 2 or 5 times a power of ten) covers at most two buckets, so a view reads only a few
+ * hundred rows.
  */
 export const DENSITY_SLOT_WIDTHS_NS: readonly number[] = [
   1e6, 5e6, 1e7, 5e7, 1e8, 5e8, 1e9, 5e9, 1e10, 5e10, 1e11, 5e11,
 ];
 /**
- * The time slot widths for counts of messages per link, operations and timeline markers. These need no slots
- * below 10 ms, because a view that is zoomed in that far can read the individual rows.
+ * The time bucket widths for the precomputed counts of operations, of timeline markers and of messages per
+ * link. These counts need no buckets narrower than 10 ms, because a view that is zoomed in that far can read
+ * the individual rows.
  */
 export const COARSE_SLOT_WIDTHS_NS: readonly number[] = DENSITY_SLOT_WIDTHS_NS.filter(
   (widthNs) => widthNs >= 1e7,
 );
 
-/** The number of time slots needed to draw a whole run at screen resolution. */
+/** The number of time buckets needed to draw a whole run at screen resolution. */
 const SLOTS_SEEN = 8_000;
 
 /**
- * Returns the narrowest slot width that is kept for the whole run when detailed events are discarded. It
- * grows with the run's duration.
+ * Returns the narrowest time bucket width for which precomputed counts are kept for the whole run, even if
+ * the individual events are discarded. The width grows with the run's duration.
  */
 export function getRetainedSlotWidthNs(durationNs: number): number {
   return DENSITY_SLOT_WIDTHS_NS.findLast((widthNs) => durationNs / widthNs >= SLOTS_SEEN) ?? 0;
 }
 
 /**
- * Thresholds that classify messages by time in flight. A slow message can overlap a time range long after it
- * was sent, so each class is queried separately.
+ * Thresholds that divide messages into classes by their time in flight. A slow message can still be in flight
+ * in a time range long after it was sent, so each class is queried separately.
  */
 export const MESSAGE_DELAY_THRESHOLDS_NS: readonly number[] = [50_000_000, 5_000_000_000];
 

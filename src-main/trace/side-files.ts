@@ -1,6 +1,6 @@
 /**
- * The suffixes of the files that SQLite keeps next to a trace. Stale ones would corrupt a new trace with the
- * same name.
+ * The suffixes of the auxiliary files that SQLite keeps next to a trace. If such files are left behind, they
+ * would corrupt a new trace with the same name.
  */
 import { rmSync } from 'node:fs';
 
@@ -11,8 +11,8 @@ export function removeSideFiles(traceFile: string): void {
 }
 
 /**
- * Removes a trace and its side files. The trace is removed last, because nothing would clean up the side
- * files once it is gone.
+ * Removes a trace and its SQLite auxiliary files (such as `-wal`). The trace is removed last, because nothing
+ * would clean up the auxiliary files once it is gone.
  */
 export function removeTrace(traceFile: string): void {
   removeSideFiles(traceFile);

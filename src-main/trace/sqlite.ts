@@ -12,8 +12,9 @@ export interface OpenOptions {
 }
 
 /**
- * Opens or creates a database. Its schema may not call functions with side effects, and cell sizes are
- * checked as pages are read, so a corrupt or malicious file causes an error instead of undefined behaviour.
+ * Opens or creates a SQLite database with defensive settings, so that a corrupt or malicious file causes an
+ * error instead of undefined behaviour. The file's schema may not call functions with side effects, and cell
+ * sizes are checked as pages are read.
  *
  * Set `QUORUM_LAB_SQLITE_BINDING` to use a different native binding if the bundled one does not match the
  * runtime.
@@ -34,8 +35,9 @@ export function openDatabase(file: string, options: OpenOptions = {}): SqliteDat
 }
 
 /**
- * Makes all later commits and checkpoints reach stable storage. On macOS, a plain fsync only reaches the
- * drive's cache, which is lost on power failure; other systems make no such distinction.
+ * Makes all later SQLite transactions and WAL checkpoints reach stable storage. On macOS this needs
+ * `fullfsync`, because a plain fsync only reaches the drive's cache, which is lost on power failure. Other
+ * systems make no such distinction.
  */
 export function enableFullSync(database: SqliteDatabase): void {
   database.pragma('synchronous = FULL');

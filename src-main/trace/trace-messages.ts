@@ -22,7 +22,7 @@ export interface RunHeader {
   scenario: string | null;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
-  /** Which aspects of the run the trace records. */
+  /** Which kinds of information about the run the trace contains. */
   coverage: Coverage;
 }
 
@@ -38,8 +38,8 @@ export interface TraceLimits {
 }
 
 /**
- * The retention policy for long runs: keep all events in the time ranges around findings, and only a summary
- * of the rest.
+ * The retention policy for long runs. The trace keeps all events in the time ranges around findings (rule
+ * violations), and only a summary of all other time ranges.
  */
 export interface RetentionPolicy {
   /**
@@ -49,22 +49,25 @@ export interface RetentionPolicy {
   beforeMs: number;
   afterMs: number;
   /**
-   * The most recent events are kept for this long after they have been checked, because a check may report a
-   * finding with a delay.
+   * How long the most recent events are kept after the safety checks have processed them. They cannot be
+   * discarded at once, because a check may report a violation with a delay.
    */
   newestMs: number;
   /**
-   * The limit on the total length of the retained time ranges. Once it is reached, further findings are
-   * stored without the events around them.
+   * The maximum total length of the retained time ranges. Once it is reached, further findings (rule
+   * violations) are stored without the events around them.
    */
   windowsMsMax: number;
-  /** Spools are written in parts of this size, and each part is deleted once it has been read. */
+  /**
+   * The size of the parts into which the spools (per-process event files) are split. Each part is deleted
+   * once it has been read.
+   */
   spoolPartBytes: number;
 }
 
 /**
- * The first message to a recorder. A recorder that is restarted on the same folder resumes where the trace
- * ends.
+ * The first message to a recorder process. A recorder that is restarted with the same spool folder resumes
+ * recording where the trace ends.
  */
 export interface RecorderStartMessage {
   kind: 'start';
@@ -81,8 +84,8 @@ export interface RecorderStartMessage {
   windows?: RetentionPolicy;
 }
 /**
- * Sent instead of `start` to recover an interrupted run: record what remains in its spools, close the trace
- * as truncated, and exit.
+ * Sent instead of `start` to recover an interrupted run. The recorder copies the events that remain in the
+ * spools (per-process event files) into the trace, closes the trace as truncated, and exits.
  */
 export interface RecorderRecoverMessage {
   kind: 'fold';
@@ -105,13 +108,14 @@ export type MessageToRecorder =
   /** Writes findings to the trace, skipping duplicates. */
   | { kind: 'findings'; findings: readonly NewFinding[] }
   /**
-   * The checks have processed all events up to `untilNs`. Under a retention policy, later events must not be
-   * discarded.
+   * Reports that the safety checks have processed all events up to `untilNs`. The retention policy, if any,
+   * must not discard later events, because they have not been checked yet.
    */
   | { kind: 'checked'; untilNs: Nanoseconds }
   /**
-   * All processes that produce events have exited. Asks the recorder to read the rest of the spools, close
-   * the trace as complete (or as truncated, if a limit was reached), send `closed` and exit.
+   * Sent when all processes that produce events have exited. Asks the recorder to read the remaining events
+   * from the spools (per-process event files), close the trace as complete (or as truncated, if a size limit
+   * was reached), reply `closed` and exit.
    */
   | { kind: 'close'; reason: string };
 export type MessageFromRecorder =
@@ -120,8 +124,8 @@ export type MessageFromRecorder =
   /** The reply to `bookmark`. `error` is set if the edit failed. */
   | { kind: 'bookmarked'; id: number; error?: string }
   /**
-   * Sent once, when a size limit is reached and the run must end. Recording continues until the run has
-   * ended.
+   * Sent once, when a size limit is reached, to ask the supervisor to stop the run. The recorder keeps
+   * recording until the run has shut down.
    */
   | { kind: 'limit'; reason: string }
   /**
@@ -168,14 +172,17 @@ export type MessageFromReader =
   | { kind: 'answer'; id: number; json: string }
   | { kind: 'error'; id: number; error: string }
   /**
-   * The progress of row verification, from 0 to 1. The page check is a single statement and reports no
-   * progress.
+   * The progress of verifying the rows, from 0 to 1. No progress is reported for SQLite's page integrity
+   * check, because that is a single SQL statement.
    */
   | { kind: 'verifying'; done: number }
   /** The problems found, each as a sentence fragment. Empty if the file is valid. */
   | { kind: 'verified'; problems: string[] };
 
-/** The only message to a writer process, which modifies a finished trace, replies and exits. */
+/**
+ * The only message that a writer process receives. The process makes the requested change to a finished
+ * trace, replies and exits.
+ */
 export type MessageToWriter =
   | ({
       traceFile: string;

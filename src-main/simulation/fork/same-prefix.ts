@@ -28,12 +28,12 @@ export function assertSamePrefix(recorded: string, replayed: string, atNs: Nanos
  * that differs.
  */
 function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number | EventId {
-  // Open the recorded trace through `TraceConnection`, which reads from a temporary copy if the trace's last
-  // write was interrupted.
+  // Open the recorded trace through `TraceConnection` rather than directly, because it can also read a trace
+  // whose last write was interrupted (it uses a temporary copy).
   const trace = new TraceConnection(recorded, { anyVersion: true });
   const { database } = trace;
   try {
-    // The attached trace is read-only, like the main one.
+    // The replayed trace is attached read-only, like the recorded trace.
     database.prepare('ATTACH ? AS replayed').run(replayed);
     const here = `SELECT ${COLUMNS} FROM replayed.event WHERE at_ns <= :atNs`;
     const there = `SELECT ${COLUMNS} FROM main.event WHERE at_ns <= :atNs AND source <> 'recorder'`;

@@ -54,7 +54,10 @@ export interface ScheduleBias {
    */
   readonly timeouts?: number;
   readonly rest?: MinorityNodeFailureMode;
-  /** The fraction of calls that are reads, and whether calls often go to a random node. */
+  /**
+   * Overrides for client reads: `share` is the fraction of calls that are reads, and `anyNode` makes clients
+   * often send calls to a random node.
+   */
   readonly reads?: { readonly share: number; readonly anyNode: boolean };
   /** How long clients wait for a reply, as a multiple of the maximum election timeout. */
   readonly clientTimeouts?: number;
@@ -63,8 +66,8 @@ export interface ScheduleBias {
 }
 
 /**
- * Returns the schedule settings that make an injected bug likely to show up. They are empty if the protocol
- * does not have that bug.
+ * Returns the schedule settings that make an injected bug likely to show up. Returns an empty object if the
+ * bug does not apply to the protocol.
  */
 export function getScheduleBias(protocol: ProtocolId, bug: SimulatedBug): ScheduleBias {
   const biases: Readonly<Partial<Record<SimulatedBug, ScheduleBias>>> = SCHEDULE_BIASES[protocol];

@@ -37,7 +37,10 @@ export function generateEnvironment(dice: RandomChoices, options: ProtocolOption
 
 /** Overrides for how client calls are generated. */
 export interface CallOverrides {
-  /** The fraction of calls that are reads, and whether calls often go to a random node. */
+  /**
+   * Overrides for client reads: `share` is the fraction of calls that are reads, and `anyNode` makes clients
+   * often send calls to a random node.
+   */
   readonly reads?: { readonly share: number; readonly anyNode: boolean };
   /** How long clients wait for a reply, as a multiple of the maximum election timeout. */
   readonly clientTimeouts?: number;

@@ -96,8 +96,8 @@ export function listBidirectionalLinks(left: readonly NodeRef[], right: readonly
 }
 
 /**
- * Generates delay, loss, replay or reordering on links. Each is a separate fault, so that the minimizer can
- * remove them one at a time from a failing schedule.
+ * Generates faults that delay, drop, replay or reorder messages on links. Each effect is a separate fault, so
+ * that they can be removed one at a time when a failing schedule is minimized.
  */
 export function generateLinkFaults(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
@@ -116,7 +116,10 @@ export function generateLinkFaults(setting: FaultGenerationContext, atNs: Nanose
   return faults.map((fault) => createFaultAction(atNs, fault, forNs));
 }
 
-/** Generates a kill: immediate, at a crash point, or with a power loss that discards unsynced data. */
+/**
+ * Generates a fault that kills a node, either immediately, at a crash point in its code, or with a power loss
+ * that discards unsynced data.
+ */
 export function generateKill(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, deathPoints } = setting;
   const node = pickNode(setting, 0.5);
@@ -147,8 +150,8 @@ export function generateSlowDiskFault(setting: FaultGenerationContext, atNs: Nan
 }
 
 /**
- * Generates a clock fault. With lease reads, it stays within the drift bound. Otherwise, the clock may also
- * freeze or jump forward.
+ * Generates a clock fault. If the cluster uses lease reads, the fault only makes the clock drift within the
+ * bound that leases tolerate. Otherwise, the clock may also freeze or jump forward.
  */
 export function generateClockFault(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, options } = setting;

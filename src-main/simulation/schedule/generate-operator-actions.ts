@@ -118,8 +118,8 @@ function change(
 }
 
 /**
- * Generates a disk wipe. The node can rejoin only as a learner, so an operator usually removes it, adds it as
- * a learner and promotes it.
+ * Generates a fault that wipes a node's disk. The node can then rejoin only as a learner, so the fault is
+ * usually followed by commands that remove the node, add it as a learner and promote it.
  */
 export function generateDiskWipe(
   setting: FaultGenerationContext,

@@ -101,13 +101,16 @@ function generateAcceptorOptions(dice: RandomChoices, voters: number) {
   };
 }
 
-/** Generates quorum sizes that overlap by one or two nodes. */
+/**
+ * Generates Paxos prepare and accept quorum sizes such that any two such quorums share at least one or two
+ * nodes.
+ */
 function generateQuorums(dice: RandomChoices, voters: number): QuorumSizes {
   const accept = dice.integer(1, voters);
   return { accept, prepare: Math.min(voters, voters - accept + dice.pick([1, 1, 2])) };
 }
 
-/** Adjusts the generated options where they conflict with the given ones. */
+/** Adjusts the randomly generated options where they conflict with the options that the caller specified. */
 function reconcile<Options extends ReplicationOptions>(
   drawn: Options,
   given: Partial<ProtocolOptions>,

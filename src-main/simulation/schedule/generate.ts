@@ -168,7 +168,7 @@ function generateAction(
 
 /**
  * Generates the final, stable phase of a run, in which liveness is checked. Its time limits assume that a
- * failed election costs one timeout, and that ten elections do not fail in a row.
+ * failed election takes one election timeout, and that fewer than ten elections fail in a row.
  */
 function generateStablePhase(
   dice: RandomChoices,

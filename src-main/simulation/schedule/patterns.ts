@@ -43,8 +43,8 @@ class ActionScript {
   }
 
   /**
-   * Adds a fault that lasts `min` to `max` times the maximum election timeout. If it kills a node, the
-   * duration counts from the node's death.
+   * Adds a fault that lasts `min` to `max` times the maximum election timeout. If the fault kills a node, the
+   * duration is measured from the moment the node dies.
    */
   fault(fault: Fault, min: number, max: number): this {
     return this.#add(createFaultAction(this.#atNs, fault, this.#time(min, max)));
@@ -73,9 +73,9 @@ class ActionScript {
 }
 
 /**
- * Reproduces Figure 8 of the Raft paper. n1 leads and replicates an entry only to n2. n5 then leads without
- * reaching any node. n1 leads again and replicates its old entry to n3, which makes a majority. Finally, n5
- * returns with an entry from a newer term.
+ * Reproduces Figure 8 of the Raft paper. n1 is the leader and replicates an entry only to n2. Next, n5
+ * becomes the leader but replicates nothing. Then n1 is re-elected and replicates its old entry to n3, so a
+ * majority has the entry. Finally, n5 returns with an entry from a newer term.
  */
 export function generateRaftFigure8Faults(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).campaign('n1').wait(0.3, 0.8);
@@ -148,8 +148,9 @@ export function generateRivalCandidateFaults(setting: FaultGenerationContext): S
 }
 
 /**
- * The single-server change bug (Ongaro, raft-dev, 2015-07-10). n1 adds n5 and replicates only to it. n2 then
- * leads and commits the removal of n1 with n3. Finally, n1 returns and wins with n4 and n5.
+ * Reproduces the bug in Raft's single-server membership changes (Ongaro, raft-dev, 2015-07-10). The leader n1
+ * adds n5 and replicates that change only to n5. Then n2 becomes the leader and, with n3's acknowledgement,
+ * commits the removal of n1. Finally, n1 returns and wins an election with the votes of n4 and n5.
  */
 export function generateMembershipRaceFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).campaign('n1').join('n5').wait(0.5, 1);
@@ -216,8 +217,8 @@ export function generateWipedVoterFaults(setting: FaultGenerationContext): Sched
 }
 
 /**
- * Delays a leader's proposals to one node. That node misses the next leader's Prepare, follows it anyway, and
- * then receives the old leader's proposals.
+ * Delays a Paxos leader's proposals to one node. That node misses the next leader's Prepare message, follows
+ * the new leader anyway, and only then receives the old leader's proposals.
  */
 export function generateDelayedLeaderFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
@@ -234,8 +235,8 @@ export function generateDelayedLeaderFaults(setting: FaultGenerationContext): Sc
 }
 
 /**
- * Kills n1 just after its proposal is sent to the first peer. It restarts and becomes a candidate before
- * another node takes over.
+ * Kills n1 just after it has sent its proposal to the first peer. n1 then restarts and becomes a candidate
+ * before another node takes over.
  */
 export function generateProposerCrashFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice } = setting;

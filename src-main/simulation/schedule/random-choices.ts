@@ -1,6 +1,6 @@
 import type { RandomStream } from '../engine/streams.ts';
 
-/** Makes random choices from one stream. */
+/** Makes random choices using a single seeded random number generator. */
 export class RandomChoices {
   readonly #random: RandomStream;
 

@@ -36,9 +36,12 @@ export interface LinkQuality {
 /** The behaviour of links, disks and clocks while no fault is active. */
 export interface SimulatedEnvironment {
   readonly links: LinkQuality;
-  /** The links between clients and nodes. Duplicates are discarded, as on a real connection. */
+  /**
+   * The latency and reliability of the links between clients and nodes. Duplicate messages are discarded, as
+   * on a real connection.
+   */
   readonly clientLinks: LinkQuality;
-  /** How long a write takes. If both bounds are 0, it is durable immediately. */
+  /** The range of durations of a disk write. If both bounds are 0, a write is durable immediately. */
   readonly writeNs: { readonly min: Nanoseconds; readonly max: Nanoseconds };
   /** The delay between the arrival of an input at a node and the node processing it. */
   readonly turnNs: Nanoseconds;
@@ -93,7 +96,10 @@ export type PlannedCommand =
 export type ScheduleAction = { readonly atNs: Nanoseconds } & (
   | {
       readonly kind: 'fault';
-      /** Nodes may be relative references, including at both ends of a link, as in `@0>@1`. */
+      /**
+       * The fault to inject. Its nodes may be given as references relative to the leader, including at both
+       * ends of a link, as in `@0>@1`.
+       */
       readonly fault: Fault;
       /**
        * How long the fault lasts, or how long the node stays down if the fault kills it. If absent, it lasts
@@ -116,12 +122,15 @@ export type ScheduleAction = { readonly atNs: Nanoseconds } & (
        * then be injected again, and liveness is not checked.
        */
       readonly endsStablePhase: boolean;
-      /** The seed for all randomness from here on. If absent, the original random streams continue. */
+      /**
+       * The seed for all random choices after the fork. If absent, the original run's random number
+       * generators continue.
+       */
       readonly seed?: number;
     }
 );
 
-/** The original run of a fork, and the time at which it was forked. */
+/** Identifies the run from which a fork was made, and the time in that run at which it was forked. */
 export interface ForkOrigin {
   readonly runId: string;
   readonly title: string;
@@ -134,13 +143,19 @@ export interface ForkOrigin {
  */
 export type MinorityNodeFailureMode = 'crash' | 'cut' | 'bridge';
 
-/** The final phase of a run. From `atNs` on, one connected majority is healthy. */
+/**
+ * The final phase of a run, in which liveness is checked. From `atNs` onwards, a majority of the nodes is
+ * healthy and connected.
+ */
 export interface LivenessCheckPhase {
   readonly atNs: Nanoseconds;
   readonly rest: readonly MinorityNodeFailureMode[];
   /** A write must commit within this time. */
   readonly commitWithinNs: Nanoseconds;
-  /** Within this time, there must be a commit that is followed by `calmNs` without a leader change. */
+  /**
+   * The time limit for elections to end. Within this time, a write must commit, after which the leader must
+   * remain unchanged for `calmNs`.
+   */
   readonly settleWithinNs: Nanoseconds;
   readonly calmNs: Nanoseconds;
   /** The interval between the writes that the liveness check issues. */
@@ -149,7 +164,10 @@ export interface LivenessCheckPhase {
 
 export interface Schedule {
   readonly format: typeof SCHEDULE_FORMAT;
-  /** The format version. Version 1 schedules use the legacy client. */
+  /**
+   * The version of the schedule format. Version 1 schedules run with `LegacyClient`, which reproduces that
+   * version's retry logic.
+   */
   readonly version: 1 | typeof SCHEDULE_VERSION;
   readonly seed: number;
   readonly protocol: ProtocolId;

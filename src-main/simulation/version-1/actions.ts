@@ -1,6 +1,6 @@
 /**
- * The fault actions of version 1 schedules. Version 2 uses `fault` instead, and these remain so that saved
- * schedules still replay.
+ * The fault actions in version 1 of the schedule format. Version 2 replaces them with the single `fault`
+ * action. They are kept so that saved schedules can still be replayed.
  */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LinkQuality, NodeRef } from '../schedule/schedule.ts';

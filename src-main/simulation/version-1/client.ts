@@ -32,7 +32,9 @@ interface PendingOperation {
   readonly read: ClientReadMode;
   readonly invoke: EventId;
   attempts: number;
-  /** True if an attempt may have been accepted, so the operation may have taken effect. */
+  /**
+   * True if a node may have accepted one of the attempts, in which case the operation may have taken effect.
+   */
   perhapsTaken: boolean;
   refusal: string;
 }
@@ -125,7 +127,8 @@ export class LegacyClient {
   }
 
   /**
-   * Delivers a request to a node. It may be a duplicate, or may arrive long after the client has moved on.
+   * Delivers a client request to a node. The request may be a duplicate, or may arrive long after the client
+   * has stopped waiting for it.
    */
   #reach({ id, data, read, invoke }: PendingOperation, to: NodeId): void {
     const back = this.#world.links.ofClient(to, this.#plan.id);

@@ -1,4 +1,4 @@
-/** The file schemas of version 1 faults. */
+/** The schemas of the faults in version 1 of the schedule file format. */
 import { z } from 'zod';
 
 const ns = z.number().nonnegative();
@@ -7,9 +7,10 @@ const node = z.string().min(1);
 const pair = z.tuple([node, node]);
 
 /**
- * Returns the schemas of all version 1 faults.
+ * Returns the schemas of all faults in version 1 of the schedule file format.
  *
- * @param quality The schema of a link's latency and loss settings.
+ * @param quality The schema of a link's latency and loss settings. The `links` fault needs it, because that
+ *   fault overrides these settings.
  */
 export function createLegacyFaultSchemas<Q extends z.ZodType>(quality: Q) {
   return [

@@ -16,7 +16,8 @@ export function formatMessageLogIndexes(body: object): string | undefined {
   const ranges: [LogIndex, LogIndex][] = [];
   for (const [first, last] of recorded.map(rangeOf)) {
     const before = ranges[ranges.length - 1];
-    // Merge adjacent index ranges. They are recorded separately if their entries have different terms.
+    // Merge adjacent index ranges. The trace records adjacent ranges separately when their entries have
+    // different terms.
     if (before?.[1] === first - 1) before[1] = last;
     else ranges.push([first, last]);
   }

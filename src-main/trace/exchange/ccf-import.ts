@@ -31,14 +31,17 @@ const CCF: TraceProducer = {
   ],
 };
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
-/** Node ids are hashes, shortened to the shortest unique prefix within these limits. */
+/**
+ * The minimum and maximum length of a node name. CCF's node ids are hashes, which are shortened to the
+ * shortest unique prefix within these limits.
+ */
 const NAME_LENGTH_MIN = 8;
 const NAME_LENGTH_MAX = 31;
 
 /**
- * Imports a CCF consensus trace.
+ * Imports a consensus trace of CCF (the Confidential Consortium Framework).
  *
- * @throws ExchangeError with the file, line and field at fault.
+ * @throws ExchangeError that names the file, line and field of any invalid input.
  */
 export function importCcf(job: ImportJob): ImportedRun {
   const { file, progress } = job;

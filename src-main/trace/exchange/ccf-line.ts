@@ -60,7 +60,10 @@ const lineSchema = z.object({
 type Written = z.infer<typeof lineSchema>;
 
 export interface CcfLine extends Omit<Written, 'idx' | 'nodes' | 'new_configuration' | 'args'> {
-  /** The index of the entry that is committed or that holds a configuration. */
+  /**
+   * The log index that the line refers to: that of the entry being committed, or of the entry that holds a
+   * configuration.
+   */
   readonly idx: number | undefined;
   /** The configuration that is added. */
   readonly added: CcfConfiguration | undefined;
@@ -74,8 +77,8 @@ export interface CcfLine extends Omit<Written, 'idx' | 'nodes' | 'new_configurat
 export function readCcfLine(file: string, number: number, fields: JsonFields): CcfLine | undefined {
   const { msg } = fields;
   const inner = typeof msg === 'object' && msg !== null ? (msg as JsonFields) : fields;
-  // Skip lines without a function and a state. They are commands to the nodes, or come from other parts of
-  // CCF.
+  // Skip lines that lack a `function` or a `state` field. Such lines are commands to the nodes, or come from
+  // other parts of CCF.
   if (typeof inner['function'] !== 'string' || inner['state'] === undefined) return undefined;
   const read = lineSchema.safeParse(inner);
   if (read.success) return normalizeLine(read.data);

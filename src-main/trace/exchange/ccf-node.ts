@@ -3,7 +3,10 @@ import type { CcfConfiguration, CcfLine, CcfPacket } from './ccf-line.ts';
 import { ETCD_NO_NODE_ID } from './etcd-mapping.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 
-/** Maps CCF function names to etcd event names. Other functions only report the node's state. */
+/**
+ * Maps CCF function names to etcd event names. A line from any other function is used only for the node state
+ * that it reports.
+ */
 const NAMES: Readonly<Record<string, string>> = {
   become_candidate: 'BecomeCandidate',
   become_leader: 'BecomeLeader',
@@ -21,7 +24,7 @@ const NAMES: Readonly<Record<string, string>> = {
   recv_propose_request_vote: 'ReceiveTimeoutNow',
 };
 const STATE_ONLY = 'Ready';
-/** The functions that a follower logs while it is partway through the entries of a message. */
+/** The CCF functions that a follower logs while it is still processing the entries of a received message. */
 const LOGGED_MID_MESSAGE: ReadonlySet<string> = new Set(['commit', 'add_configuration']);
 const ROLES: Readonly<Record<string, string>> = {
   Leader: 'StateLeader',
@@ -52,7 +55,10 @@ export class CcfNode {
   #last: EtcdLine | undefined;
   /** The index of the entry that the leader was about to write. */
   #writing = 0;
-  /** The last index of the message that the follower is processing, one entry at a time. */
+  /**
+   * The index of the last entry in the message that the follower is currently processing. CCF followers
+   * process a message one entry at a time.
+   */
   #receivingUpTo = 0;
 
   constructor(nid: string, nameOf: (id: string) => string) {
@@ -98,7 +104,10 @@ export class CcfNode {
     ];
   }
 
-  /** Returns a line for an entry that the node was about to write when the trace ended. */
+  /**
+   * Called at the end of the trace. If the node was about to write a log entry, returns a line that includes
+   * that entry.
+   */
   end(): readonly EtcdLine[] {
     const last = this.#last;
     if (last === undefined || this.#writing <= last.log) return [];
@@ -112,8 +121,8 @@ export class CcfNode {
   }
 
   /**
-   * Returns the node that this line votes for. A candidate votes for itself. Only newer CCF versions log
-   * votes for other nodes.
+   * Returns the node that received this node's vote according to the line, if any. A candidate votes for
+   * itself. Only newer CCF versions log votes for other nodes.
    */
   #votedFor({ function: originalName, packet, to_node_id: to }: CcfLine): string | undefined {
     if (originalName === 'become_candidate') return this.#nid;
@@ -191,8 +200,8 @@ function contentsOf(packet: CcfPacket): Contents {
 }
 
 /**
- * Returns the intermediate configurations, because etcd leaves one joint configuration before it enters the
- * next.
+ * Returns the intermediate configurations that etcd would go through between two CCF configurations. They are
+ * needed because etcd must leave one joint configuration before it enters the next.
  */
 function intermediateMembers([voters, outgoing]: Members, [next, leaving]: Members): readonly Members[] {
   if (voters.length === 0) return [];

@@ -6,7 +6,7 @@ import type { TraceRedactor } from './redaction.ts';
 
 /** The maximum length of the EDN text. It is large because one value can be an entire set. */
 const TEXT_LENGTH_MAX = 4 * 1024 * 1024;
-/** The names of transaction steps in Elle. */
+/** The names of the steps (micro-operations) of a transaction in Elle, Jepsen's transaction checker. */
 const STEPS: ReadonlySet<string> = new Set(['r', 'w', 'read', 'write', 'append']);
 
 /**

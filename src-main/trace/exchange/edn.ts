@@ -13,8 +13,8 @@ export class EdnKeyword {
 }
 
 /**
- * A number kept as text because JavaScript would round it or confuse it with another: an integer beyond 2^53,
- * a ratio, a decimal, or `1.0`.
+ * A number that is kept as text because a JavaScript number cannot represent it faithfully: an integer beyond
+ * 2^53, a ratio, an exact decimal, or `1.0` (which EDN distinguishes from `1`).
  */
 export class EdnNumeral {
   readonly text: string;
@@ -205,8 +205,8 @@ function integerOf(atom: string): number | EdnNumeral {
 }
 
 /**
- * Parses a decimal. `1.0` must differ from 1, and numbers above 2^53 would be rounded to the same value as
- * their neighbours.
+ * Parses a decimal number. Values that a JavaScript number cannot represent faithfully are kept as text:
+ * `1.0` must differ from `1`, and numbers above 2^53 would be rounded.
  */
 function decimalOf(atom: string): number | EdnNumeral {
   const value = Number.parseFloat(atom);
@@ -245,7 +245,10 @@ function byFirst([a]: readonly [string, Edn], [b]: readonly [string, Edn]): numb
   return a < b ? -1 : 1;
 }
 
-/** Returns the EDN text of a map key. A key that cannot be a keyword name is already EDN text. */
+/**
+ * Returns the EDN text of an `EdnMap` key. Keyword keys are stored by name and need a colon; all other keys
+ * are already stored as EDN text.
+ */
 function keyText(key: string): string {
   return /^(?:["[{(#\\]|[+-]?\d)/.test(key) ? key : `:${key}`;
 }

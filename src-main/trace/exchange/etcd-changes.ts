@@ -28,8 +28,8 @@ export function parseConfigurationEntry(
 }
 
 /**
- * Returns a change for each node that becomes a voter or learner, or is removed. Leaving a joint
- * configuration produces none.
+ * Compares two configurations and returns a change for each node that becomes a voter, becomes a learner or
+ * is removed. Leaving a joint configuration produces no changes.
  */
 export function diffConfigurations(
   before: Configuration | undefined,

@@ -54,7 +54,7 @@ export interface TraceProducer {
 /**
  * Imports an etcd-io/raft trace.
  *
- * @throws ExchangeError with the file, line and field at fault.
+ * @throws ExchangeError that names the file, line and field of any invalid input.
  */
 export function importEtcd(job: ImportJob): ImportedRun {
   const reading = new EtcdTraceImporter(job, ETCD);
@@ -70,7 +70,7 @@ interface InFlightMessage {
   readonly id: MessageId | undefined;
   /** The terms of the message's entries, according to the sender's log. */
   readonly runs: readonly LogTermRange[];
-  /** What the sender must have synced before it sent this reply. */
+  /** If the message is a reply, the state that its sender must have synced to disk before sending it. */
   readonly synced: SyncedState | undefined;
   readonly incarnation: number;
 }
@@ -88,8 +88,8 @@ export class EtcdTraceImporter {
   readonly #nodes = new Map<NodeId, EtcdNode>();
   readonly #starting = new Map<NodeId, Starting>();
   /**
-   * Nodes that other nodes mention but that have no line of their own yet. Their initial state comes from
-   * their first line.
+   * Nodes that other nodes' lines mention but that have not logged a line yet. The initial state of such a
+   * node is filled in when its first line is read.
    */
   readonly #expected = new Map<NodeId, Starting['tell']>();
   /** The in-flight messages, grouped by contents, oldest first. */
@@ -149,8 +149,8 @@ export class EtcdTraceImporter {
   }
 
   /**
-   * Starts a node. etcd logs `InitState` before it loads its state, so the next `BecomeFollower` shows what
-   * the disk held.
+   * Handles the start of a node. etcd logs `InitState` before the node loads its state from disk, so the
+   * loaded state is taken from the next `BecomeFollower` line.
    */
   #begin(node: EtcdNode, line: EtcdLine): void {
     this.#starting.get(node.id)?.tell(node.startUnloaded(line));
@@ -172,13 +172,14 @@ export class EtcdTraceImporter {
     if (!this.#nodes.has(id) && !this.#expected.has(id)) this.#expected.set(id, this.#startLater(id));
   }
 
-  /** True if the node's state is loaded, so that the line can be compared with it. */
+  /** True if the node has loaded its state from disk, so that the line can be compared with that state. */
   #hasStarted(node: EtcdNode, line: EtcdLine): boolean {
     const starting = this.#starting.get(node.id);
     if (starting === undefined) return true;
     if (line.name === 'InitState' || (line.name === 'ApplyConfChange' && line.state.term === 0)) return false;
     this.#starting.delete(node.id);
-    // A `Receive` line is logged before the message is processed, so it shows the state at startup.
+    // etcd logs a `Receive` line before it processes the message, so such a line still shows the state that
+    // was loaded at startup.
     const isAsLoaded = line.name === 'BecomeFollower' || line.name.startsWith('Receive');
     const loaded = { ...line, prop: { ...starting.line.prop, ...line.prop } };
     starting.tell(node.start(isAsLoaded ? loaded : starting.line));
@@ -226,7 +227,8 @@ export class EtcdTraceImporter {
    * the message gets a placeholder id that refers to no event.
    */
   #receive(node: EtcdNode, line: EtcdLine, message: EtcdMessage): void {
-    // The line is logged before the message is processed.
+    // etcd logs the line before it processes the message, so record the line's state changes before the
+    // receipt.
     this.#recordAll(node.id, node.changes(line));
     const key = keyOf(message);
     const waiting = this.#inFlight.get(key);
@@ -245,7 +247,8 @@ export class EtcdTraceImporter {
   }
 
   /**
-   * A reply is sent only after its sender has synced, so its arrival proves what was on the sender's disk.
+   * Records what the sender of a reply had synced to disk. A node replies only after syncing, so the reply's
+   * arrival proves that this state was durable.
    */
   #noteSynced(from: NodeId, { synced, incarnation }: InFlightMessage): void {
     const sender = this.#nodes.get(from);

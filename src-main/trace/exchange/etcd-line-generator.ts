@@ -1,6 +1,6 @@
 /**
- * Generates the trace lines (`state_trace.go`) that an etcd-io/raft cluster would log for the lab's events,
- * in etcd's order and with the state that its specification (`Traceetcdraft.tla`) expects.
+ * Converts Quorum Lab's events to the trace lines (`state_trace.go`) that an etcd-io/raft cluster would log.
+ * The lines have the order and the state that etcd's TLA+ specification (`Traceetcdraft.tla`) expects.
  */
 import type { Configuration, NodeId, Role } from '../../consensus/replica.ts';
 import type { MessageId, TraceEvent } from '../model/events.ts';
@@ -29,8 +29,8 @@ interface Writer {
   readonly nid: string;
   readonly node: NodeState;
   /**
-   * The configuration that the node has applied. etcd nodes use the applied configuration, whereas the lab's
-   * nodes use the newest configuration in their log.
+   * The configuration that the node has applied. etcd nodes use the applied configuration, whereas Quorum
+   * Lab's nodes use the newest configuration in their log.
    */
   applied: Configuration | undefined;
   /** True if the node has entered a new term but the line for it has not been generated yet. */
@@ -38,7 +38,10 @@ interface Writer {
   /** True for a candidate that has not voted for itself yet. */
   awaitsOwnVote: boolean;
   readies: number;
-  /** The node's replies to itself that are waiting for a disk sync. */
+  /**
+   * The replies that the node has sent to itself (its own vote or acknowledgement), which are delivered only
+   * after a disk sync.
+   */
   readonly own: InFlightMessage[];
 }
 
@@ -123,8 +126,8 @@ export class EtcdLineGenerator {
   }
 
   /**
-   * Generates the lines for a node start. etcd sends messages only as part of a `Ready`, so if the previous
-   * incarnation has messages in flight that no `Ready` line covers, one is generated first.
+   * Generates the lines for a node start. etcd sends messages only as part of a `Ready` batch. If the node
+   * sent messages before it restarted and no `Ready` line covers them yet, that line is generated first.
    */
   #start(writer: Writer, { configuration }: EventOfKind<'node-started'>): EtcdLine[] {
     const left = [...this.#inFlight.values()].some(
@@ -158,8 +161,8 @@ export class EtcdLineGenerator {
   }
 
   /**
-   * Generates the lines for new entries. etcd logs a line before it appends an entry, and acknowledges the
-   * entry to itself afterwards.
+   * Generates the lines for new log entries on a leader. An etcd leader writes the trace line before it
+   * appends an entry, and afterwards sends itself an acknowledgement.
    */
   #create(writer: Writer, { first, last, entries }: EventOfKind<'append'>): EtcdLine[] {
     const lines: EtcdLine[] = [];
@@ -176,7 +179,10 @@ export class EtcdLineGenerator {
     return [...lines, answerItself(writer, 'MsgAppResp', last)];
   }
 
-  /** Delivers a node's replies to itself once its disk holds what they acknowledge. */
+  /**
+   * Delivers the replies that a node has sent to itself, once the vote or the entries that they acknowledge
+   * are on its disk.
+   */
   #deliverOwnReplies(writer: Writer, type: 'MsgVoteResp' | 'MsgAppResp', upTo: number): EtcdLine[] {
     const lines: EtcdLine[] = [];
     for (let at = 0; at < writer.own.length; at++) {
@@ -235,8 +241,8 @@ function lineOf({ nid, node, applied }: Writer, name: string, more: Partial<Etcd
   const { term, votedFor, commit, role, lastIndex, configuration } = node;
   const conf = confOf(applied);
   const adopted = confOf(configuration?.configuration);
-  // The lab's nodes may use a configuration before applying it. That configuration is written to an extra
-  // field, `adopted`, which etcd ignores.
+  // Unlike etcd's nodes, Quorum Lab's nodes use a configuration as soon as it is appended, before it is
+  // applied. Write that configuration to an extra field, `adopted`, which etcd ignores.
   const prop = JSON.stringify(adopted) === JSON.stringify(conf) ? more.prop : { ...more.prop, adopted };
   return {
     name,

@@ -1,6 +1,6 @@
 /**
  * The types and names in etcd-io/raft's traces (`state_trace.go`, built with the `with_tla` tag), and their
- * equivalents in the lab. etcd's node 1 is the lab's `n1`.
+ * equivalents in Quorum Lab. For example, etcd's node 1 is called `n1`.
  */
 import type { LogIndex, NodeId, Role } from '../../consensus/replica.ts';
 import type { LogTermRange } from '../model/state.ts';
@@ -8,7 +8,7 @@ import { UNKNOWN_TERM } from './etcd-log.ts';
 
 export const ETCD_NO_NODE_ID = '0';
 
-/** Maps the lab's roles to etcd's. A learner is a follower that does not vote. */
+/** Maps Quorum Lab's roles to etcd's. etcd treats a learner as a follower that does not vote. */
 export const ETCD_ROLES: Readonly<Record<Role, string>> = {
   follower: 'StateFollower',
   learner: 'StateFollower',
@@ -66,7 +66,10 @@ export interface TranslatedLineInfo {
   readonly votedFor: string | undefined;
   /** The nodes that the line mentions, which must have started by then. */
   readonly names: readonly string[];
-  /** The index of the entry that holds the configuration in `prop.adopted`. */
+  /**
+   * The log index of the entry that holds the node's newest configuration (the one in `prop.adopted`), which
+   * may not have been applied yet.
+   */
   readonly adoptedAt: number;
 }
 
@@ -75,7 +78,9 @@ export function getEtcdEventName({ name, other }: EtcdLine): string {
   return other?.originalName ?? name;
 }
 
-/** The valid event names. Only one etcd version logs `Bootstrap` and `Advance`. */
+/**
+ * The valid event names in an etcd trace. `Bootstrap` and `Advance` are logged by only one version of etcd.
+ */
 export const ETCD_EVENTS: ReadonlySet<string> = new Set([
   'InitState',
   'Bootstrap',
@@ -100,7 +105,7 @@ export const ETCD_EVENTS: ReadonlySet<string> = new Set([
   'ReceiveSnapshot',
 ]);
 
-/** Maps etcd's membership changes to the lab's. */
+/** Maps etcd's membership change types to Quorum Lab's. */
 export const MEMBERSHIP_CHANGES_FROM_ETCD: Readonly<Record<string, 'add-voter' | 'add-learner' | 'remove'>> =
   {
     AddNewServer: 'add-voter',
@@ -118,9 +123,11 @@ export function toEtcdId(node: NodeId): string | undefined {
 }
 
 /**
- * Converts a message to the lab's type and body. A type that the lab does not have keeps its etcd name.
+ * Converts an etcd message to Quorum Lab's message type and body. A type that has no equivalent keeps its
+ * etcd name.
  *
- * @param runs The terms of its entries in the sender's log.
+ * @param runs The terms of the message's entries, taken from the sender's log, because etcd's trace does not
+ *   record them.
  */
 export function fromEtcdMessage(
   message: EtcdMessage,

@@ -42,8 +42,8 @@ export class EtcdMembers {
 
   /**
    * Returns the configuration events for a line. etcd activates a configuration when it is applied, and logs
-   * `ApplyConfChange` just before. Nodes that activate a configuration as soon as it is appended report it in
-   * the `adopted` field. etcd does not log the index of the configuration entry.
+   * `ApplyConfChange` just before that. Other systems, which activate a configuration as soon as it is
+   * appended, report it in the extra `adopted` field. etcd does not log the index of the configuration entry.
    */
   changes({ name, conf, prop, state, log, other }: EtcdLine): EventPayload[] {
     this.#coming = name === 'ApplyConfChange' ? newConfOf(prop) : undefined;
@@ -61,8 +61,8 @@ export class EtcdMembers {
   }
 
   /**
-   * At the end of the trace, activates the configuration that the last line announced, unless it was only
-   * half of a joint configuration.
+   * Called at the end of the trace. Activates the configuration that the last line announced with
+   * `ApplyConfChange`, unless the line described only half of a joint configuration.
    */
   end(commit: LogIndex): EventPayload[] {
     const coming = this.#coming === undefined ? undefined : knownOf([this.#coming, []]);

@@ -1,6 +1,6 @@
 /**
- * Converts the lab's messages to etcd-io/raft's trace format. etcd does not trace PreVote, reads or
- * leadership transfer, so those have no equivalent.
+ * Converts Quorum Lab's messages to etcd-io/raft's trace format. etcd does not trace PreVote, reads or
+ * leadership transfer, so those messages have no equivalent.
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { TraceEvent } from '../model/events.ts';
@@ -40,8 +40,8 @@ export function toEtcdMessage({ source, to, type, term, body }: Send): EtcdMessa
         index,
         logTerm: natural(fields['prevLogTerm']),
         entries,
-        // A follower commits only up to the last entry of the message, and etcd's specification expects the
-        // message to reflect that.
+        // A follower advances its commit index only up to the last entry in the message, and etcd's
+        // specification expects the message's `commit` field to be capped in the same way.
         commit: heartbeat ? commit : Math.min(commit, index + entries),
       });
     }
