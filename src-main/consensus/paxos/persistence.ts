@@ -26,8 +26,8 @@ export function writeSlot(learner: LearnerState, entry: Entry, ballot: Term, cho
 }
 
 /**
- * Records acceptances in the trace, in slot order. For a value that is proposed for the first time, it also
- * records the content.
+ * Records accepted values in the trace, in slot order. The contents of a value are included only when it is
+ * proposed for the first time.
  */
 export function recordAccepted({ out, id }: LearnerState, entries: readonly Entry[], ballot: Term): void {
   forEachConsecutiveSlotGroup(entries, (run, first, last, term) => {
@@ -90,8 +90,8 @@ function putSnapshot({ snapshot, log, out }: LearnerState): void {
 }
 
 /**
- * Discards the accepted values after slot `kept`. In a correct replica there are none: only a deliberately
- * injected bug causes any to be dropped.
+ * Discards the accepted values after slot `kept`. A correct replica always keeps them all, so this has an
+ * effect only with a deliberately injected bug.
  */
 export function dropSlotsAfter(learner: LearnerState, kept: LogIndex): void {
   const { log, out } = learner;
@@ -122,7 +122,10 @@ export function takePersistRequest(learner: LearnerState): PersistRequest | unde
 export interface NewlyPersistedState {
   /** The slots that are now durable, excluding any that were overwritten after the write was requested. */
   readonly slots: readonly Slot[];
-  /** The node's own latest ballot in these writes, or 0 if there is none. */
+  /**
+   * The latest ballot that this node started as a proposer and that these writes persisted, or 0 if there is
+   * none.
+   */
   readonly ownBallot: Term;
 }
 

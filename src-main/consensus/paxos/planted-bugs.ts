@@ -15,7 +15,7 @@ const MUTATIONS = {
   },
   /** Neither an Accept nor a heartbeat raises the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
-  /** The Promise is sent before it is on disk. */
+  /** The acceptor sends its Promise before the promise is on disk. */
   'promise-not-durable': { sendPromise: (paxos, message) => paxos.out.send.push(message) },
   /**
    * A candidate keeps its new ballot only in memory, so it can reuse the ballot after a restart. phxpaxos
@@ -59,7 +59,10 @@ const MUTATIONS = {
     lastKeptBySnapshot: ({ role, log }, index) =>
       role === 'leader' ? log.lastIndex : Math.max(index, log.chosenTo),
   },
-  /** A read relies on an earlier heartbeat round instead of a new one (similar to etcd #20418). */
+  /**
+   * The leader confirms a read with an earlier round of heartbeats instead of sending a new one (similar to
+   * etcd #20418).
+   */
   'stale-read': { readNeedsRound: (paxos) => paxos.confirmedRound === 0 },
   /** An Accept is acknowledged before its values are on disk (etcd #14370, in a single-member cluster). */
   'ack-before-durable': { sendAccepted: (paxos, message) => paxos.out.send.push(message) },

@@ -37,8 +37,8 @@ export function proposeQueuedCommands(paxos: PaxosState): void {
 }
 
 /**
- * Reserves space under `maxUncommittedBytes` and returns how many proposals fit. If nothing is pending, the
- * first proposal always fits.
+ * Returns how many of the proposals fit within `maxUncommittedBytes`, and adds their size to the leader's
+ * count of uncommitted bytes. If nothing is pending, the first proposal always fits.
  */
 function withinLimit(paxos: PaxosState, proposals: readonly Proposal[]): number {
   for (let at = 0; at < proposals.length; at++) {

@@ -105,8 +105,8 @@ export function onHeartbeatRoundAcknowledged(paxos: PaxosState): void {
 }
 
 /**
- * Returns the latest round that an accept quorum has acknowledged. The leader counts as having acknowledged
- * every round.
+ * Returns the latest heartbeat round that a phase 2 (accept) quorum has acknowledged. The leader counts as
+ * having acknowledged every round.
  */
 function answeredByQuorum({ round, peers, quorums }: PaxosState): number {
   const rounds = [round];
@@ -120,8 +120,8 @@ export function recordHeartbeatRoundSent(paxos: PaxosState): void {
 }
 
 /**
- * True if the lease is valid. It starts when the latest confirmed round was sent, and is shortened by the
- * clock drift bound.
+ * True if the leader's lease is still valid. The lease starts when the leader sent the latest heartbeats that
+ * a quorum acknowledged, and is shortened to allow for clock drift.
  */
 export function holdsLease({ options, now, confirmedAt }: PaxosState): boolean {
   return options.reads === 'lease' && now < confirmedAt + computeLeaseDurationMs(options);

@@ -173,7 +173,8 @@ function handle(paxos: PaxosState, message: PaxosMessage): void {
       resetElectionTimer(paxos, true);
       return tryBecomeLeader(paxos);
     case 'InstallSnapshot':
-      // A candidate does not start a new ballot while it is receiving a snapshot.
+      // Reset the election timer, so that a candidate does not start a new ballot while it is receiving a
+      // snapshot.
       if (handleInstallSnapshot(paxos, message) && paxos.role === 'candidate')
         resetElectionTimer(paxos, true);
       return;

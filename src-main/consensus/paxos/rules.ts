@@ -1,6 +1,7 @@
 /**
- * The safety-critical decisions of Multi-Paxos, as a table of named rules. The replica calls these instead of
- * deciding inline, so a planted bug can replace one rule without adding any bug-specific code to the replica.
+ * The safety-critical decisions of Multi-Paxos, as a table of named rules. The replica calls these rules
+ * instead of deciding inline, so that a deliberately injected bug can replace one of them without adding
+ * bug-specific code to the replica.
  */
 import type { LogIndex, Term } from '../replica.ts';
 import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';

@@ -11,8 +11,8 @@ import type { LogStart, ReadonlyLog, SameTermEntryRange } from '../status.ts';
 export interface Slot {
   readonly entry: Entry;
   /**
-   * The ballot in which this node last accepted the value. For a value received through catch-up, this is the
-   * sender's ballot for it.
+   * The ballot in which this node last accepted the value. For a value received through catch-up, it is the
+   * ballot in which the sender had accepted it.
    */
   readonly ballot: Term;
   chosen: boolean;
@@ -42,7 +42,7 @@ const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
 export class SlotLog implements ReadonlyLog {
   #start: LogStart = EMPTY;
   #slots: (Slot | undefined)[] = [];
-  /** The chain hashes of the chosen prefix, starting after `start`. */
+  /** The cumulative log hash at each slot of the chosen prefix, beginning with the slot after `start`. */
   #hashes: ChainHash[] = [];
   #runs: readonly SameTermEntryRange[] | undefined;
 

@@ -39,7 +39,8 @@ export function handleSnapshotChunkRead(
   const outgoing = sending.get(to);
   if (outgoing?.index !== answer.index) return;
   if (snapshot?.index !== answer.index || answer.kind === 'chunk-gone') {
-    // A newer snapshot has replaced this one, or is about to. The peer will ask again if it still needs one.
+    // The snapshot being sent has been replaced by a newer one, or is about to be. Abandon the transfer: the
+    // peer will ask again if it still needs a snapshot.
     sending.delete(to);
     recordSnapshotStage(
       learner,

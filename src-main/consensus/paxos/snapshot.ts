@@ -128,10 +128,10 @@ function recordReceiving(
 }
 
 /**
- * Called when a received snapshot is durable. It replaces the slots that it covers, and the state machine is
- * restored once that write is durable too.
+ * Called when a received snapshot is on disk. The snapshot replaces the log slots that it covers. Once that
+ * change to the log is also on disk, the state machine is restored from the snapshot.
  *
- * @returns False if this is not the snapshot that is being received.
+ * @returns False if `index` does not belong to the snapshot that is being received.
  */
 export function handleSnapshotStored(learner: LearnerState, index: LogIndex): boolean {
   const { incoming } = learner;

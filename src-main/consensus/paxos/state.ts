@@ -91,11 +91,14 @@ export interface PaxosState extends LearnerState {
    * its start time (Raft dissertation §6.4.1).
    */
   leaderHeardAt: Milliseconds;
-  /** The acceptances counted for slots after the chosen prefix. */
+  /** For each slot after the chosen prefix of the log, the acceptances counted so far. */
   readonly tallies: Map<LogIndex, AcceptanceTally>;
 
   // Candidate state
-  /** The report of each acceptor, including this node, in order of arrival. */
+  /**
+   * The accepted values that each acceptor, including this node, has reported in its promise, in order of
+   * arrival.
+   */
   readonly reports: Map<NodeId, ReportedAcceptedValues>;
 
   // Leader state
@@ -126,7 +129,7 @@ export interface PaxosState extends LearnerState {
   /** The size in characters of all commands that are not yet chosen, including those in `waiting`. */
   openBytes: number;
   readonly pendingReads: PendingReads[];
-  /** Reads that wait until everything up to `recoverTo` is chosen. */
+  /** Reads that a new leader has deferred until all slots up to `recoverTo` are known to be chosen. */
   readonly earlyReads: ReadBatch[];
 
   readonly forwardedReads: ForwardedReads[];

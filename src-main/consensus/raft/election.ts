@@ -134,8 +134,8 @@ function checkVoteRequest(raft: RaftState, message: RequestVote): string | Trans
 }
 
 /**
- * Rejects the vote if this node's disk was replaced. The node has lost its votes and its log, so it cannot
- * vote until it is added again.
+ * Returns the reason to deny a vote if this node's disk was replaced, and otherwise undefined. Such a node
+ * has lost its votes and its log, so it must not vote until it is added to the cluster again.
  */
 function checkVoterDisk(raft: RaftState, { disk }: RequestVoteBody): string | undefined {
   // Compare with the disk id that the candidate sent, if any, because this node's own configuration may be
@@ -224,8 +224,8 @@ export function handleRequestVoteReply(raft: RaftState, message: RequestVoteRepl
 }
 
 /**
- * Counts a PreVote reply. A grant must be for the next term. A rejection has the current or an older term,
- * because newer terms were handled earlier.
+ * Counts a PreVote reply. A grant counts only if it is for the next term. A rejection has the current or an
+ * older term, because a rejection with a newer term has already made this node step down.
  */
 export function handlePreVoteReply(raft: RaftState, message: PreVoteReply): void {
   if (raft.role !== 'pre-candidate') return;

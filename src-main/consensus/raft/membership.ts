@@ -75,8 +75,8 @@ export function activateAppendedConfiguration(raft: RaftState, entry: Entry): vo
 }
 
 /**
- * Activates the configurations among applied entries `from..to`. This is used only if the rules adopt
- * configurations on apply instead of on append.
+ * Activates the configurations among applied entries `from..to`. This has an effect only with the
+ * `config-at-apply` bug, because a correct replica activates a configuration when it is appended.
  */
 export function activateAppliedConfigurations(raft: RaftState, from: LogIndex, to: LogIndex): void {
   if (raft.rules.adoptsOnAppend) return;
@@ -140,8 +140,8 @@ function enforce(raft: RaftState, reason: string): void {
 }
 
 /**
- * Resets the progress of members whose disk was replaced, because they have lost everything that they
- * acknowledged.
+ * Resets the leader's replication progress for members whose disk was replaced, because they have lost all
+ * the entries that they acknowledged.
  */
 function forgetReplacedDisks(raft: RaftState, { storage }: Configuration): void {
   const before = getActiveConfiguration(raft).storage;

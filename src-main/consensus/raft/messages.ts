@@ -43,17 +43,17 @@ export interface AppendEntriesBody {
   /** Consecutive entries after `prevLogIndex`. Empty in a heartbeat. */
   readonly entries: readonly Entry[];
   readonly leaderCommit: LogIndex;
-  /** The leader's latest heartbeat round, which the reply echoes. */
+  /** The number of the leader's latest round of heartbeats. The reply echoes it. */
   readonly round: number;
 }
 
 export interface AppendEntriesReplyBody {
   readonly success: boolean;
-  /** Copied from the request. */
+  /** The `prevLogIndex` of the request that this message replies to. */
   readonly prevLogIndex: LogIndex;
   /** The follower's durable log matches the leader's up to this index. 0 in a rejection. */
   readonly matchIndex: LogIndex;
-  /** Copied from the request, or 0 in an unsolicited reply. */
+  /** The heartbeat round number copied from the request, or 0 in an unsolicited reply. */
   readonly round: number;
   /**
    * Where the leader should retry: the first entry of `conflictTerm`, or the index after the end of the
@@ -106,7 +106,9 @@ export interface ReadIndexBody {
 
 export interface ReadIndexReplyBody {
   readonly context: number;
-  /** Null if the request was rejected. */
+  /**
+   * The index that the follower must apply before it serves the reads, or null if the request was rejected.
+   */
   readonly index: LogIndex | null;
   readonly reason?: string;
 }
@@ -152,7 +154,7 @@ type Fields = { readonly [field: string]: unknown };
 export function parseRaftMessage(message: Message): RaftMessage | string {
   const { type, term, body } = message;
   if (typeof type !== 'string') return `${formatValue(type)} is not a Raft message`;
-  // A node that is still in term 0 can reject a PreVote.
+  // Term 0 is valid only in a PreVoteReply, because a node that is still in term 0 can reject a PreVote.
   if (!isNonNegativeInteger(term) || (term === 0 && type !== 'PreVoteReply'))
     return `${formatValue(term)} is not a valid term`;
   if (typeof body !== 'object' || body === null) return `malformed ${type}`;

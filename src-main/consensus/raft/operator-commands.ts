@@ -41,8 +41,9 @@ function campaignOnRequest(raft: RaftState): void {
     recordRejection(raft, 'campaign', raft.id, refusal);
     return;
   }
-  // Forget when the leader was last heard from, which turns off leader stickiness here. If a quorum of nodes
-  // receive this command, they can then elect a new leader (as in etcd-io/raft).
+  // Forget when the leader was last heard from, so that this node no longer ignores vote requests (leader
+  // stickiness). If a quorum of nodes receive this command, they can then elect a new leader (as in
+  // etcd-io/raft).
   raft.leaderHeardAt = -Infinity;
   campaign(raft, 'an operator requested an election');
 }

@@ -28,8 +28,8 @@ export function appendEntry(raft: RaftState, entry: Entry): void {
 }
 
 /**
- * Records in the trace that entries from `first` to the end of the log were appended, all in one term. The
- * node that created them also passes their content.
+ * Records in the trace that entries from `first` to the end of the log were appended, all in one term.
+ * `entries` holds their contents, and is passed only on the node that created them.
  */
 export function recordAppendedEntries(
   { log, out }: RaftState,

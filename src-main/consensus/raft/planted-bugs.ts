@@ -38,7 +38,10 @@ const MUTATIONS = {
         : undefined;
     },
   },
-  /** A configuration becomes active only when it is applied, with no safeguard until then (valkey #3926). */
+  /**
+   * A configuration becomes active only when its entry is applied, instead of when it is appended, with no
+   * safeguard in between (valkey #3926).
+   */
   'config-at-apply': { adoptsOnAppend: false },
   /**
    * A PreVote for an old term gets no reply, so its sender never learns the newer term (etcd #8243, #8501).
@@ -54,7 +57,10 @@ const MUTATIONS = {
     lastKeptBySnapshot: (raft, index) =>
       raft.role === 'leader' ? raft.log.lastIndex : Math.max(index, raft.commitIndex),
   },
-  /** A read relies on an earlier heartbeat round instead of a new one (similar to etcd #20418). */
+  /**
+   * The leader confirms a read with an earlier round of heartbeats instead of sending a new one (similar to
+   * etcd #20418).
+   */
   'stale-read': { readNeedsRound: (raft) => raft.confirmedRound === 0 },
   /**
    * An AppendEntries is acknowledged before its entries are on disk (etcd #14370, in a single-member

@@ -5,7 +5,7 @@
 import type { OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LogIndex, Milliseconds, NodeId, FollowerProgressState, Term } from '../replica.ts';
 
-/** An unacknowledged message with entries. */
+/** An AppendEntries message that carries entries and has not been acknowledged yet. */
 interface InFlightMessage {
   readonly last: LogIndex;
   readonly bytes: number;

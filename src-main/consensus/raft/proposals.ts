@@ -41,8 +41,8 @@ function append(raft: RaftState, proposals: readonly Proposal[]): void {
 }
 
 /**
- * Reserves space under `maxUncommittedBytes` and returns the proposals that fit. If nothing is uncommitted,
- * the first proposal always fits.
+ * Returns the proposals that fit within `maxUncommittedBytes`, and adds their size to the leader's count of
+ * uncommitted bytes. If nothing is uncommitted, the first proposal always fits.
  */
 function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly Proposal[] {
   for (let at = 0; at < proposals.length; at++) {

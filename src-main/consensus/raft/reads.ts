@@ -41,8 +41,8 @@ export function handleReads(raft: RaftState, reads: readonly ReadRequest[]): voi
 
 /** Handles a read request on the leader. */
 function processLeaderRead(raft: RaftState, request: ReadBatch): void {
-  // Step 1: a leader does not know the true commit index until it has committed an entry in its own term
-  // (§8).
+  // Defer the read if the leader has not committed an entry in its own term yet, because until then it does
+  // not know the true commit index (Raft §8; step 1 of ReadIndex).
   if (raft.log.termAt(raft.commitIndex) !== raft.term) {
     raft.earlyReads.push(request);
     recordReadRequested(raft, request, 0);
@@ -104,8 +104,8 @@ export function recordHeartbeatRoundSent(raft: RaftState): void {
 }
 
 /**
- * True if the lease is valid. It starts when the latest confirmed round was sent, and is shortened by the
- * clock drift bound. Starting a leadership transfer ends it.
+ * True if the leader's lease is still valid. The lease starts when the leader sent the latest heartbeats that
+ * a quorum acknowledged, and is shortened to allow for clock drift. Starting a leadership transfer ends it.
  */
 export function holdsLease(raft: RaftState): boolean {
   if (raft.options.reads !== 'lease' || raft.leaseForfeited || !raft.rules.checksQuorum(raft)) return false;

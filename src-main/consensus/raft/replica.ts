@@ -267,8 +267,8 @@ function isStale(raft: RaftState, message: Message): boolean {
 
 /**
  * Rejects a reply from a follower whose disk was replaced. That follower has forgotten which terms it has
- * seen, so it must not count until it is added again. Otherwise, a leader from an old term could commit with
- * its help (rethinkdb #5289).
+ * seen, so it must not count towards a quorum until it is added to the cluster again. Otherwise, a leader
+ * from an old term could commit with its help (rethinkdb #5289).
  */
 function isFromReplacedDisk(raft: RaftState, message: AppendEntriesReply | InstallSnapshotReply): boolean {
   const { from, type, body } = message;

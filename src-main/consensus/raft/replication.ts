@@ -83,8 +83,8 @@ export function onHeartbeatTimeout(raft: RaftState): void {
   incrementHeartbeatRound(raft);
   for (const progress of raft.progress.values()) {
     sendHeartbeat(raft, progress);
-    // The follower's next entry has been compacted, so a heartbeat cannot detect whether it is missing. Send
-    // a snapshot instead.
+    // The next entry that the follower needs has been compacted on the leader, so a heartbeat cannot check
+    // whether the follower's log matches. Send a snapshot instead.
     if (progress.state !== 'snapshot' && progress.next <= raft.log.start.index) sendSnapshot(raft, progress);
     else resumeSnapshotTransfer(raft, progress);
   }
@@ -105,7 +105,10 @@ function keepsQuorum(raft: RaftState): boolean {
   return false;
 }
 
-/** Starts the heartbeat timer and records it, once the leader has at least one follower. */
+/**
+ * Starts the heartbeat timer and records that in the trace. No timer is started if the leader has no
+ * followers.
+ */
 export function startHeartbeats(raft: RaftState): void {
   armHeartbeat(raft);
   const { deadline } = raft;

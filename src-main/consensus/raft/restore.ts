@@ -16,8 +16,8 @@ interface SnapshotRow extends SnapshotMetadata {
 }
 
 /**
- * Fills `log` and returns the rest of the persistent state. An empty disk gives term 0. The rows may be in
- * any order.
+ * Loads the persisted entries into `log`, and returns the term, vote and snapshot metadata. An empty disk
+ * gives term 0. The rows may be in any order.
  *
  * @throws Error that names the row if one is missing, is malformed or breaks the hash chain.
  */
