@@ -118,7 +118,7 @@ async function savePicture(form: 'png' | 'svg'): Promise<void> {
               PNG <span class="text-t2">image</span>
             </DropdownMenuItem>
             <DropdownMenuItem class="menu-item" :disabled="!isDrawn" @select="savePicture('svg')">
-              - <span class="text-t2">vector image</span>
+              SVG <span class="text-t2">vector image</span>
             </DropdownMenuItem>
             <DropdownMenuItem
               class="menu-item"
