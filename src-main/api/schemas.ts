@@ -32,7 +32,10 @@ const exercise = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const experiment = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const claim = z.string().regex(/^[A-Za-z0-9-]{1,64}$/);
 const point = z.number().int().min(0).max(10_000);
-/** The maximum number of events that one `course` query, which outlines a run, may cover. */
+/**
+ * The maximum number of events that one `course` query may cover. That query outlines a run so that it can be
+ * compared with another.
+ */
 const COURSE_STEPS_MAX = 65_536;
 const TIMEOUT_MS_MAX = 600_000;
 const timeoutMs = z
