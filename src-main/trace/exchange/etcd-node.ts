@@ -28,8 +28,8 @@ export interface SyncedState {
 }
 
 /**
- * The limit on received messages whose entries are not yet known to be stored. A leader never has more than
- * this in flight.
+ * The maximum number of received messages to remember while it is unknown whether the node stored their
+ * entries. A leader never has more messages than this in flight.
  */
 const OFFERS_MAX = 1_024;
 
@@ -44,11 +44,17 @@ export class EtcdNode {
   readonly #members = new EtcdMembers();
   #votes = new Set<NodeId>();
   #offers: Offer[] = [];
-  /** The leader that last sent entries. The node may not have entered that term yet. */
+  /**
+   * The leader that most recently sent entries to this node, and that leader's term. The node may not have
+   * entered that term yet.
+   */
   #ledBy: { term: Term; leader: NodeId } | undefined;
   #cuts = 0;
   #synced: Omit<SyncedState, 'cuts'> = { term: 0, votedFor: null, lastIndex: 0 };
-  /** True if the leader has received its own acknowledgements, which show what is on its disk. */
+  /**
+   * True if the trace shows this node acknowledging its own entries as leader. Such acknowledgements reveal
+   * which entries are on its disk.
+   */
   #hearsItself = false;
 
   constructor(id: NodeId) {
@@ -108,15 +114,16 @@ export class EtcdNode {
   syncsBefore({ type, term, to, index, reject }: EtcdMessage): SyncedState | undefined {
     if (reject) return undefined;
     const cuts = this.#cuts;
-    // A vote is logged before it appears in the node's state.
+    // etcd logs the vote reply before the vote appears in the node's state, so take the vote from the reply's
+    // recipient.
     if (type === 'MsgVoteResp') return { term, votedFor: fromEtcdId(to), lastIndex: 0, cuts };
     const votedFor = term === this.term ? this.#votedFor : null;
     return type === 'MsgAppResp' ? { term, votedFor, lastIndex: index, cuts } : undefined;
   }
 
   /**
-   * Records what was on the node's disk, as proven by a reply that it sent. Returns an event, or undefined if
-   * that state was already known.
+   * Notes the state that a reply from this node proves to have been on its disk. Returns an event for the
+   * sync, or undefined if that state was already known.
    */
   recordSync({
     term: answeredIn,
@@ -130,7 +137,8 @@ export class EtcdNode {
     const term = Math.max(answeredIn, known.term);
     // A reply that was sent before the node voted may arrive later, and must not erase the known vote.
     const votedFor = (answeredIn < term ? null : reported) ?? (term === known.term ? known.votedFor : null);
-    // A reply about entries that have since been replaced says nothing about the current ones.
+    // Ignore the reply's log index if the log has been truncated since, because the reply then refers to
+    // entries that were replaced.
     const answered = cuts === this.#cuts ? Math.min(lastIndex, this.log.last) : 0;
     const reached = Math.max(known.lastIndex, answered);
     if (term === known.term && votedFor === known.votedFor && reached === known.lastIndex) return undefined;
@@ -199,8 +207,8 @@ export class EtcdNode {
       });
     this.#votedFor = votedFor;
     events.push(...this.#members.changes(line));
-    // A candidate or leader already had this log when it took its role, so the log changes come first. A
-    // follower changes its log only after stepping down.
+    // If the node is now a candidate or leader, its log changed before its role did, so emit the log changes
+    // first. A follower changes its log only after stepping down.
     if (line.role !== 'StateFollower') this.#changeLog(line, events);
     this.#changeRole(line, events);
     this.#changeLog(line, events);
@@ -213,7 +221,10 @@ export class EtcdNode {
     return events;
   }
 
-  /** Returns the events for a configuration that the last line announced but no later line confirmed. */
+  /**
+   * Called at the end of the trace. Returns the events for a configuration change that the node's last line
+   * announced but that no later line could confirm.
+   */
   end(): EventPayload[] {
     return this.#members.end(this.#commit);
   }
@@ -236,8 +247,8 @@ export class EtcdNode {
   }
 
   /**
-   * Advances the commit index. A leader that sends itself no acknowledgements is assumed to have synced what
-   * it commits.
+   * Advances the commit index. If the trace does not show the leader acknowledging its own entries, the
+   * leader is assumed to have synced every entry that it commits.
    */
   #commitTo(commit: LogIndex, events: EventPayload[]): void {
     if (this.#role === 'leader' && !this.#hearsItself) {
@@ -264,8 +275,8 @@ export class EtcdNode {
     }
     const upTo = Math.max(answer?.index ?? 0, log === this.log.last ? 0 : log);
     const commit = line.state.commit > this.#commit ? line.state.commit : 0;
-    // The entries of a message count as stored once any of them is committed. A snapshot counts as stored
-    // only once its last index is reached.
+    // Treat all entries of a message as stored once any of them is committed. Treat a snapshot as stored only
+    // once the node has reached the snapshot's last index.
     const isTaken = ({ after, last, snapshotFrom }: Offer): boolean =>
       last <= upTo || (snapshotFrom === undefined ? after < commit : last <= commit);
     const taken = this.#offers.filter(isTaken);
@@ -290,7 +301,10 @@ export class EtcdNode {
       this.#append(Math.max(run.first, missing), Math.min(run.last, log), run.term, events);
   }
 
-  /** Adjusts the log to the length in the line, using the terms from messages where they are known. */
+  /**
+   * Truncates or extends the tracked log to the length reported in the trace line. New entries get their
+   * terms from received messages, where those are known.
+   */
   #changeLog(line: EtcdLine, events: EventPayload[]): void {
     const { log } = line;
     this.#applyOffers(line, events);

@@ -24,7 +24,10 @@ const WRITE = new EdnKeyword('w');
 export interface TimedHistoryOp {
   readonly op: HistoryOp;
   readonly line: NumberedLine;
-  /** Identifies the operation across all files, because operations are not returned in line order. */
+  /**
+   * A unique id for the operation across all input files. It is needed because operations are yielded in time
+   * order, not in line order.
+   */
   readonly id: string;
 }
 
@@ -34,7 +37,7 @@ interface Placed {
   readonly record: EtcdRecord;
 }
 
-/** The certain or possible effect of a request on keys, as transaction steps. */
+/** The reads and writes that a request certainly or possibly performed, expressed as transaction steps. */
 interface RequestEffect {
   readonly asked: readonly Edn[];
   readonly gave: readonly Edn[];
@@ -44,7 +47,7 @@ interface RequestEffect {
 /**
  * Yields invocations and returns in time order. At equal times, invocations come first.
  *
- * @throws ExchangeError with the file, line and field at fault.
+ * @throws ExchangeError that names the file, line and field of any invalid input.
  */
 export function* readEtcdOperations(
   files: readonly string[],
@@ -100,8 +103,8 @@ export function* readEtcdOperations(
 }
 
 /**
- * Rejects the input if it is a single file that reads a value which no operation in it wrote. Each client has
- * its own file, so the files of the other clients are probably missing.
+ * Rejects a single input file in which an operation reads a value that no operation in the file wrote. etcd's
+ * tests write one file per client, so the files of the other clients are probably missing.
  */
 function requireAllWriters(placed: readonly Placed[], store: KnownStore): void {
   for (const { file, line, record } of placed)
@@ -143,8 +146,8 @@ class KnownStore {
   }
 
   /**
-   * Returns the effects of a record. The first is the request itself, and the others are independent possible
-   * effects.
+   * Returns the reads and writes that a recorded request performed. The first item describes the request
+   * itself. Any further items are side effects that may each have happened independently.
    */
   effectsOf({ request, answer }: EtcdRecord): readonly RequestEffect[] {
     const { range, txn, revokes } = request;
@@ -184,7 +187,8 @@ class KnownStore {
   }
 
   /**
-   * Converts a range read to reads of both present and absent keys, up to where the response was truncated.
+   * Converts a range read into one read per key, including keys that were absent. If the response was
+   * truncated, only the keys up to that point are included.
    */
   #readsOf({ start, end, revision }: KeyRange, answer: RangeResponse | undefined): readonly Edn[] {
     if (revision > 0) return [];
@@ -200,7 +204,10 @@ class KnownStore {
     return keys.map((key) => [READ, key, found.get(key) ?? null]);
   }
 
-  /** Converts a satisfied condition to a read, if the value written at that revision is known. */
+  /**
+   * Converts a transaction condition that held into a read of its key, if the value written at the
+   * condition's revision is known.
+   */
   #foundBy({ key, revision, version }: EtcdCondition): readonly Edn[] {
     if (revision === 0) return version === 0 ? [[READ, key, null]] : [];
     const value = this.#atRevision.get(placeOf(key, String(revision)));

@@ -54,7 +54,10 @@ export interface EtcdRecord {
     readonly revokes: number | undefined;
   };
   readonly answer: {
-    /** The error message, if any. Unless `isRefused` is set, the outcome is then unknown. */
+    /**
+     * The error message, if any. An error means that the request's outcome is unknown, unless `isRefused` is
+     * set.
+     */
     readonly error: string;
     /** True if the server rejected the request. */
     readonly isRefused: boolean;
@@ -134,7 +137,7 @@ const clientSchema = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 /**
  * Parses and validates one record.
  *
- * @throws ExchangeError with the line and field at fault.
+ * @throws ExchangeError that names the line and field of any invalid input.
  */
 export function readEtcdRecord(file: string, line: NumberedLine, remedy: string): EtcdRecord {
   const fields = parseJsonLine(file, line, remedy);
@@ -194,8 +197,8 @@ export function getReturnedKeyValues({ request, answer }: EtcdRecord): RangeResp
 }
 
 /**
- * Normalises a value. Responses replace a long value with its hash, while some requests contain the value
- * itself.
+ * Normalises a value so that requests and responses can be compared. In responses, a long value is replaced
+ * by its hash, whereas some requests contain the value itself.
  */
 function asValue(value: string, hash: number): string {
   const bytes = new TextEncoder().encode(value);

@@ -27,7 +27,10 @@ export interface ImportedFile {
 }
 
 export interface ImportOptions extends ImportedFile {
-  /** The logs of the other servers, for `server-logs`. No other format accepts several files. */
+  /**
+   * Additional input files: the logs of the other servers, for the `server-logs` format. No other format
+   * accepts several files.
+   */
   readonly more?: readonly ImportedFile[];
   readonly format: ImportFormat | 'auto';
   readonly out: string;
@@ -71,7 +74,10 @@ export type MessageFromImportExport =
   | { readonly kind: 'progress'; readonly progress: ImportExportProgress }
   | { readonly kind: 'exported'; readonly outcome: ExportOutcome }
   | { readonly kind: 'imported'; readonly outcome: ImportOutcome }
-  /** `usage` is true if the input or the request is at fault, rather than the machine. */
+  /**
+   * Reports a failure. `usage` is true if it was caused by an invalid input file or request, and false if it
+   * was caused by a system error.
+   */
   | {
       readonly kind: 'failed';
       readonly error: string;

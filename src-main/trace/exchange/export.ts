@@ -80,7 +80,8 @@ export function exportTrace(
       const from = createTraceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
         progress({ phase: 'writing', done, total }),
       );
-      // Piped output needs no byte order mark, and redacted output is ASCII except for node names.
+      // Write a byte order mark only to CSV files that need one. Piped output does not need it, and redacted
+      // output is ASCII except for node names.
       const isMarked = format === 'csv' && out !== '-' && !redact && needsByteOrderMark(trace, table);
       const work = (output: ExportOutput): ExportOutput => {
         if (isMarked) output.write(CSV_BOM);

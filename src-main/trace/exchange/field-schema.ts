@@ -43,7 +43,7 @@ const isText = (value: unknown): boolean => typeof value === 'string' && value.l
 export const countField = form('a non-negative integer', isCount);
 export const numberField = form('a number', (value) => typeof value === 'number' && Number.isFinite(value));
 export const booleanField = form('true or false', (value) => typeof value === 'boolean');
-/** The source of an event: a node name, `lab`, `load` or `recorder`. */
+/** The source of an event: a node name, `lab` (the supervisor), `load` (the load generator) or `recorder`. */
 export const sourceField = form('a node or process name', isSourceName, (value, redaction) =>
   redaction.node(value as string),
 );
@@ -66,8 +66,9 @@ export const protocolTextField = form('a string', isText, (value, redaction) =>
 /** Arbitrary text that may be sensitive: keys, values, errors and paths. Redaction hashes it. */
 export const sensitiveField = form('a string', isText, (value, redaction) => redaction.hash(value as string));
 /**
- * An operation's error message. It is hashed like {@link sensitiveField}, except for the message for a
- * compare-and-set mismatch, which the checks must still recognise.
+ * The schema of an operation's error message. Redaction hashes the message, like {@link sensitiveField}. The
+ * only exception is the error for a compare-and-set mismatch, which the checks must still be able to
+ * recognise.
  */
 export const errorField = form('a string', isText, (value, redaction) =>
   value === CAS_MISMATCH_ERROR ? value : redaction.hash(value as string),

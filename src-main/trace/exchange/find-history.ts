@@ -4,17 +4,20 @@ import path from 'node:path';
 import { ExchangeError } from './output-file.ts';
 
 export interface FoundHistory {
-  /** The history files. There are several only if each client wrote its own. */
+  /** The history files. There is more than one only if each client wrote a separate file. */
   readonly files: readonly [string, ...string[]];
   /** A display name for the run and the file, such as `etcd/20260301T000211/history.edn`. */
   readonly name: string;
-  /** The number of runs found, of which this is the newest. */
+  /** The number of test runs found in the folder. `files` belongs to the newest of them. */
   readonly runs: number;
 }
 
-/** The history files, in order of preference. The log is last because it omits times and other details. */
+/**
+ * The names of the files that can contain a history, in order of preference. `jepsen.log` is last because it
+ * omits times and other details.
+ */
 const HISTORIES = ['history.edn', 'history.txt', 'history.json', 'jepsen.log'] as const;
-/** The search depth for the layout `store/<test name>/<run time>`. */
+/** How many folder levels to search. Two levels cover Jepsen's layout, `store/<test name>/<run time>`. */
 const DEPTH_MAX = 2;
 const ENTRIES_MAX = 10_000;
 
@@ -28,7 +31,7 @@ export function isFolder(file: string): boolean {
  * @throws ExchangeError with the file names that were searched for.
  */
 export function findHistory(folder: string): FoundHistory {
-  // Resolve symlinks, so that a run reached through `latest` is named after its real folder.
+  // Resolve symlinks, so that a run reached through Jepsen's `latest` symlink is named after its real folder.
   const runs = runsIn(realpathSync(folder), DEPTH_MAX);
   const newest = runs.toSorted(byTime).at(-1);
   if (newest === undefined)

@@ -11,7 +11,10 @@ import { ExchangeError } from './output-file.ts';
 const REMEDY =
   'Each line of a history must be a map such as {:process 0, :type :invoke, :f :read, :value nil}.';
 const EDN: HistorySyntax = { word: (name) => `:${name}`, remedy: REMEDY };
-/** A map that is still open after this many lines is treated as an error. */
+/**
+ * The maximum number of lines that one EDN map may span. A map that is still unclosed after that is reported
+ * as an error.
+ */
 const MAP_LINES_MAX = 64;
 
 /**
@@ -30,7 +33,7 @@ class InvalidEdnError extends ExchangeError {
 /**
  * Yields the operations of an EDN file, each with the line on which it starts. A map may span several lines.
  *
- * @throws ExchangeError with the line and column at fault.
+ * @throws ExchangeError that gives the line and column of any invalid input.
  */
 export function* readEdnOps(
   file: string,

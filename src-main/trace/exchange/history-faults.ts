@@ -1,7 +1,8 @@
 /**
- * Derives faults from the nemesis operations of a history. The nemesis logs each action twice, when it is
- * requested and when it is done, and only the second entry names the chosen nodes. The start/stop pairs are
- * those of Jepsen's `nemesis` and `nemesis.combined`.
+ * Infers faults from the operations of the nemesis (Jepsen's fault injector) in a history. The nemesis logs
+ * each action twice, when it is requested and when it is done, and only the second record names the chosen
+ * nodes. The recognised start and stop operations are those of Jepsen's `nemesis` and `nemesis.combined`
+ * namespaces.
  */
 import { EdnSet, parseMapKey, EdnKeyword, EdnNumeral } from './edn.ts';
 import type { Edn } from './edn.ts';
@@ -32,7 +33,7 @@ interface NemesisAction {
 
 interface ActiveFault {
   readonly fault: string;
-  /** The targets that are still affected, or undefined if the history does not name them. */
+  /** The nodes or links that the fault still affects, or undefined if the history does not name them. */
   readonly left: Set<string> | undefined;
 }
 
@@ -110,8 +111,8 @@ function meaningOf(
     case 'restart':
       return { ends: `kill${of}` };
     case 'start':
-      // If the history contains `kill` operations, `start` means a restart and ends that fault. Otherwise it
-      // starts the nemesis's only fault.
+      // If the history contains `kill` operations, `start` restarts the killed processes and so ends that
+      // fault. Otherwise, `start` begins the only kind of fault that the nemesis injects.
       return names.has(`kill${of}`) ? { ends: `kill${of}` } : { begins: named };
     case 'stop':
       return { ends: named };
@@ -181,7 +182,10 @@ class Faults {
   }
 }
 
-/** Returns the fault id, which only histories exported by the lab contain. */
+/**
+ * Returns the id of the fault that the operation refers to. Only histories exported by Quorum Lab contain
+ * such ids.
+ */
 function idOf({ map }: HistoryOp): string | undefined {
   const id = map?.get('fault');
   return typeof id === 'string' && FAULT_ID.test(id) ? id : undefined;
@@ -193,9 +197,9 @@ function wordOf(type: string): string {
 }
 
 /**
- * Returns the target nodes, or links such as `n1>n2`. They come from a list, the keys of a per-node result
- * map, or a partition's map of blocked senders. Returns undefined if the choice was left to the nemesis, as
- * with `:majority`.
+ * Extracts the nodes, or links such as `n1>n2`, that a nemesis operation targets. The operation's value may
+ * be a list, a map of results keyed by node, or (for a partition) a map from each node to the senders that it
+ * blocks. Returns undefined if the nemesis was left to choose the targets, as with `:majority`.
  */
 export function parseFaultTargets(value: Edn): readonly string[] | undefined {
   if (typeof value === 'string') return NODE.test(value) ? [value] : undefined;

@@ -30,11 +30,11 @@ interface Op {
   readonly timeNs: number;
   readonly error: string | undefined;
   /**
-   * True if the operation was applied from the log. An applied operation can only fail with a compare-and-set
-   * mismatch.
+   * True if the operation was committed and applied to the state machine. Such an operation can fail only
+   * because of a compare-and-set mismatch.
    */
   readonly isApplied?: boolean;
-  /** Extra entries for the operation's map. */
+  /** Extra key-value pairs to add to the operation's EDN map. */
   readonly more?: readonly (readonly [string, Edn])[];
 }
 
@@ -77,9 +77,9 @@ export function writeJepsenLog(from: TraceSource, output: ExportOutput): void {
 }
 
 /**
- * Returns the error text for a failed compare-and-set. In a Jepsen log, a failure without an error means a
- * mismatch, so every failure gets an explicit text. The node's own text for a mismatch may have been
- * redacted, so a fixed one is used.
+ * Returns the error text for a failed compare-and-set. Every failure needs a text, because in a Jepsen log a
+ * failure without one is read as a value mismatch. For a real mismatch, a fixed text is used, because the
+ * node's own message may have been redacted.
  */
 function whyFailed({ isApplied, error }: Op): string {
   return isApplied ? CAS_MISMATCH_ERROR : (error ?? 'never applied');
@@ -152,8 +152,9 @@ class InitialStoreWrites {
   }
 
   /**
-   * Yields the writes once, before the first call. Uncommitted entries become calls with an unknown outcome,
-   * because they may still commit.
+   * Yields writes that recreate the initial state of a forked run. They are yielded only once, before the
+   * first client call. Uncommitted log entries become calls with an unknown outcome, because they may still
+   * be committed.
    */
   *take(processes: Processes, timeNs: number): Generator<Op> {
     const inherited = this.#inherited;
@@ -190,7 +191,10 @@ class InitialStoreWrites {
 
 const BEFORE = 'before the fork';
 
-/** Assigns process numbers to clients, which may have several operations in flight. */
+/**
+ * Assigns Jepsen process numbers to clients. A client with several operations in flight needs one process
+ * number for each.
+ */
 class Processes {
   #count = 0;
   readonly #idle = new Map<string, number[]>();

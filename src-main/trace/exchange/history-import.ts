@@ -72,7 +72,7 @@ interface Survey {
 /**
  * Imports a client history.
  *
- * @throws ExchangeError with the file, line and column at fault.
+ * @throws ExchangeError that gives the file, line and column of any invalid input.
  */
 export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRun {
   const reading = new HistoryImport(job, format, surveyOf(job, format));
@@ -81,7 +81,7 @@ export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRu
   return reading.finish();
 }
 
-/** Returns the input files. There are several only if each client wrote its own. */
+/** Returns the input files. There is more than one only if each client wrote a separate history file. */
 function filesOf({ file, more }: ImportJob): readonly [string, ...string[]] {
   return [file, ...more.map((other) => other.file)];
 }
@@ -96,8 +96,8 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
   )) {
     const call = CALLS.get(op.f);
     if (!isClientOp(op)) nemesis.push({ op, at });
-    // Only key-value calls reveal whether values contain keys. Skip deletes, whose argument is always a key,
-    // and calls on other data types, which have their own value formats.
+    // Decide from the key-value calls whether the history's values are `[key value]` pairs. Skip deletes,
+    // whose argument is always just a key, and calls on other data types, whose values have other formats.
     else if (op.type === 'invoke' && call !== undefined && call !== 'delete') hasKeys &&= hasKeyInValue(op);
     if (nemesis.length > NEMESIS_MAX)
       throw createLineError(
@@ -210,8 +210,8 @@ class HistoryImport {
   }
 
   /**
-   * True if the operation failed with a compare-and-set mismatch. Only text logs record this; in EDN, a
-   * failure means only that the call had no effect.
+   * True if the operation is a compare-and-set that failed because the value did not match. Only Jepsen's
+   * text logs show this. In an EDN history, a failure means only that the call had no effect.
    */
   #isUnequal(op: HistoryOp): boolean {
     return this.#format === 'jepsen' && isCasMismatch(op);

@@ -49,7 +49,8 @@ function ednOf(value: unknown): Edn {
 
 /**
  * Converts the names of transaction steps (such as `r` and `append`) to EDN keywords. The value of a `txn`
- * call is always a list of steps. For other calls, the value is converted only if it looks like one.
+ * call is always a list of steps. The value of any other call is converted only if it looks like a list of
+ * steps.
  */
 function withSteps(value: Edn, f: Edn | undefined): Edn {
   const isNamed = f === undefined || f === 'txn';

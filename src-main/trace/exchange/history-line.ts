@@ -16,8 +16,8 @@ export interface HistoryOp {
   /** Nanoseconds since the start of the test, or undefined if the line has no time. */
   readonly timeNs: number | undefined;
   /**
-   * The Unix time in seconds, if known. It is the time of the test's start if `timeNs` is set, and the time
-   * of this line otherwise.
+   * A Unix time in seconds, if known. If `timeNs` is set, this is the time at which the test started.
+   * Otherwise, it is the time of the operation's line.
    */
   readonly seconds: number | undefined;
   readonly error: string | undefined;
@@ -31,8 +31,9 @@ export const OP_TYPES: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', '
 /** The calls that must return a value. */
 const VALUE_RETURNING_CALLS: ReadonlySet<string> = new Set(['read', 'get', 'r', 'dequeue', 'recv']);
 /**
- * Matches the error messages for a compare-and-set mismatch from the lab, etcd and Maelstrom. It deliberately
- * omits gRPC's FAILED_PRECONDITION, because a node that is not the leader also returns that error.
+ * Matches the error messages that Quorum Lab, etcd and Maelstrom give for a compare-and-set mismatch. It
+ * deliberately omits gRPC's FAILED_PRECONDITION, because a node that is not the leader also returns that
+ * error.
  */
 const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b/i;
 /**
@@ -83,7 +84,10 @@ export function isPair(value: Edn | undefined): value is [Edn, Edn] {
   return Array.isArray(value) && value.length === 2;
 }
 
-/** Rejects a successful read that has no value. A missing value is not the same as nil. */
+/**
+ * Throws if a successful read has no value. A missing value is an error in the file, whereas `nil` is a valid
+ * result.
+ */
 export function requireReturnValue(
   file: string,
   { number }: NumberedLine,

@@ -10,9 +10,10 @@ import { parseLogTimestamp } from './logged-time.ts';
 
 const REMEDY = 'Remove the line, or use Jepsen’s format: 3 :invoke :cas [1 2].';
 /**
- * Matches `INFO  jepsen.util - 3 :invoke :cas [1 2]` or `… jepsen worker 3 - jepsen.print 3 :invoke :cas [1
- * 2]`, with a date earlier in the line. In `history.txt` the line starts with the process. Some versions put
- * the nanoseconds since the start in brackets before the process.
+ * Matches an operation in a Jepsen log, such as `INFO  jepsen.util - 3 :invoke :cas [1 2]` or `… jepsen
+ * worker 3 - jepsen.print 3 :invoke :cas [1 2]`, with a date earlier in the line. In `history.txt`, the line
+ * starts directly with the process number. Some Jepsen versions put the nanoseconds since the start of the
+ * test in brackets before the process number.
  */
 const LOG_LINE =
   /(?:^|\bjepsen\.(?:util|print)(?:\s*[-:]|\s)\s*)(?:\[\s*(?<timeNs>\d{1,15})\s*\]\s*)?(?<process>-?\d+|:?[a-z][\w-]*)\s+(?<rest>(?::|(?:invoke|ok|fail|info)\b).*)$/s;
@@ -34,7 +35,7 @@ export function isJepsenLogLine(text: string): boolean {
 /**
  * Yields the operations in a Jepsen log or `history.txt`.
  *
- * @throws ExchangeError with the line and column at fault.
+ * @throws ExchangeError that gives the line and column of any invalid input.
  */
 export function* readJepsenLogOps(
   file: string,

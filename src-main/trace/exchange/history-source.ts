@@ -10,9 +10,12 @@ import type { NumberedLine, ReadLinesOptions } from './lines.ts';
 import { findHistory, isFolder } from './find-history.ts';
 
 export interface HistoryFiles {
-  /** The history files. There are several only if each client wrote its own. */
+  /** The history files. There is more than one only if each client wrote a separate file. */
   readonly files: readonly [string, ...string[]];
-  /** For a folder, a description of the files that were selected. Undefined for a file. */
+  /**
+   * If the user specified a folder, a description of the files that were selected from it. Undefined if the
+   * user specified a file.
+   */
   readonly taken: { readonly name: string; readonly text: string } | undefined;
 }
 
@@ -20,8 +23,8 @@ export interface HistoryFiles {
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
 
 /**
- * Matches the file of one etcd client. It cannot be checked alone, because a client may read what another one
- * wrote.
+ * Matches the path of the history file of one client in etcd's robustness tests. Such a file cannot be
+ * checked alone, because a client may read what another client wrote.
  */
 const ONE_OF_CLIENTS = /^(?<folder>|.*[\\/])client-\d+[\\/]operations\.json$/s;
 

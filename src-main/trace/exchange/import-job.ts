@@ -1,4 +1,7 @@
-/** The input of every importer, and the step that builds a trace from its events. */
+/**
+ * Defines the input that every importer receives, and builds a trace file from the events that an importer
+ * produces.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { RunHeader } from '../trace-messages.ts';
@@ -35,8 +38,8 @@ export interface ImportedRun {
 }
 
 /**
- * Creates a trace file at the temporary path `part`, from the events that the `read` callback writes to the
- * spools.
+ * Creates a trace file at the temporary path `part`. The `read` callback supplies the events by writing them
+ * to spools (temporary event files).
  *
  * @throws Any error from `read`, and ExchangeError if the trace cannot be created.
  */

@@ -13,7 +13,7 @@ export interface ImportOrigin {
   readonly lines: number;
   /** Whether the lines carry timestamps. */
   readonly hasTimestamps: boolean;
-  /** Notes on how the trace differs from one that the lab recorded. */
+  /** Notes on how the imported trace differs from a trace that Quorum Lab recorded itself. */
   readonly notes: object;
 }
 

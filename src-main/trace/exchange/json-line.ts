@@ -10,7 +10,10 @@ export type JsonFields = Readonly<Record<string, unknown>>;
 
 const DEPTH_MAX = 64;
 const RESERVED: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
-/** A quick test for a possible reserved name, including one written with escapes. */
+/**
+ * A quick test for whether a line may contain a field name that is special in JavaScript, such as
+ * `__proto__`, even if it is written with escapes.
+ */
 const MAYBE_RESERVED = /"(?:__proto__|constructor|prototype)"\s*:|\\u00[0-9a-f]{2}/i;
 
 /** A quick test for a number that JavaScript might round. */
@@ -50,7 +53,10 @@ export function parseJsonLine(
   return value as JsonFields;
 }
 
-/** Creates an error for a line of a file. `what` is a clause that follows "line 7:". */
+/**
+ * Creates an error that points to a line of a file. The message has the form
+ * `<file>, line <line>: <what>. <remedy>`.
+ */
 export function createLineError(file: string, line: number, what: string, remedy: string): ExchangeError {
   return new ExchangeError(`${file}, line ${line}: ${what}. ${remedy}`);
 }

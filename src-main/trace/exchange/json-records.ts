@@ -13,7 +13,10 @@ const CLOSES_ARRAY = 0x5d;
 const OPENS_OBJECT = 0x7b;
 const CLOSES_OBJECT = 0x7d;
 const SPACE = 0x20;
-/** An object that is still open after this many characters is treated as an error. */
+/**
+ * The maximum length of one JSON object, in characters. An object that is still unclosed at that length is
+ * reported as an error.
+ */
 const RECORD_LENGTH_MAX = 16 * 1024 * 1024;
 
 /**
@@ -51,7 +54,7 @@ export function* splitJsonRecords(
     }
     if (depth === 0) continue;
     begun = { number: begun?.number ?? number, text: `${begun?.text ?? ''}${text.slice(from)}\n` };
-    // A JSON string cannot continue on the next line.
+    // Stop if the line ends inside a string, which JSON does not allow, or if the object is too long.
     if (isQuoted || begun.text.length > RECORD_LENGTH_MAX) break;
   }
   if (begun !== undefined)

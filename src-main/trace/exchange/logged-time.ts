@@ -2,7 +2,7 @@
 
 /**
  * The thresholds for guessing whether a Unix time is in seconds, milliseconds, microseconds or nanoseconds.
- * Each threshold is the year 5138 in that unit.
+ * Each threshold is the year 5138 in its unit, and the first unit that gives an earlier date is used.
  */
 const UNITS: readonly (readonly [belowCount: number, ns: bigint])[] = [
   [1e11, 1_000_000_000n],

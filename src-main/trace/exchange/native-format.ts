@@ -1,7 +1,7 @@
 /**
- * The lab's own NDJSON format, which holds everything in a trace. The first line is the header, followed by
- * the events in order and then the findings and bookmarks. The last line gives the event count, so that a
- * truncated file can be detected.
+ * Quorum Lab's native NDJSON export format, which holds everything in a trace. The first line is the header,
+ * followed by the events in order and then the findings and bookmarks. The last line gives the event count,
+ * so that a truncated file can be detected.
  */
 import { z } from 'zod';
 import type { EventPayload, TraceEvent } from '../model/events.ts';
@@ -13,8 +13,8 @@ import type { TraceRedactor } from './redaction.ts';
 
 export const NATIVE_FORMAT = 'quorum-lab/trace';
 /**
- * Version 2 adds the `coverage` header field, and the events and fields that were introduced in version 6 of
- * the trace schema.
+ * The version of the NDJSON export format. Version 2 adds the `coverage` header field, and the events and
+ * fields that were introduced in version 6 of the trace file's SQLite schema.
  */
 export const NATIVE_FORMAT_VERSION = 2;
 
@@ -94,8 +94,8 @@ function* annotationRows(
 }
 
 /**
- * The columns that the lab generates and that need no redaction. All others may contain run-specific or
- * user-written text.
+ * The columns of findings and bookmarks whose values Quorum Lab generates, and which need no redaction. All
+ * other columns may contain run-specific or user-written text.
  */
 const KEPT_COLUMNS: ReadonlySet<string> = new Set(['rule', 'id', 'created_at']);
 

@@ -1,4 +1,4 @@
-/** Imports the lab's own NDJSON format without loss. See {@link writeNativeFormat}. */
+/** Imports Quorum Lab's native NDJSON format without loss. See {@link writeNativeFormat}. */
 import { hasAssumedTerms, isTermAssumed } from '../migrate/assumed-terms.ts';
 import { readCoverage } from '../model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../model/events.ts';
@@ -30,7 +30,7 @@ type Gap = Extract<TraceEvent, { kind: 'gap' }>;
 /**
  * Imports a file in the native NDJSON format.
  *
- * @throws ExchangeError with the file, line and field at fault.
+ * @throws ExchangeError that names the file, line and field of any invalid input.
  */
 export function importNativeFormat(job: ImportJob): ImportedRun {
   const { file } = job;
@@ -108,10 +108,10 @@ function readHeader(file: string, { number }: NumberedLine, fields: JsonFields):
 }
 
 /**
- * Validates an event and adds it to the spools.
+ * Validates an event and writes it to the spools (temporary event files) from which the trace is built.
  *
- * @param marksTerms True if guessed terms must be flagged here, because the file is an older export of server
- *   logs that does not flag them.
+ * @param marksTerms True if the file is an older export of a trace that was imported from server logs. Such a
+ *   file does not flag the Raft terms that the importer guessed, so this function flags them.
  */
 function takeEvent(job: ImportJob, { number }: NumberedLine, fields: JsonFields, marksTerms: boolean): void {
   const { id, atNs, step, cause, event } = fields;

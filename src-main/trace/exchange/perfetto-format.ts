@@ -257,7 +257,10 @@ function shownAs({ status, role }: NodeState, { roles }: ProtocolVocabulary): st
   return status === 'running' ? roles[role] : status;
 }
 
-/** Derives a flow id from the message id, so that both ends of an arrow agree without shared state. */
+/**
+ * Derives a Perfetto flow id (the id of an arrow) from the message id, so that the send and the receive event
+ * get the same id without any shared state.
+ */
 function flowId(message: string): string {
   return `0x${createHash('sha1').update(message).digest('hex').slice(0, 15)}`;
 }

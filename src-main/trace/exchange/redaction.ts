@@ -13,7 +13,7 @@ import { validateFields, isEventId, redactFields } from './field-schema.ts';
 
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;
-/** Matches the client names that the lab generates. */
+/** Matches the client names that Quorum Lab generates. */
 const OWN_CLIENT = /^(c\d{1,6}|console|probe|load)$/;
 const NODE = /^(n\d{1,4}|lab|load|recorder)$/;
 const WORD = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
@@ -40,9 +40,9 @@ const WORD_FIELDS: ReadonlySet<string> = new Set([
   'role',
   'status',
   'state',
-  // The type of a rejected message.
+  // The `what` field holds the type of a rejected message.
   'what',
-  // How the event was obtained.
+  // The `via` field says how the event was obtained.
   'via',
 ]);
 /** The subset of `WORD_FIELDS` that hold a node name. */
@@ -75,9 +75,10 @@ export class TraceRedactor {
   readonly #named: RegExp | undefined;
 
   /**
-   * Creates a redaction with a new random key.
+   * Creates a redactor with a new random hash key.
    *
-   * @param nodes Every node of the run.
+   * @param nodes Every node of the run. Node names from external systems are replaced with `n1`, `n2` and so
+   *   on.
    */
   constructor(nodes: readonly NodeId[] = []) {
     const foreign = nodes.filter((node) => !NODE.test(node));
@@ -88,7 +89,7 @@ export class TraceRedactor {
     this.#named = names === '' ? undefined : new RegExp(`(?<![\\w-])(?:${names})(?![\\w-])`, 'g');
   }
 
-  /** Redacts a node name. Names that the lab generated are kept. */
+  /** Redacts a node name. Names that Quorum Lab generated, such as `n1`, are kept. */
   node(name: NodeId): NodeId {
     return this.#nodes.get(name) ?? name;
   }
@@ -102,7 +103,7 @@ export class TraceRedactor {
     return `#${createHmac('sha256', this.#key).update(text).digest('hex').slice(0, HASH_DIGITS)}`;
   }
 
-  /** Redacts a client name. Names that the lab generated are kept. */
+  /** Redacts a client name. Names that Quorum Lab generated, such as `c1`, are kept. */
   client(name: string): string {
     return OWN_CLIENT.test(name) ? name : this.hash(name);
   }
@@ -142,7 +143,8 @@ export class TraceRedactor {
    * is hashed.
    */
   sentence(text: string): string {
-    // The lab never generates a sentence this long, and searching it for paths would be slow.
+    // Hash an overlong text as a whole. Quorum Lab never generates a sentence this long, and searching it for
+    // paths would be slow.
     if (text.length > SENTENCE_LENGTH_MAX) return this.hash(text);
     const named = this.#named === undefined ? text : text.replaceAll(this.#named, (name) => this.node(name));
     return named
@@ -179,7 +181,8 @@ export class TraceRedactor {
   payload(payload: EventPayload): EventPayload {
     const { kind, ...fields } = payload;
     const forms = EVENT_FIELD_SCHEMAS[kind];
-    // If a field does not match its schema, treat the whole payload as untrusted.
+    // If any field does not match its schema, ignore the schema and redact the whole payload as a value of
+    // unknown structure.
     const shown =
       validateFields(forms, fields) === undefined
         ? redactFields(forms, fields, this)

@@ -27,15 +27,15 @@ export interface ReplayedEvent {
 const FRAME_CHARACTERS = 256 * 1024;
 const INCARNATIONS_MAX = 20_000;
 /**
- * The maximum number of out-of-order events to buffer per incarnation while waiting for a lower sequence
- * number.
+ * The maximum number of out-of-order events to buffer for one process incarnation (one lifetime of a process)
+ * while an event with a lower sequence number is still missing.
  */
 const WAITING_MAX = 100_000;
 
 interface Spool {
   readonly file: string;
   next: number;
-  /** The sequence number of the first event in the current frame. */
+  /** The sequence number of the first event in the frame (batch of events) that is being built. */
   from: number;
   pending: string;
   readonly waiting: Map<number, ReplayedEvent>;
@@ -43,7 +43,10 @@ interface Spool {
   readonly gaps: Map<number, number>;
 }
 
-/** Thrown when events cannot be replayed. The message identifies them. */
+/**
+ * Thrown when imported events cannot be written to a spool, for example because some are missing. The message
+ * identifies the events.
+ */
 export class SpoolReplayError extends Error {}
 
 export class ImportSpoolWriter {
@@ -57,10 +60,10 @@ export class ImportSpoolWriter {
   }
 
   /**
-   * Adds an event. The events of one incarnation may arrive in any order, but missing ones must first be
-   * declared with `gap`.
+   * Adds an event. The events of one process incarnation (one lifetime of a process) may be added in any
+   * order, but missing events must first be declared by calling `gap`.
    *
-   * @throws SpoolReplayError if the event cannot be replayed.
+   * @throws SpoolReplayError if the event cannot be written to its spool.
    */
   take(event: ReplayedEvent): void {
     const spool = this.#spool(event.source, event.incarnation);
@@ -85,7 +88,10 @@ export class ImportSpoolWriter {
     if (toSeq >= fromSeq) this.#spool(source, incarnation).gaps.set(fromSeq, toSeq);
   }
 
-  /** Returns the sequence number of the latest event of an incarnation. */
+  /**
+   * Returns the sequence number of the latest event written for the given incarnation (one lifetime) of a
+   * process, or 0 if there is none.
+   */
   lastSeq(source: string, incarnation: number): number {
     const spool = this.#spools.get(spoolFileName(source, incarnation));
     return spool === undefined ? 0 : spool.next - 1;
@@ -147,10 +153,16 @@ export class ImportSpoolWriter {
   }
 }
 
-/** A shared buffer for frames. Allocating one per frame would accumulate memory outside the V8 heap. */
+/**
+ * A buffer that is reused for encoding every frame (batch of events). Allocating one per frame would
+ * accumulate memory outside the V8 heap.
+ */
 let scratch = Buffer.alloc(2 * FRAME_CHARACTERS);
 
-/** Encodes a frame. The result is valid only until the next call. */
+/**
+ * Encodes a frame (batch of events) for a spool file. The result uses a shared buffer, so it is valid only
+ * until the next call.
+ */
 function frameOf(body: string): Buffer {
   const end = FRAME_HEADER_BYTES + Buffer.byteLength(body);
   if (end > FRAME_BODY_BYTES_MAX) throw new SpoolReplayError('an event exceeds the maximum size');

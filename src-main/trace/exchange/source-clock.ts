@@ -61,13 +61,18 @@ export class SourceClock {
     this.#moveTo(atNs);
   }
 
-  /** Starts a new incarnation of the source. */
+  /**
+   * Notes that the process `source` has started or restarted, which increments its incarnation number and
+   * resets its sequence numbers.
+   */
   begin(source: string): void {
     this.#incarnations.set(source, this.incarnationOf(source) + 1);
     this.#numbers.set(source, 0);
   }
 
-  /** Records a gap for something that happened at the source but is missing from the file. */
+  /**
+   * Records a `gap` event, to mark that an event of the process `source` is missing from the imported file.
+   */
   miss(source: string): void {
     const { incarnation, seq } = this.#next(source);
     this.#spools.gap(source, incarnation, seq, seq);
@@ -80,7 +85,10 @@ export class SourceClock {
     });
   }
 
-  /** Returns the source's current incarnation, or 0 if it has not started. */
+  /**
+   * Returns the incarnation number of the process `source` (how many times it has started), or 0 if it has
+   * not started.
+   */
   incarnationOf(source: string): number {
     return this.#incarnations.get(source) ?? 0;
   }

@@ -70,7 +70,10 @@ async function copyWhole({ traceFile, foreign = false, title, part }: ExportOpti
   return status === 'recording' ? closeCopy(part) : events;
 }
 
-/** Marks the copy of a live trace as closed, because no recorder will ever close the copy. */
+/**
+ * Marks the copy of a trace that is still being recorded as closed, because no recorder will ever close the
+ * copy.
+ */
 async function closeCopy(part: string): Promise<number> {
   change(part, 'UPDATE run SET recorder_pid = NULL, recorder_token = NULL');
   const spools = getImportSpoolFolder(part);

@@ -75,7 +75,10 @@ export function createTraceSource(
   };
 }
 
-/** Returns the stored status reason of a closed trace, or the derived one if the trace was never closed. */
+/**
+ * Returns the reason for the trace's status (for example, why it is truncated). It is read from the file if
+ * the trace was closed, and inferred otherwise.
+ */
 function reasonOf(trace: TraceConnection, known: TraceInfo): string | null {
   const stored = trace.statement('SELECT status, status_reason AS reason FROM run').get() as {
     status: TraceStatus;

@@ -5,14 +5,14 @@ import { formatEventId } from '../model/events.ts';
 export type VectorClock = ReadonlyMap<SourceId, number>;
 
 /**
- * The number of recent events whose vector clocks are kept as possible causes. An event that is caused by an
- * older event loses its causal link.
+ * The number of recent events whose vector clocks are kept, in case a later event names one of them as its
+ * cause. If the cause is older than that, the causal link is lost.
  */
 const CAUSES_MAX = 200_000;
 
 export class VectorClocks {
   readonly #now = new Map<SourceId, Map<SourceId, number>>();
-  /** The clocks of the events that may cause an event at another source. */
+  /** The vector clocks of the events that may cause an event in another process. */
   readonly #causes = new Map<EventId, VectorClock>();
 
   /** Advances the source's clock and returns it. Events must be passed in order. */
@@ -37,7 +37,7 @@ export class VectorClocks {
   }
 }
 
-/** True if an event of another source may cite this event as its cause. */
+/** True if an event in another process may name this event as its cause. */
 function mayCause({ kind }: TraceEvent): boolean {
   return kind === 'send' || kind === 'invoke' || kind === 'operator' || kind === 'answer';
 }

@@ -1,6 +1,6 @@
 /**
- * Flags guessed terms in traces that were imported from server logs before version 6, when the importer did
- * not flag them.
+ * Flags the Raft terms that the importer guessed, in traces that were imported from server logs before trace
+ * version 6. Earlier importers did not flag them.
  */
 import type { EventPayload, SourceId } from '../model/events.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
@@ -8,15 +8,19 @@ import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
- * True if a trace imported from server logs may contain guessed terms. etcd logs every term, but a redacted
- * trace no longer shows which system wrote the logs, so it is assumed to contain them.
+ * True if a trace imported from server logs may contain Raft terms that the importer guessed. Traces from
+ * etcd logs do not, because etcd logs every term. A redacted trace no longer shows which system wrote the
+ * logs, so it is always assumed to contain guessed terms.
  */
 export function hasAssumedTerms(run: { options: object; versions: object }): boolean {
   const { imported } = run.options as { imported?: { written?: unknown } };
   return deriveCoverage(run).terms === 'partial' && !String(imported?.written).startsWith('etcd');
 }
 
-/** True if this event's term was assumed. hashicorp/raft logs a term only for a candidacy. */
+/**
+ * True if the importer guessed this event's Raft term. hashicorp/raft logs the term only when a node becomes
+ * a candidate.
+ */
 export function isTermAssumed(payload: EventPayload, source: SourceId): boolean {
   if (payload.kind === 'leader') return payload.leader !== null && payload.leader !== source;
   return payload.kind === 'role' && payload.to === 'leader' && payload.from !== 'candidate';

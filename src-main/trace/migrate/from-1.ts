@@ -46,8 +46,8 @@ function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark
 }
 
 /**
- * Recomputes the density tables (counts per time slot). All rows are read before any are written, because a
- * connection cannot write while it iterates over a query.
+ * Recomputes the density tables (event counts per time bucket). All rows are read before any are written,
+ * because a connection cannot write while it iterates over a query.
  */
 function recomputeDensities(database: SqliteDatabase): void {
   const density = new EventDensityWriter(database);

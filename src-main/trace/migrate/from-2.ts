@@ -1,6 +1,6 @@
 /**
- * Migrates a trace from version 2, which stored only commit progress per time slot. Version 3 also stores how
- * far each log had grown.
+ * Migrates a trace from version 2, which stored only the progress of the commit index per time bucket.
+ * Version 3 also stores how far each node's log had grown.
  */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../model/events.ts';
@@ -37,8 +37,8 @@ export function migrateFromVersion2(database: SqliteDatabase): void {
 }
 
 /**
- * Counts `append` events in the density tables. Only the `last` field is read, because the full event bodies
- * contain the entries and can be large.
+ * Adds the `append` events to the density tables (counts per time bucket). Only the `last` field of each
+ * event is read, because the full event bodies contain the log entries and can be large.
  */
 export function countAppendEvents(database: SqliteDatabase, density: EventDensityWriter): void {
   const rows = database

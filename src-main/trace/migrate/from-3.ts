@@ -1,6 +1,6 @@
 /**
- * Migrates from version 3, which had no `leaderless` table and did not always measure elections from the loss
- * of the leader.
+ * Migrates a trace from version 3, which had no `leaderless` table and did not always measure an election
+ * from the time at which the leader was lost.
  */
 import { indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -11,7 +11,7 @@ export const SCHEMA_V3: readonly string[] = SCHEMA_V4.filter(
   (statement) => !statement.startsWith('CREATE TABLE leaderless'),
 );
 
-/** Creates the `leaderless` table, which the migration from version 5 fills. */
+/** Creates the empty `leaderless` table. The later migration from version 5 fills it. */
 export function migrateFromVersion3(database: SqliteDatabase): void {
   database.exec(indexStatementsByName(SCHEMA_V4).get('leaderless') ?? '');
 }

@@ -1,6 +1,6 @@
 /**
- * Migrates from version 4, which did not store the ballot in which an entry was accepted and had no entry
- * rows for Paxos.
+ * Migrates a trace from version 4, whose log entry table had no rows for Paxos and no column for the ballot
+ * in which an entry was accepted.
  */
 import { EntryTableWriter } from '../recorder/log-entries.ts';
 import { readRunProtocol } from '../run-row.ts';

@@ -1,11 +1,12 @@
 /**
- * Repairs two timing defects in events that were recorded before version 6, whether they come from a trace or
- * from an export. The stored events stay as they are; only the rows that are derived from them change.
+ * Corrects two timing defects in events that were recorded before trace version 6, whether they come from a
+ * trace or from an export. The stored events are not modified; the corrections affect only the table rows
+ * that are computed from them.
  *
  * - With real processes, the end of a fault was recorded only after every node had confirmed it, which is
  *   later than the nodes actually recovered.
- * - In the simulation, a node's step had the same timestamp as the event that triggered it, and could sort
- *   before that event.
+ * - In the simulation, a node's reaction to an event had the same timestamp as that event, and could be
+ *   sorted before it.
  */
 import type { EventKind, TraceEvent } from '../model/events.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';

@@ -1,4 +1,4 @@
-/** Adds reason codes to a trace that was recorded before reasons had codes. */
+/** Adds machine-readable reason codes to an older trace, whose events give their reasons only as text. */
 import type { EventPayload } from '../model/events.ts';
 import { EVENT_KINDS_WITH_REASON_CODES, parseLegacyReason, withReasonCode } from '../model/legacy-reasons.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -24,8 +24,9 @@ function codedBody(body: unknown, source: unknown): string | null {
 }
 
 /**
- * Adds the `refusedLogs` field to each node in a keyframe whose last error was a vote denied over an outdated
- * log. Returns null if there is nothing to add.
+ * Adds the `refusedLogs` field to the nodes in a keyframe (a stored snapshot of the cluster state). It
+ * applies to each node whose last error was a vote denied because of an outdated log. Returns null if there
+ * is nothing to add.
  */
 function codedState(json: unknown): string | null {
   const state: { readonly nodes?: unknown } | undefined = parseRecord(json);
