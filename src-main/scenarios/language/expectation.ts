@@ -104,8 +104,8 @@ const shape = {
     })
     .optional(),
   /**
-   * Expects at least one of the listed rules to be violated. The run also passes if several of them are
-   * violated.
+   * Expects at least one of the listed rules to be violated. A violation of a rule that is not listed fails
+   * the run.
    */
   finding: z
     .union([z.literal('any'), ruleId, z.array(ruleId).min(1)], {
