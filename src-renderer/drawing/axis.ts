@@ -4,8 +4,8 @@ import type { Viewport } from './viewport.ts';
 import { timeToX, xToTime } from './viewport.ts';
 
 /**
- * In `time` order, x is proportional to time. In `causal` order, each column is one step of the logical
- * clocks (Lamport 1978).
+ * How the Timeline arranges events horizontally. In `time` order, the x position is proportional to time. In
+ * `causal` order, each column is one tick of a Lamport clock (Lamport 1978).
  */
 export type TimelineOrder = 'time' | 'causal';
 
@@ -21,11 +21,14 @@ export interface TimelineAxis {
    * that belong to no node.
    */
   x(atNs: number, node?: NodeId): number;
-  /** Returns the timestamp at an x position on a node's lane, or outside the lanes if `node` is omitted. */
+  /**
+   * Returns the timestamp at an x position in a node's row of the Timeline. Omit `node` for a position that
+   * is in no node's row.
+   */
   timeAt(x: number, node?: NodeId): number;
-  /** Returns the x position on the sender's lane at which a message was sent. */
+  /** Returns the x position at which a message starts in its sender's row. */
   sentX(row: MessageRow): number;
-  /** Returns the x position on the receiver's lane at which a message ended, given its end time. */
+  /** Returns the x position at which a message ends in its receiver's row, given its end time. */
   endX(row: MessageRow, endNs: number): number;
 }
 

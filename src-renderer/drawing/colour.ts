@@ -48,15 +48,15 @@ export function contrastRatio(a: Rgb, b: Rgb): number {
 
 const TEXT_CONTRAST_MIN = 4.5;
 /**
- * The most that a fill colour may be darkened or lightened to get enough contrast with one text colour.
- * Beyond this, the next text colour is tried.
+ * The largest fraction by which a background colour may be darkened or lightened to reach enough contrast
+ * with a text colour. If that is not enough, the next text colour is tried.
  */
 const MAX_FILL_ADJUSTMENT = 0.2;
 
 /**
- * Chooses a text colour from the candidates in `inks`, and adjusts the background colour `fill` until their
- * contrast is 4.5:1. Returns the first pair that changes the background by at most 20%, or else the pair that
- * changes it least.
+ * Returns a background and a text colour with a contrast ratio of at least 4.5:1. Each text colour in `inks`
+ * is tried in turn, and the background `fill` is darkened or lightened as needed. The result is the first
+ * pair that changes the background by at most 20%, or else the pair that changes it least.
  */
 export function ensureReadable(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
   let best: { fill: Rgb; ink: Rgb; moved: number } | undefined;

@@ -10,17 +10,20 @@ import type { ColourName, DesignTokens } from './tokens.ts';
 
 /** The three variants of the colour that identifies a Raft term. */
 export interface TermColours {
-  /** For lines and markers. */
+  /** The plain colour, for lines and markers. */
   readonly hue: string;
-  /** For a leader's bar or a committed log entry. */
+  /** The background and text colours of a leader's bar or a committed log entry. */
   readonly solid: { readonly fill: string; readonly ink: string };
-  /** For a follower's bar or an uncommitted log entry. */
+  /** The background and text colours of a follower's bar or an uncommitted log entry. */
   readonly tint: { readonly fill: string; readonly ink: string };
 }
 
 export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> {
   readonly onTerm: string;
-  /** The terminology of the run's protocol, which determines term colours and role names. */
+  /**
+   * The vocabulary of the run's protocol. It determines the names of node roles and how terms or ballots map
+   * to colours.
+   */
   readonly words: ProtocolVocabulary;
   /**
    * Which kinds of data the trace contains. Determines whether a label shows an exact value, a lower bound or

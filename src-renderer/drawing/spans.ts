@@ -1,4 +1,4 @@
-/** Helpers for elections and faults, which the Timeline draws as spans above the lanes. */
+/** Helpers for elections and faults, which the Timeline draws as horizontal bars above the nodes' rows. */
 import { RAFT_VOCABULARY } from '../../src-main/api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { formatElectionTermWithName } from '../wording/election-times.ts';
@@ -38,24 +38,24 @@ export function assignSpansToRows<T>(
 }
 
 /**
- * Finds an election by its number, or by the id of the event in which its winner became leader. Stepping
- * through events selects elections by that event id.
+ * Finds an election by its number, or by the id of the event in which its winner became leader. The event id
+ * is accepted because next/previous navigation selects elections by that id.
  */
 export function findElection(elections: readonly ElectionRow[], id: string): ElectionRow | undefined {
   return elections.find((row) => String(row.number) === id || row.event === id);
 }
 
 /**
- * Finds a fault by its id, or by the id of the event that started it. Stepping through events selects faults
- * by that event id.
+ * Finds a fault by its id, or by the id of the event that started it. The event id is accepted because
+ * next/previous navigation selects faults by that id.
  */
 export function findFault(faults: readonly FaultRow[], id: string): FaultRow | undefined {
   return faults.find((row) => row.id === id || row.event === id);
 }
 
 /**
- * Returns the time at which the cluster has a working leader again after an election: the first commit or, if
- * there is none, the time the winner was elected.
+ * Returns the time at which the cluster has a working leader again after an election. This is the new
+ * leader's first commit or, if it never committed, the time it was elected.
  */
 export function getElectionEndNs({ firstCommitMs, firstCommitNs, electedNs }: ElectionRow): number {
   return firstCommitMs === null ? electedNs : (firstCommitNs ?? electedNs);

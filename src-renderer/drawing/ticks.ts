@@ -43,8 +43,8 @@ export function chooseTickInterval(
 }
 
 /**
- * Returns the ticks within the view, in order, at times that `scale` displays as round numbers. There are
- * none before the start of the run.
+ * Returns the ticks in the visible range, in order. They are placed at times that `scale` displays as round
+ * numbers, and never before the start of the run.
  */
 export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = RUN_TIME_SCALE): Tick[] {
   if (widthPx <= 0) return [];

@@ -12,11 +12,14 @@ export interface Viewport {
   readonly toNs: number;
 }
 
-/** The maximum zoom: one microsecond across the whole width. */
+/** The shortest time range that the view can show, at maximum zoom: one microsecond. */
 export const MIN_VIEWPORT_DURATION_NS = 1_000;
 /** How far the view may extend past the end of the recording, as a fraction of its width. */
 const PAST_END = 0.1;
-/** The minimum length shown for a run, so that an almost empty run still gets a ruler. */
+/**
+ * The shortest duration that is displayed for a whole run, so that an almost empty run still gets a time
+ * axis.
+ */
 const RUN_NS_MIN = 1_000_000;
 
 export function getViewportDurationNs(view: Viewport): number {
@@ -45,7 +48,8 @@ export function clampViewport(view: Viewport, endNs: number): Viewport {
   );
   const center = (view.fromNs + view.toNs) / 2;
   const edge = Math.max(whole.toNs, endNs + span * PAST_END);
-  // If the width had to change, keep the centre. If the view extends past an end, slide it back.
+  // If the viewport's width had to be clamped, keep its centre fixed. If it extends past either end of the
+  // run, move it back inside.
   const wanted = span === getViewportDurationNs(view) ? view.fromNs : center - span / 2;
   const fromNs = Math.min(Math.max(wanted, 0), Math.max(0, edge - span));
   return { fromNs, toNs: fromNs + span };
@@ -91,7 +95,7 @@ const GLIDE_SHARE = 0.7;
 
 /**
  * Scrolls the viewport during playback, after the cursor has moved from `beforeNs` to `atNs`. Scrolling
- * starts once the cursor is more than the fraction `GLIDE_SHARE` across the view. The view never moves
+ * starts once the cursor has crossed a fraction `GLIDE_SHARE` of the view's width. The view never moves
  * further than the cursor did, so it does not jump back after the user has panned.
  */
 export function scrollWithCursor(view: Viewport, beforeNs: number, atNs: number, endNs: number): Viewport {
@@ -103,7 +107,10 @@ export function scrollWithCursor(view: Viewport, beforeNs: number, atNs: number,
   return stepNs === 0 ? view : panViewport(view, stepNs, endNs);
 }
 
-/** Scrolls the viewport to the live position `edgeNs`, keeping its width and leaving a small margin. */
+/**
+ * Scrolls the viewport to the current time of a live run (`edgeNs`), keeping its width and leaving a small
+ * margin.
+ */
 export function scrollToLive(view: Viewport, edgeNs: number): Viewport {
   const span = Math.min(getViewportDurationNs(view), Math.max(edgeNs * 1.02, RUN_NS_MIN));
   const toNs = Math.max(edgeNs + span * 0.02, span);

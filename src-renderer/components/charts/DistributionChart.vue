@@ -16,8 +16,8 @@ import {
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
- * One distribution in the chart, which overlays several as CDFs or histograms. Clicking the chart selects the
- * value at that position.
+ * One of the distributions that the chart overlays, drawn as a CDF or a histogram. Clicking the chart selects
+ * the value at the clicked position.
  */
 export interface DistributionSeries {
   readonly name: string;
@@ -65,7 +65,7 @@ function configuration(): ChartConfiguration<'line'> {
       onClick: (event, items, chart) => {
         const axis = chart.scales['x'];
         const [item] = items;
-        // The datasets that follow the data series are confidence bands, so ignore clicks on them.
+        // Ignore clicks on confidence bands, whose datasets come after those of the data series.
         if (axis && item && item.datasetIndex < props.series.length && event.x !== null)
           emit('choose', item.datasetIndex, Number(axis.getValueForPixel(event.x)));
       },

@@ -33,7 +33,10 @@ const canvas = ref<HTMLCanvasElement | null>(null);
 /** The position of the plot area within the canvas, updated after each layout. */
 const plot = shallowRef({ left: 0, width: 0, top: 0, height: 0, toNs: 1 });
 const AXIS_PX = 56;
-/** A logarithmic axis labels each power of ten. If it spans only one decade, it also labels 2 and 5. */
+/**
+ * The leading digits of the ticks that get a label on a logarithmic axis that spans only one decade. A longer
+ * axis labels only the powers of ten.
+ */
 const LABELLED = new Set([1, 2, 5]);
 
 function configuration(): ChartConfiguration<'line'> {

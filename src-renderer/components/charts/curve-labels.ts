@@ -19,7 +19,10 @@ function isIn(
   return x >= left && x <= left + width && y >= top && y <= top + height;
 }
 
-/** The sampling distance along a curve. It is small enough to detect every curve that crosses a label. */
+/**
+ * The distance in pixels between sample points along a curve. It is small enough to detect every curve that
+ * crosses a label.
+ */
 const STEP_PX = 6;
 
 /** Returns sample positions along a curve, interpolated between its points. */
@@ -37,7 +40,10 @@ function sampleCurve(
   });
 }
 
-/** Candidate label positions as fractions of the curve, tried from its end backwards. */
+/**
+ * The positions at which to try placing a label, as fractions of the way along the curve, starting from its
+ * end.
+ */
 const PLACES = [1, 0.97, 0.93, 0.88, 0.8, 0.72, 0.64, 0.56, 0.48, 0.4, 0.3, 0.2];
 const GAP_PX = 7;
 

@@ -47,13 +47,14 @@ export function cdfFromBuckets(classes: readonly { toMs: number; count: number }
 }
 
 /**
- * About 1.36. With 95% confidence, an empirical CDF of n samples is within this value / √n of the true CDF.
+ * The coefficient of the Dvoretzky–Kiefer–Wolfowitz inequality, about 1.36. With 95% confidence, the
+ * empirical CDF of n samples differs from the true CDF by at most this coefficient divided by √n.
  */
 const DKW_COEFFICIENT = Math.sqrt(Math.log(2 / 0.05) / 2);
 
 /**
- * Returns the lower or upper edge of the 95% confidence band of a CDF (Dvoretzky, Kiefer, Wolfowitz;
- * Massart).
+ * Returns the lower or upper edge of the 95% confidence band of a CDF, using the Dvoretzky–Kiefer–Wolfowitz
+ * inequality with Massart's constant.
  */
 export function computeConfidenceBandEdge(curve: CdfCurve, values: number, side: -1 | 1): CdfCurve {
   const by = (side * DKW_COEFFICIENT) / Math.sqrt(Math.max(1, values));
@@ -153,8 +154,8 @@ export function computeKsDistance(one: CdfCurve, other: CdfCurve): number | null
 }
 
 /**
- * Returns the largest distance to a CDF of which only some points are known, such as a published curve. The
- * distance is evaluated only at those points.
+ * Returns the Kolmogorov–Smirnov distance between `curve` and a CDF for which only a few points are known,
+ * such as one from a published paper. The two are compared only at those points.
  */
 export function computeKsDistanceToSparseCdf(curve: CdfCurve, other: CdfCurve): number | null {
   if (curve.length === 0 || other.length === 0) return null;

@@ -24,30 +24,31 @@ export interface OperationSeries {
   readonly p50: TimeSeriesPoint[];
   readonly p99: TimeSeriesPoint[];
   /**
-   * Acknowledged operations per second, with one data point per time bucket. The rate is averaged over
-   * intervals of several buckets, so the line looks like a staircase.
+   * Acknowledged operations per second, with one data point per time bucket. Several consecutive buckets
+   * share one averaged rate, so the line looks like a staircase.
    */
   readonly perSecond: TimeSeriesPoint[];
   readonly intervals: ThroughputInterval[];
-  /** The width of a full interval: a multiple of the width of a bucket. */
+  /** The length of the intervals over which throughput is averaged. It is a multiple of the bucket width. */
   readonly intervalNs: number;
 }
 
 const SECOND_NS = 1e9;
 /**
- * The target number of operations per throughput interval. At this size, one operation more or less changes
- * the rate by only 5%.
+ * The target number of operations in each interval over which throughput is averaged. With this many, a
+ * difference of one operation changes the rate by only 5%.
  */
 const OPERATIONS_PER_INTERVAL = 20;
 /**
- * The minimum number of operations per throughput interval when the interval is a second or longer. It is
- * lower than the usual target, because even wider intervals would hide outages. Client rates are usually
- * whole numbers per second, so the line still looks smooth.
+ * The minimum number of operations in an averaging interval that is one second or longer. It is lower than
+ * `OPERATIONS_PER_INTERVAL`, because even longer intervals would hide outages. Clients usually send a whole
+ * number of operations per second, so the throughput line still looks smooth.
  */
 const OPERATIONS_PER_LONG_INTERVAL = 4;
 const INTERVALS_MIN = 8;
 /**
- * The latency line is interrupted wherever the time between data points exceeds this multiple of the median.
+ * The latency line has a gap wherever two data points are further apart than this multiple of the median
+ * spacing.
  */
 const GAP_FACTOR = 3;
 
@@ -133,8 +134,9 @@ function intervalWidth(buckets: readonly OperationBucket[], spacingNs: number | 
 }
 
 /**
- * Computes the throughput in each interval. The first and last intervals may be only partly recorded. Their
- * rate uses the recorded part, and they are omitted if that is less than half.
+ * Computes the throughput in each interval. The recording may cover only part of the first and last
+ * intervals. Their rate is then computed from the covered part, and they are omitted if less than half is
+ * covered.
  */
 function throughput(
   buckets: readonly OperationBucket[],

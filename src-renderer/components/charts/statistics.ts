@@ -27,7 +27,10 @@ export function summarizeElections(
   };
 }
 
-/** Returns the median, by the same definition as experiments use, or null if there are no values. */
+/**
+ * Returns the median, or null if there are no values. It uses the same quantile definition as experiment
+ * results.
+ */
 export function median(values: readonly number[]): number | null {
   return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
 }

@@ -8,8 +8,8 @@ import { useBookmarksStore } from './bookmarks-store.ts';
 /** Draws the bookmarks in a time range as flags above a drawing. Clicking a flag goes to its bookmark. */
 const props = defineProps<{
   /**
-   * Returns the visible range. It is a getter so that a view that moves every frame does not re-render this
-   * component unless there are bookmarks.
+   * Returns the visible time range. It is a function so that the range is read only if there are bookmarks.
+   * Otherwise this component would re-render on every frame while the view moves.
    */
   range: () => Viewport;
   /** The left offset, width and top offset of the drawn range, in CSS pixels. */
@@ -27,7 +27,7 @@ const flags = computed(() => {
     .filter(({ atNs }) => atNs >= fromNs && atNs <= toNs)
     .map((bookmark) => ({
       bookmark,
-      // Clamped, so that a flag at either end is fully visible.
+      // Clamp the position, so that a flag at either end of the range is fully visible.
       px:
         props.leftPx +
         Math.min(Math.max(((bookmark.atNs - fromNs) / span) * props.widthPx, 7), props.widthPx - 7),

@@ -30,7 +30,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   const announcer = useAnnouncer();
   const bookmarks = shallowRef<BookmarkRow[]>([]);
   const draft = ref<BookmarkDraft | null>(null);
-  /** `error` also reports a failure to load the bookmarks. */
+  /** `error` holds the last failure of a bookmark action, including a failure to load the bookmarks. */
   const { error, attempt } = useActionWithError();
   const busy = ref(false);
 

@@ -25,8 +25,8 @@ const summary = computed(() => {
   if (isToldLive) return 'checked during the run; the trace keeps details only around findings';
   const until = run.live ? `up to ${formatDuration(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
-  // Name the data model that the history was checked against, unless it is the key-value model (`kv`) that
-  // all of Quorum Lab's own runs use.
+  // Mention which data model the history was checked against. Omit the key-value model (`kv`), because all of
+  // Quorum Lab's own runs use it.
   const judged = model === null || model === 'kv' ? '' : `, ${model} model`;
   return `${until}${formatCount(events)} events, ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')}${judged}, in ${formatDuration(ms * 1e6)}`;
 });

@@ -47,8 +47,8 @@ function describe({ operation, role }: OperationBar): string {
 }
 
 function follow({ operation }: OperationBar): void {
-  // The placeholder operation for the initial state has a negative start time and cannot be shown in the
-  // Timeline.
+  // The initial state is represented by a placeholder operation with a negative start time, which cannot be
+  // shown in the Timeline.
   if (operation.invoked >= 0) emit('follow', operation);
 }
 </script>

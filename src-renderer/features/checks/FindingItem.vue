@@ -19,7 +19,7 @@ const props = defineProps<{
 
 const showOnTimeline = useShowFindingOnTimeline();
 const checks = useChecksStore();
-/** True for the linearizability finding that `explanation` describes. */
+/** True if this finding is the linearizability violation that the `explanation` prop describes. */
 const isExplained = computed(
   () => props.finding.rule === LINEARIZABILITY_CHECK_ID && props.explanation?.failsAt === props.finding.atNs,
 );

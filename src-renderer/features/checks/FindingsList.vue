@@ -11,8 +11,8 @@ import FindingItem from './FindingItem.vue';
 import type { FindingListItem } from './check-rows.ts';
 
 /**
- * Lists the rule violations in time order, grouped by their probable cause. Further violations of the same
- * rule are collapsed at first.
+ * Lists the rule violations in time order, grouped by their probable cause. Repeated violations of the same
+ * rule are initially collapsed.
  */
 const props = defineProps<{
   findings: readonly FindingListItem[];
@@ -23,7 +23,7 @@ const props = defineProps<{
 const selection = useSelectionStore();
 const list = useTemplateRef('list');
 const groups = computed(() => groupFindings(props.findings));
-/** The keys of the findings whose further violations of the same rule have been expanded. */
+/** The keys of the findings whose list of repeated violations the user has expanded. */
 const expanded = reactive(new Set<string>());
 
 const keyOf = ({ rule, atNs, event }: FindingListItem): string => `${rule}-${atNs}-${event ?? ''}`;

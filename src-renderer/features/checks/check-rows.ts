@@ -34,7 +34,7 @@ export interface FindingListItem extends FindingRow {
   readonly operation?: OperationId;
 }
 
-/** Returns the item to select for a finding. */
+/** Returns the operation or event to select when the user opens a finding (a rule violation). */
 export function getSelectionForFinding({ event, operation }: FindingListItem): SelectedItem | null {
   if (operation !== undefined) return { kind: 'operation', id: operation };
   return event === null ? null : { kind: 'event', id: event };
@@ -104,8 +104,9 @@ function placeOf({ rule, atNs }: FindingRow): string {
 }
 
 /**
- * True if a linearizability violation recorded during the run is the same one that the check of the whole
- * trace explains. They are matched by time, because the two checkers may cite different operations.
+ * Returns true if a linearizability violation that was recorded during the run is the same as the one found
+ * by the later check of the whole trace. They are matched by time, because the two checkers may blame
+ * different operations.
  */
 function isExplainedBy(check: TraceCheckResult | null, { rule, atNs }: FindingRow): boolean {
   const few = check?.linearizability.explanation?.contradiction ?? [];

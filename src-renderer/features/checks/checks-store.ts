@@ -75,8 +75,8 @@ export const useChecksStore = defineStore('checks', () => {
   }
 
   /**
-   * Resolves with the result of a full check. A live run is always checked again. Rejects with a message for
-   * the user.
+   * Returns the result of checking the whole trace, reusing the last result unless the run is still live. On
+   * failure, rejects with a user-facing message.
    */
   function whole(): Promise<TraceCheckResult> {
     if (check.value !== null && !run.live) return Promise.resolve(check.value);
@@ -103,10 +103,11 @@ export const useChecksStore = defineStore('checks', () => {
     },
     { flush: 'sync' },
   );
-  // Reload when the number of findings changes, even after the run has ended: a scenario checks the nodes'
-  // disks after closing its trace, which can add findings.
+  // Reload the findings whenever their number changes, even after the run has ended. A scenario checks the
+  // nodes' disks after closing its trace, which can add findings.
   watch(() => [run.info, live.value?.findings, run.summary?.findings], look, { immediate: true });
-  // Discard the result when the run ends, because a check made while it was live did not cover all of it.
+  // Discard the check result when the run ends, because a check made during the run did not cover the whole
+  // trace.
   watch(
     () => run.live,
     () => {

@@ -5,7 +5,10 @@ import { useViewStore } from '../../stores/view.ts';
 import type { FindingListItem } from './check-rows.ts';
 import { getSelectionForFinding } from './check-rows.ts';
 
-/** The widest time range to show for a finding. In a wider one its events would shrink to dots. */
+/**
+ * The longest time range to show when jumping to a rule violation. In a longer range, the events involved
+ * would be too small to see.
+ */
 const FINDING_NS_MAX = 20e9;
 const FINDING_NS_MIN = 1e6;
 

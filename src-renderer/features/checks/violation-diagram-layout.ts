@@ -128,7 +128,7 @@ interface LaneRow {
   readonly isFirst: boolean;
 }
 
-/** Assigns one lane to each client, plus extra rows if its calls overlap. */
+/** Assigns each client a row in the diagram, plus extra rows if its operations overlap in time. */
 function laneRows(operations: readonly ExplainedOperation[]): readonly LaneRow[] {
   const rows: LaneRow[] = [];
   let next = 0;
@@ -180,7 +180,10 @@ function orderPoints(
   });
 }
 
-/** Returns the stored value for each interval between changes. */
+/**
+ * Returns the segments of the diagram row that shows the stored value, one for each interval in which the
+ * value is unchanged.
+ */
 function heldOver(
   lastOrder: ViolationExplanation['lastOrder'],
   order: readonly LinearizationPointMarker[],

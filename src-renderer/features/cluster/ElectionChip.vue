@@ -28,7 +28,10 @@ const sentence = computed(() =>
   election.value ? formatElectionBanner(election.value, displayed.atNs, run.coverage) : '',
 );
 
-/** Explains that the leader can commit again once the user delivers the held messages. */
+/**
+ * A note for a leader that cannot commit while messages are held. It explains that commits resume once the
+ * user delivers them.
+ */
 const whileHeld = computed(() =>
   (history.interruption?.toNs ?? Infinity) > displayed.atNs &&
   displayed.state?.faults.some(({ type }) => type === 'hold')

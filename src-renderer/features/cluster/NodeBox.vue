@@ -17,13 +17,13 @@ import {
 import type { NodeBoxSize } from './topology/layout.ts';
 
 /**
- * One node in the topology. The icon shows its role, the colour its term, and the bar how much of the log it
- * has committed.
+ * One node in the cluster diagram. The icon shows the node's role, the colour shows its term, and the bar
+ * shows how much of the log it has committed.
  */
 const props = defineProps<{
   node: NodeState;
   number: number;
-  /** The cluster's active configuration. */
+  /** The cluster's current membership configuration. */
   configuration: ActiveConfiguration | null;
   form: NodeBoxSize;
   highestIndex: number;
@@ -71,8 +71,8 @@ const learns = computed(() => props.node.status === 'running' && props.node.role
 /** The number of characters that fit on the status line of a small box. */
 const LINE_LENGTH = 16;
 /**
- * Shows both the role and the detail if they fit. Otherwise a follower shows only the detail, since the icon
- * already gives its role.
+ * The node's status line. It shows both the role and the detail text if they fit. Otherwise a follower shows
+ * only the detail, because the icon already indicates its role.
  */
 const line = computed(() => {
   if (props.form === 'mini' && props.cutOff) return { word: 'no quorum', detail: '' };
@@ -84,20 +84,23 @@ const line = computed(() => {
     ? { word: '', detail: detail.value }
     : { word: word.value, detail: '' };
 });
-/** A node name longer than this leaves no room for the word "term". */
+/** If a node's name is longer than this, its box has no room for the word "term" before the term number. */
 const NAME_LENGTH = 3;
 /**
  * True if there is room for the word "term" or "ballot" before the number. "ballot" fits only in a full-size
  * box, next to a short number.
  */
 const hasTermWord = computed(() => {
-  // Nodes in imported traces can have longer names.
+  // Nodes in imported traces can have long names, which leave no room for the word.
   if (props.node.id.length > NAME_LENGTH) return false;
   const { term: word, number } = run.words;
   if (word.length <= 4) return props.form !== 'mini';
   return props.form === 'full' && number(term.value).length <= 4;
 });
-/** In basic Paxos, the box shows the node's own ballot, and each node has a fixed colour. */
+/**
+ * Basic Paxos has no shared term, so the box shows the ballot that this node last started, and each node has
+ * a fixed colour.
+ */
 const term = computed(() => (run.words.isLed ? props.node.term : (props.node.ownBallot?.ballot ?? 0)));
 const hue = computed(() =>
   getTermCssColour(run.words.isLed ? run.words.hue(props.node.term) : Number(props.node.id.slice(1))),

@@ -21,7 +21,8 @@ import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import { collectLinkFaults } from './topology/links.ts';
 
 /**
- * The table version of the topology: one table of nodes, and one of links with their current message rates.
+ * A tabular alternative to the cluster diagram: one table of nodes, and one of links with their current
+ * message rates.
  */
 const displayed = useDisplayedStateStore();
 const run = useRunStore();

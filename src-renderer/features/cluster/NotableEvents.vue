@@ -9,8 +9,8 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
 /**
- * Lists the most recent notable events before the cursor, newest first, without messages. Clicking one goes
- * to it.
+ * Lists the most recent notable events before the playback cursor, newest first. Network messages are not
+ * included. Clicking an event moves the cursor to it.
  */
 const run = useRunStore();
 const cursor = useCursorStore();
@@ -19,8 +19,8 @@ const selection = useSelectionStore();
 const loaded = shallowRef<EventDetail[]>([]);
 const SHOWN = 30;
 /**
- * Fetch more than are shown, because every node reports each configuration change and the duplicates are
- * removed.
+ * Fetch more events than are shown, because every node reports each configuration change and the duplicates
+ * are removed afterwards.
  */
 const QUERY_LIMIT = 3 * SHOWN;
 

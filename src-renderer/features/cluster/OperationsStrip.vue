@@ -25,7 +25,7 @@ const { width, height } = useElementSize(room);
 const asTable = ref(false);
 const shown = useRecentOperations();
 
-/** The last complete bucket before the cursor. */
+/** The last time bucket of client operations that ends before the playback cursor. */
 const last = computed(
   () => shown.value.buckets.findLast((bucket) => bucket.toNs <= shown.value.atNs) ?? null,
 );

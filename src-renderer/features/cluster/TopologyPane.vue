@@ -48,8 +48,8 @@ const FRAME_MS_MIN = 32;
 
 const nodes = computed(() => displayed.nodes);
 /**
- * The log index that corresponds to a full progress bar. While there is a leader, it is the newest leader's
- * last index, so extra entries on a crashed node do not affect the scale.
+ * The log index at which a node's progress bar is full. If there is a leader, this is the last index of the
+ * leader with the highest term, so that extra entries on a crashed node do not affect the scale.
  */
 const highestIndex = computed(() => {
   const leaders = nodes.value.filter(({ role, status }) => role === 'leader' && status === 'running');

@@ -35,7 +35,7 @@ export function createClusterCommands(): CommandDefinition[] {
     };
   });
 
-  /** Hides a command in basic Paxos, which has no leader. */
+  /** Wraps a command so that it is hidden in basic Paxos, which has no leader. */
   const requireLeaderBased = (command: CommandDefinition): CommandDefinition => ({
     ...command,
     when: () => run.words.isLed && (command.when?.() ?? true),

@@ -9,7 +9,7 @@ import {
 } from './topology/message-animation.ts';
 import type { MessageAnimation, MessageInFlight } from './topology/message-animation.ts';
 
-/** The length of one loaded chunk, in milliseconds of playback. */
+/** Messages are loaded in chunks, each of which covers this many milliseconds of playback. */
 const CHUNK_MS = 2_000;
 const ROWS_MAX = 400;
 /**
@@ -85,8 +85,8 @@ export function useMessagesInFlight(): {
   }
 
   watch(wanted, () => void fill(), { immediate: true });
-  // Clear the cache when the run changes, or when the view starts or stops following it live, because chunks
-  // loaded at the end of a growing trace may be incomplete.
+  // Clear the cache when another run is opened, or when the view starts or stops following a live run. Chunks
+  // that were loaded from the end of a growing trace may be incomplete.
   watch(
     () => [run.runId, cursor.atEdge],
     () => chunks.clear(),

@@ -1,6 +1,6 @@
 /**
- * Draws the network links that have a fault or are selected. While a node is being dragged, also draws the
- * links that dropping it would cut.
+ * Draws the network links that have a fault or are selected. While the user drags a node to create a
+ * partition, it also draws the links that the partition would block.
  */
 import { formatLinkName } from '../../../../src-main/api/index.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
@@ -82,7 +82,10 @@ function drawCross(context: CanvasRenderingContext2D, link: PositionedLink, toke
   context.stroke();
 }
 
-/** Draws held messages as a queue in front of the receiver, with the oldest nearest to it. */
+/**
+ * Draws the messages held on a link as a queue in front of the receiver, with the oldest message closest to
+ * the receiver.
+ */
 function drawQueue(
   context: CanvasRenderingContext2D,
   link: PositionedLink,

@@ -59,9 +59,9 @@ function overlap(a: readonly Point[], b: readonly Point[]): boolean {
 }
 
 /**
- * Returns a shaded region for each side of a network partition. If the regions would overlap, it would be
- * unclear which side a node is on. In that case the largest side gets no region, and each of the remaining
- * nodes gets its own.
+ * Returns a shaded region for each side of a network partition. Overlapping regions would make it unclear
+ * which side a node is on. If they would overlap, the largest side is left unshaded, and every node on the
+ * other sides is shaded individually.
  */
 export function computePartitionRegions(
   sides: readonly (readonly NodeId[])[],
@@ -88,14 +88,14 @@ export function drawPartitionRegions(
   { colour, rem }: DesignTokens,
 ): void {
   context.lineJoin = 'round';
-  // Halfway between the background and the line colour, so that it is visible in both themes but fainter than
-  // any link.
+  // The region's colour is halfway between the background and the line colour, so that it is visible in both
+  // themes but fainter than any link.
   const regionColour = formatColour(
     mixColours(parseColour(colour.line) ?? GREY, parseColour(colour.s0) ?? GREY, 0.5),
   );
   context.fillStyle = regionColour;
-  // Each region erases a thin gap around itself. Draw the larger regions first, so that the gaps are cut out
-  // of them rather than out of the small ones.
+  // Drawing a region also erases a thin border around it. Draw the larger regions first, so that this border
+  // is cut out of the large regions rather than the small ones.
   for (const shape of regions.toSorted((a, b) => b.length - a.length)) {
     context.beginPath();
     for (const { x, y } of shape) context.lineTo(x, y);

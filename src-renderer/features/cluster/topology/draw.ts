@@ -28,7 +28,10 @@ export interface TopologyDrawingData {
   links: readonly PositionedLink[];
   /** The faults and held messages on each link. */
   troubles: ReadonlyMap<LinkName, LinkFaultState>;
-  /** The selected links, the hovered link, and the links that dropping the dragged node would block. */
+  /**
+   * The selected links. `hovered` is the link under the pointer, and `threatened` holds the links that would
+   * be blocked if the dragged node were dropped now.
+   */
   chosen: ReadonlySet<LinkName>;
   hovered: LinkName | null;
   threatened: ReadonlySet<LinkName>;

@@ -11,8 +11,8 @@ export interface Point {
   y: number;
 }
 /**
- * The size of a node box. `full` has separate lines for role, vote and commit index, `compact` has two lines,
- * and `mini` is the smallest readable size.
+ * The size of a node's box. `full` has separate lines for the role, vote and commit index; `compact` has two
+ * lines; `mini` is the smallest readable size.
  */
 export type NodeBoxSize = 'full' | 'compact' | 'mini';
 
@@ -75,8 +75,8 @@ function fits(layout: TopologyLayout, room: Size): boolean {
 }
 
 /**
- * Returns the directed line between the borders of two boxes, shifted to the right of the centre line by
- * `offset`.
+ * Returns the line for one direction of a link. It runs between the borders of two node boxes, parallel to
+ * the line through their centres and `offset` to the right of it.
  */
 export function computeLinkLine(
   from: Point,

@@ -3,19 +3,20 @@ import type { MessageInFlight } from './message-animation.ts';
 import { getAnimatedMessagesAtTime, planMessageAnimations } from './message-animation.ts';
 import type { MessageAnimation } from './message-animation.ts';
 
-/** An election message that is already this old when it first appears is not animated. */
+/** An election message is not animated if it is already this old when the UI first receives it. */
 const STALE_MS = 2_500;
 
 /**
- * Animates the election messages of a live run. Each state snapshot lists the messages of the last two
- * seconds, so the same message appears in several. It is animated only once, starting when it is first seen.
+ * Animates the election messages of a live run. Each state update from the backend lists the messages of the
+ * last two seconds, so one message appears in several updates. Each message is animated only once, when it is
+ * first seen.
  */
 export class LiveVoteAnimator {
   readonly #seen = new Set<string>();
   #plan: MessageAnimation[] = [];
 
   /**
-   * Adds the messages of a state snapshot. `nowMs` is the current time on the UI's clock. Returns true if
+   * Adds the messages from a state update. `nowMs` is the current time on the UI's clock. Returns true if
    * there is something new to draw.
    */
   take(rows: readonly MessageRow[], edgeNs: number, nowMs: number): boolean {
@@ -50,8 +51,8 @@ export class LiveVoteAnimator {
   }
 
   /**
-   * If a reply arrives in a later state snapshot than its request, delays its animation until the request's
-   * animation has ended.
+   * Delays a reply's animation until the animation of its request has ended. This is needed if the reply
+   * arrives in a later state update than the request.
    */
   #afterItsRequest(drawn: MessageAnimation): void {
     if (!drawn.row.type.endsWith('Reply')) return;
