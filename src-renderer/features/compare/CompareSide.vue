@@ -20,8 +20,8 @@ import CompareMarks from './CompareMarks.vue';
 import type { ComparisonSide } from './linked-sides.ts';
 
 /**
- * Shows one of the two compared runs: its title, the selector for the event to align on, its timeline and its
- * inspector.
+ * Shows one of the two compared runs: its title, timeline and inspector, and a selector for the event at
+ * which it is aligned with the other run.
  */
 const props = defineProps<{
   side: ComparisonSide;
@@ -39,8 +39,8 @@ const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const compare = useCompareStore();
 const plotPx = ref(0);
-// In a comparison, each ruler shows the time relative to the event that its run is aligned on, regardless of
-// the Timeline view's ruler mode.
+// In a comparison, each ruler shows the time relative to the event at which the runs are aligned, regardless
+// of the ruler mode chosen in the Timeline view.
 const own = useTimelineScope();
 const scope: TimelineScope = {
   ...own,
@@ -103,7 +103,7 @@ watch(
   },
 );
 
-/** While B is active, the playback shortcuts move its cursor instead of A's. */
+/** While run B is active, the playback shortcuts move its cursor instead of run A's. */
 const disposers =
   props.side === 'b'
     ? [

@@ -24,8 +24,8 @@ export interface AlignableRun {
 }
 
 /**
- * A fault on the leader counts as the cause of its losing leadership only if the fault started at most this
- * long beforehand.
+ * A fault on the leader counts as the cause of a leader loss only if it started at most this long before the
+ * loss.
  */
 const LOST_NS_MAX = 500e6;
 
@@ -78,8 +78,9 @@ function causedLeaderLoss({ fromNs, targets }: FaultRow, elections: readonly Ele
 }
 
 /**
- * Chooses the events at which two runs are aligned by default. It uses the first of these kinds that both
- * runs have: a fault that brought down the leader, any fault, the first election, the start of the run.
+ * Chooses the events at which the timelines of two runs are aligned by default. In order of preference, they
+ * are: a fault that brought down the leader, any fault, the first election, and the start of the run. The
+ * first kind that both runs have is used.
  */
 export function chooseDefaultAlignment(
   a: readonly AlignmentChoice[],
@@ -104,7 +105,10 @@ export function getAlignmentTimeNs(choices: readonly AlignmentChoice[], key: str
   return choices.find((choice) => choice.key === key)?.atNs ?? 0;
 }
 
-/** Formats an event at which runs can be aligned, such as `kill n3, the leader – 5.2506 s`. */
+/**
+ * Formats an event for the alignment selector, with its description and time, such as
+ * `kill n3, the leader – 5.2506 s`.
+ */
 export function formatAlignmentChoice({ what, atNs, key }: AlignmentChoice): string {
   return key === 'start' ? what : `${what} – ${formatTimestamp(atNs)}`;
 }

@@ -33,8 +33,8 @@ export const useCompareStore = makeStoreAppWide(
     const panel = ref<'figures' | 'selected'>('figures');
     const scope = ref<RunComparisonScope>('everything');
     /**
-     * If true, the search for the first difference covers the whole runs. Otherwise it starts at the times at
-     * which they are aligned.
+     * If true, the search for the first difference between the runs begins at their start. Otherwise it
+     * begins at the events on which they are aligned.
      */
     const whole = ref(true);
     const dialogOpen = ref(false);
@@ -75,7 +75,7 @@ export const useCompareStore = makeStoreAppWide(
 
     function choose(runId: RunId, on: boolean): void {
       const others = chosen.value.filter((id) => id !== runId);
-      // Selecting a third run replaces the one that was selected first.
+      // At most two runs can be selected, so selecting a third replaces the one that was selected first.
       chosen.value = on ? [...others.slice(-1), runId] : others;
     }
 

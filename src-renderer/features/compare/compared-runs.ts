@@ -51,11 +51,11 @@ export interface ComparedRuns {
   /** Messages that explain why a run's cost metrics are unavailable. */
   readonly untold: Ref<readonly string[]>;
   readonly divergence: ShallowRef<RunDivergence | null>;
-  /** Why the runs cannot be searched for a first difference, or null if they can. */
+  /** Why the two runs cannot be compared event by event, or null if they can. */
   readonly unlike: ComputedRef<string | null>;
   /**
-   * While the search for the first difference is running, the number of steps found to be identical so far.
-   * Null otherwise.
+   * The progress of the search for the first difference between the runs: the number of steps that are
+   * identical so far. Null if no search is running.
    */
   readonly searched: Ref<number | null>;
 }

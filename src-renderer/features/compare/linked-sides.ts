@@ -1,6 +1,6 @@
 /**
- * Keeps the viewports and cursors of two compared runs in sync, so that both are at the same offset from the
- * events that the runs are aligned on.
+ * Keeps the viewports and cursors of two compared runs in sync. Each run has an alignment event, such as a
+ * fault, and both runs show the same time relative to that event.
  */
 import { onScopeDispose, watch } from 'vue';
 import type { Viewport } from '../../drawing/viewport.ts';
@@ -15,7 +15,7 @@ export interface SyncedTimelineState {
 
 export interface TimelineSyncOptions {
   /**
-   * Returns which run is active and the time at which each run is aligned. The inactive run scrolls with the
+   * Returns which run is active and the time of each run's alignment event. The inactive run scrolls with the
    * active one, even past its own start or end.
    */
   now(): { active: ComparisonSide; alignNs: { a: number; b: number } };

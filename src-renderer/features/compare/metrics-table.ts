@@ -38,7 +38,7 @@ export interface MetricRow {
   readonly name: string;
   readonly a: number | null;
   readonly b: number | null;
-  /** `mean` is an average per command or per write. */
+  /** The unit of the values. `mean` stands for an average per command or per write. */
   readonly unit: 'count' | 'mean' | 'ms' | 's';
   /**
    * Whether each value is exact, a lower bound or unknown (in which case it is null). Absent if both values
@@ -98,8 +98,8 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
       rows: [
         row('duration', ({ info }) => info.durationNs / 1e9, 's', 'duration'),
         row('nodes', ({ info }) => info.nodes.length, 'count', 'nodes'),
-        // Raft terms and Paxos ballots are not comparable, so show this row only if both runs use the same
-        // kind.
+        // Raft terms and Paxos ballots are not comparable, so show the row for the highest term only if both
+        // runs use terms or both use ballots.
         ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
         row('faults', ({ info }) => info.faults, 'count', 'faults'),
         row('findings', ({ info }) => info.findings),
@@ -163,7 +163,10 @@ function ifLeaderBased(of: (run: RunMetricsInput) => number): (run: RunMetricsIn
   return (run) => (getVocabulary(run.info.protocol).isLed ? of(run) : null);
 }
 
-/** Returns the ballot counts of basic Paxos. They are null for a run of a leader-based protocol. */
+/**
+ * Returns the table rows with the ballot counts of basic Paxos. The values are null for a run of a
+ * leader-based protocol.
+ */
 function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
   const row = (name: string, of: 'chosen' | 'outbid'): MetricRow => {
     const [inA, inB] = [a, b].map(({ ballots }) => (ballots ? sum(ballots.map((one) => one[of])) : null));
@@ -173,8 +176,8 @@ function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
 }
 
 /**
- * Returns a function that computes the median of an election phase. Only elections that replaced a leader
- * count, because the first one includes node startup.
+ * Returns a function that computes the median duration of an election phase. Only elections that replaced a
+ * leader are included, because the duration of a run's first election includes node startup.
  */
 function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
   return ({ elections }: RunMetricsInput): number | null =>

@@ -1,4 +1,7 @@
-/** Warns when timings from two runs cannot be compared, because they used different engines or machines. */
+/**
+ * Warns when the timings of two runs cannot be compared, because they ran on different machines, or because
+ * one was simulated and the other used real processes.
+ */
 import { getImportFormat } from '../../../src-main/api/index.ts';
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 
@@ -21,8 +24,8 @@ function machineOf({ machine: { os, cpu, cores } }: Setup): string {
 }
 
 /**
- * Returns a warning, or null if both runs used the same engine and machine. The machine does not matter in
- * the simulation, where time is virtual.
+ * Returns a warning, or null if both runs used the same engine (simulation or real processes) and the same
+ * machine. For simulated runs the machine does not matter, because time is virtual.
  */
 export function getSetupMismatchWarning(a: Setup, b: Setup): string | null {
   const [engine, otherEngine] = [engineOf(a), engineOf(b)];

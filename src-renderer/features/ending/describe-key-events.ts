@@ -1,6 +1,6 @@
 /**
- * Builds the labels for the key events of a run, such as a leader loss, the recovery and the first rule
- * violation.
+ * Builds the labels for the key events of a run, such as the loss of a leader, the recovery from that loss,
+ * and the first rule violation.
  */
 import type {
   RunHighlights,
@@ -96,8 +96,8 @@ export function describeKeyEvents(
       isWrong: true,
     });
   }
-  // If the longest client wait began just before the leader was lost, the loss is its cause, so list the loss
-  // first.
+  // The longest client wait may begin just before the leader is lost. The loss is still the cause of the
+  // wait, so list the loss first.
   const lostNs = leaderLost?.atNs ?? 0;
   const place = ({ atNs, item: shown }: LabelledKeyEvent): number =>
     shown?.kind === 'operation' && atNs <= lostNs && (unanswered?.toNs ?? 0) > lostNs ? lostNs : atNs;

@@ -9,8 +9,8 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { describeKeyEvents, type LabelledKeyEvent } from './describe-key-events.ts';
 
 /**
- * The outcome and key events (such as a leader loss) of the open run, once it has ended. The cursor starts at
- * the first key event unless the user has moved it.
+ * Holds the outcome and the key events (such as a leader loss) of the open run, once it has ended. The
+ * playback cursor is placed at the first key event unless the user has already moved it.
  */
 export const useRunOutcomeStore = defineStore('ending', () => {
   const run = useRunStore();

@@ -48,7 +48,7 @@ export const useImportExportStore = defineStore('exchange', () => {
   const shownAs = ref<string | null>(null);
   const transfers = shallowRef<FileTransfer[]>([]);
   const known = new Set<number>();
-  /** The transfers that have run long enough to show progress for. */
+  /** The imports and exports that have been running long enough to get a progress bar. */
   const slowTransfers = reactive(new Set<number>());
   bridge.subscribe('transfers', {}, (snapshot) => {
     transfers.value = snapshot.transfers;

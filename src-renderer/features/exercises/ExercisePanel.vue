@@ -56,8 +56,8 @@ watch(
 );
 
 /**
- * Keep the panel at the greatest height it has had. If it shrank, the view and buttons below it would jump
- * after every step.
+ * Never let the panel shrink below its greatest height so far. Otherwise the view and the buttons below it
+ * would jump after every step.
  */
 const panel = useTemplateRef('panel');
 const highestPx = ref(0);

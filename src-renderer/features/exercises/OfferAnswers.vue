@@ -4,8 +4,8 @@ import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
 /**
- * Lists the replies to the operations that the exercise's buttons started. Space for one line is reserved so
- * that the layout does not shift when the first reply arrives.
+ * Shows the cluster's replies to the client operations that the student started with the exercise's buttons.
+ * Space for one line is reserved so that the layout does not shift when the first reply arrives.
  */
 const exercises = useExercisesStore();
 const offers = computed(() => exercises.attempt?.offers ?? []);

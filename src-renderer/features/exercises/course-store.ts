@@ -40,7 +40,7 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => (course.value = await bridge.call('closeCourse', {})));
   }
 
-  /** Saves this machine's results as a file to submit to the teacher. */
+  /** Saves the exercise results on this computer to a file that the student can submit to the teacher. */
   function handIn(name: string): Promise<boolean> {
     return tried(async () => {
       const { file, text } = await bridge.call('handInResults', { name });

@@ -12,13 +12,13 @@ import { useCourseStore } from './course-store.ts';
 
 const ASK_AGAIN_MS = 500;
 /**
- * How much time the slow-motion replay includes before the event that met the first objective, and after the
- * one that met the last.
+ * The margins of the slow-motion replay. It starts `LEAD_NS` before the event that met the first objective,
+ * and ends `TAIL_NS` after the event that met the last one.
  */
 const LEAD_NS = 2e9;
 const TAIL_NS = 500e6;
 
-/** Holds the exercise attempt of the open run. */
+/** Holds the state of the exercise that the student is attempting in the open run. */
 export const useExercisesStore = defineStore('exercises', () => {
   const bridge = useBridge();
   const run = useRunStore();
@@ -32,13 +32,16 @@ export const useExercisesStore = defineStore('exercises', () => {
   const preparing = ref<string | null>(null);
   const starting = computed(() => preparing.value !== null);
   /**
-   * The last attempt started from this UI. It lets the UI treat the run as an exercise right away, before the
-   * trace confirms it.
+   * The last exercise attempt started from this UI. It lets the UI treat the run as an exercise immediately,
+   * before the attempt appears in the trace.
    */
   const begun = shallowRef<{ runId: RunId; name: string; shown: boolean } | null>(null);
-  /** The id of the last run for which it is known for certain whether it is an exercise attempt. */
+  /**
+   * The id of the last run for which the backend has given a final answer on whether it is an exercise
+   * attempt.
+   */
   const answeredFor = ref<RunId | null>(null);
-  /** True while setup is in progress, or if it failed. */
+  /** True while the exercise's cluster is being set up, or if the setup failed. */
   const isPreparing = computed(() =>
     attempt.value === null
       ? begun.value?.runId === run.runId && (run.live || answeredFor.value === run.runId)
@@ -47,8 +50,8 @@ export const useExercisesStore = defineStore('exercises', () => {
   const { error, attempt: tried } = useActionWithError();
 
   /**
-   * The student's answers, opened hints and requests for help that were just sent, shown optimistically until
-   * they appear in the trace.
+   * The student's latest actions (answers, opened hints and requests for help). They are shown optimistically
+   * until they appear in the trace.
    */
   const noted = ref<{ answers?: number; hints?: number; isStuck?: boolean }>({});
 
@@ -70,15 +73,15 @@ export const useExercisesStore = defineStore('exercises', () => {
     const behind = at < 0 ? [] : course.exercises.slice(at + 1);
     return behind.find(({ solved }) => !solved) ?? behind[0];
   });
-  /** The time since the student took control. */
+  /** The time since the setup finished and the student could start working on the exercise. */
   const sinceMs = computed(() => attempt.value?.sinceMs ?? 0);
   const isStuck = computed(
     () => run.live && graded.value?.solved === false && (noted.value.isStuck ?? graded.value.help.isStuck),
   );
 
   /**
-   * Starts an exercise attempt, stopping any attempt in progress first. If a run that is not an exercise is
-   * live, it keeps running and the backend returns an error.
+   * Starts an exercise attempt, after stopping any attempt that is in progress. A live run that is not an
+   * exercise is never stopped; in that case the backend returns an error.
    */
   async function begin(name: string, shown = false): Promise<void> {
     if (starting.value) return;
@@ -120,8 +123,8 @@ export const useExercisesStore = defineStore('exercises', () => {
   function seeSlowly(): void {
     if (attempt.value === null) return;
     const { asksForEvent, graded: found } = attempt.value;
-    // In a find-the-bug exercise, replay only the faulty event. The remaining objectives were met much later,
-    // when the student answered.
+    // In a find-the-bug exercise, replay only the event at which the bug occurred. The remaining objectives
+    // were met much later, when the student answered.
     const decisive = asksForEvent ? found.objectives.slice(0, 1) : found.objectives;
     const moments = decisive.flatMap(({ atNs }) => (atNs === null ? [] : [atNs]));
     const [first, last] = [moments[0], moments.at(-1)];
@@ -132,7 +135,7 @@ export const useExercisesStore = defineStore('exercises', () => {
   let soon: ReturnType<typeof setTimeout> | undefined;
   onScopeDispose(() => clearTimeout(soon));
 
-  /** Fetches the attempt, and keeps polling while it is live. */
+  /** Fetches the state of the exercise attempt, and keeps polling while its run is live. */
   async function refresh(): Promise<void> {
     clearTimeout(soon);
     const { runId, live } = run;
@@ -140,7 +143,8 @@ export const useExercisesStore = defineStore('exercises', () => {
     // Ignore errors. If the run cannot be read, another part of the UI reports that.
     const found = await bridge.call('exerciseAttempt', { runId }).catch(() => null);
     if (run.runId !== runId) return;
-    // While the run is live, an empty answer may only mean that nothing has been recorded yet.
+    // While the run is live, an empty response is not final, because the attempt may not have been recorded
+    // yet.
     if (found !== null && !live) answeredFor.value = runId;
     take(found?.attempt ?? null);
     if (live && attempt.value !== null) soon = setTimeout(() => void refresh(), ASK_AGAIN_MS);
@@ -155,7 +159,8 @@ export const useExercisesStore = defineStore('exercises', () => {
     announcer.announce('Solved.');
   }
 
-  // Announce that the exercise is ready. This replaces any status message about an election during setup.
+  // Announce that the exercise is ready. This replaces any status message left over from the setup, such as
+  // one about an election.
   watch(isPreparing, (is) => {
     if (!is && graded.value?.solved === false) announcer.announce('The exercise is ready.');
   });

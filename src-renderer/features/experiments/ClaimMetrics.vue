@@ -10,7 +10,10 @@ import { pluralize } from '../../wording/format.ts';
 const props = defineProps<{ figures: readonly ClaimMetric[] }>();
 
 const ENGINE = { process: 'on real processes', simulation: 'in the simulation' } as const;
-/** The engine of all metrics, or null if they were measured on different engines. */
+/**
+ * The engine (simulation or real processes) on which all the metrics were measured, or null if they used
+ * different engines.
+ */
 const engine = computed(() => {
   const [first, ...others] = new Set(props.figures.map((figure) => figure.engine));
   return first !== undefined && others.length === 0 ? ENGINE[first] : null;
@@ -27,17 +30,20 @@ const groups = computed(() => {
     return {
       text,
       figures,
-      /** The required range, if it is the same for all values in the group. */
+      /**
+       * The range that the values must be in for the claim to hold, if it is the same for the whole group.
+       */
       demand: others.length === 0 ? demand : null,
       isJudged: figures.some(({ met }) => met !== null),
       most,
-      // A single bar is useful only if it shows a confidence interval.
+      // Draw bars if there are several values to compare. For a single value, a bar is useful only if it
+      // shows a confidence interval.
       hasBars: most > 0 && (figures.length > 1 || figures.some(isRange)),
     };
   });
 });
 
-/** The worst machine noise among the metrics measured on real processes. */
+/** The worst machine noise (such as late timers) seen while the metrics were measured on real processes. */
 const noise = computed(() => {
   const all = props.figures.flatMap((figure) => figure.noise ?? []);
   if (all.length === 0) return null;

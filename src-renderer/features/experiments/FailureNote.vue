@@ -4,7 +4,10 @@ import { formatCount, pluralize } from '../../wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { formatGridPointName } from './grid-points.ts';
 
-/** Reports how many trials did not produce the primary measure, and why the first one failed. */
+/**
+ * Reports how many trials produced no value for the experiment's main metric, and why the first of them
+ * failed.
+ */
 const store = useExperimentResultsStore();
 const failed = computed(() => store.points.filter((point) => point.failed > 0));
 const text = computed(() => {

@@ -113,7 +113,7 @@ const series = computed(() => {
       published: false,
     };
   });
-  // Reference curves from published papers exist only for the experiment's primary measure.
+  // Reference curves from published papers exist only for the experiment's main metric.
   if (!props.published || !isFirst.value) return own;
   const curves = shownPoints.value.flatMap((point) =>
     point.published === null
@@ -153,7 +153,7 @@ const legend = computed((): LegendEntry[] => {
     ...(isFunction && hasBands.value ? [{ name: '95% confidence', colour: t2, form: 'band' } as const] : []),
   ];
 });
-/** The source line for exported charts, which says how the data was produced. */
+/** The caption at the bottom of exported charts, which says how the data was produced. */
 const source = computed(() => {
   const { title: name = '', engine = 'simulation', seed = 0 } = store.outcome ?? {};
   return `${name}. ${engine === 'simulation' ? 'Simulated' : 'On real processes'}, seed ${seed}. Quorum Lab.`;

@@ -44,8 +44,8 @@ const problem = computed(() => {
   return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'Enter at least 2 trials.';
 });
 /**
- * The number of parameter combinations to run. It depends on the engine, because some are available only in
- * the simulation.
+ * The number of parameter combinations to run. It depends on the engine (simulation or real processes),
+ * because some combinations can only be simulated.
  */
 const points = computed(() => chosen.value?.points[engine.value] ?? 0);
 const obstacle = computed(() => {

@@ -30,14 +30,15 @@ const words = computed(() => {
   return `${formatCount(selected.length)} of ${isWhole ? '' : 'the first '}${pluralize(rows.length, 'trial')}.${votes}`;
 });
 /**
- * The value of the input that selects all trials above a threshold. It is the keyboard alternative to
- * dragging on the chart.
+ * The threshold in the input field that selects all trials above a given value. The field is the keyboard
+ * alternative to dragging on the chart.
  */
 const over = computed({
   get: () => {
     if (store.brush === null) return null;
     const [least] = store.brush.values;
-    // Show a typed value unchanged, and round a dragged one to one decimal place.
+    // Show a threshold that the user typed unchanged. Round one that was set by dragging to one decimal
+    // place.
     return store.brush.trials[1] === Infinity ? least : Math.round(least * 10) / 10;
   },
   set: (least: number | null | '') => {

@@ -21,13 +21,16 @@ export const useClaimsStore = defineStore('claims', () => {
   const loaded = ref(false);
   const error = ref<string | null>(null);
   const chosenId = ref<string | null>(null);
-  /** The index of the trace that is being opened, within the claim's list of traces. Null if none is. */
+  /**
+   * The index of the trace that is being opened, in the claim's list of traces. Null if no trace is being
+   * opened.
+   */
   const opening = ref<number | null>(null);
   const chosen = computed(
     () => claims.value.find(({ id }) => id === chosenId.value) ?? claims.value[0] ?? null,
   );
 
-  /** The claim and experiment that are currently running. */
+  /** The claim that is being tested, and which of its experiments is running. */
   const measuring = computed(() => parseClaimResultsId(experiments.running?.id ?? ''));
   // Reload the claims after each experiment, since it may have been the last one needed for a claim's
   // verdict.

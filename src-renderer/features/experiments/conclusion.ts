@@ -44,12 +44,15 @@ export function describeComparison(
 }
 
 /**
- * If the two split-vote rates differ by more than this, the summary names split votes as the reason for the
- * difference in timing.
+ * If the split-vote rates of two configurations differ by more than this, the summary names split votes as
+ * the reason why one is slower.
  */
 const SPLITS_MORE = 0.05;
 
-/** Describes the split-vote rates, which explain why a narrow timeout range is slow. */
+/**
+ * Describes how often each configuration had split votes, which explains why a narrow range of election
+ * timeouts is slow.
+ */
 function describeSplitRates(points: readonly GridPointResults[]): string {
   const shares = points.map(({ rates }) => rates['splitVoteRate']);
   const [slow, quick] = shares;

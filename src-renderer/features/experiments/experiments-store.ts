@@ -34,11 +34,11 @@ export const useExperimentsStore = makeStoreAppWide(
     const results = shallowRef<readonly ResultsSummary[]>([]);
     const running = shallowRef<RunningExperiment | null>(null);
     const loaded = ref(false);
-    /** `error` also reports why an experiment ended early. */
+    /** `error` holds the last failed action's message, or the reason why an experiment ended early. */
     const { error, attempt } = useActionWithError();
     /** True while an experiment is being started. */
     const starting = ref(false);
-    /** The id of the open results, or null while the list is shown. */
+    /** The id of the experiment results that are open, or null while the list of results is shown. */
     const openId = ref<ResultsId | null>(null);
     const page = ref<'results' | 'claims'>('results');
     /** The experiment selected in the form. Empty until the list has loaded. */
@@ -123,7 +123,10 @@ export const useExperimentsStore = makeStoreAppWide(
       });
       starting.value = false;
     }
-    /** Generates an experiment from the ranges, adds it to the user's experiments and runs it. */
+    /**
+     * Generates an experiment that compares the given election timeout ranges, adds it to the user's
+     * experiments and runs it.
+     */
     async function compareTimeouts(ranges: ElectionTimeoutRange[]): Promise<void> {
       starting.value = true;
       await attempt(async () => {

@@ -4,13 +4,19 @@ import { isInChartSelection } from '../../components/charts/brush.ts';
 import type { ChartSelection } from '../../components/charts/brush.ts';
 import { formatCount, formatMeasurement } from '../../wording/format.ts';
 
-/** Returns a name for a grid point, made of its parameter values, such as `150-300`. */
+/**
+ * Returns a name for a grid point (one combination of experiment parameters), made of its parameter values,
+ * such as `150-300`.
+ */
 export function formatGridPointName({ labels }: Pick<GridPointResults, 'labels'>): string {
   const values = Object.values(labels).map(String);
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
-/** Returns a grid point's title for charts, such as `150–300 ms` for a timeout range. */
+/**
+ * Returns the chart title of a grid point (one combination of experiment parameters), such as `150–300 ms`
+ * for a timeout range.
+ */
 export function formatGridPointTitle({ labels }: Pick<GridPointResults, 'labels'>): string {
   const values = Object.entries(labels).map(([parameter, value]) => {
     const [, from, to] = (parameter === 'range' && /^([\d.]+)-([\d.]+)$/.exec(String(value))) || [];
@@ -24,7 +30,7 @@ export function idToHeading(id: string): string {
   return id.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 }
 
-/** Formats integers exactly and other numbers to three digits. */
+/** Formats a measured value. Integers are shown exactly, and other numbers are rounded to three digits. */
 export function formatMeasureValue(value: number): string {
   return Number.isInteger(value) ? formatCount(value) : formatMeasurement(value);
 }
@@ -34,7 +40,7 @@ export function formatPValue(p: number): string {
   return p < 0.001 ? '< 0.001' : p.toFixed(3);
 }
 
-/** One trial with the values of all loaded measures. */
+/** One trial of an experiment, with its value for each metric that has been loaded. */
 export interface TrialRow {
   readonly trial: number;
   /** The value of the selected measure, or null if the trial produced none. */
@@ -45,7 +51,7 @@ export interface TrialRow {
   readonly parts: Readonly<Record<string, number | null>>;
 }
 
-/** Converts a grid point's trials into table rows, ordered by trial number. */
+/** Converts the trials of one experiment configuration into table rows, ordered by trial number. */
 export function buildTrialRows(trials: GridPointTrials, measure: string): TrialRow[] {
   const open = new Set(trials.open);
   const recorded = new Set(trials.recorded);
@@ -76,8 +82,9 @@ export function filterTrialsBySelection(rows: readonly TrialRow[], brush: ChartS
 export const VISIBLE_CURVES_MAX = 6;
 
 /**
- * Shows or hides a grid point's curve. `shown` lists the grid point drawn in each chart colour. A new curve
- * takes an unused colour or, if there is none, displaces the first curve.
+ * Shows or hides the curve of a grid point (experiment configuration). `shown` lists the grid point that is
+ * drawn in each chart colour. A new curve takes an unused colour or, if there is none, replaces the first
+ * curve.
  */
 export function toggleGridPointVisibility(
   shown: readonly (number | null)[],

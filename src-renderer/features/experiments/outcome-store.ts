@@ -40,7 +40,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   const focused = ref<number | null>(null);
   const brush = shallowRef<ChartSelection | null>(null);
   /**
-   * True once the user has chosen which grid points to show. Until then, each grid point is shown
+   * True once the user has chosen which experiment configurations to show. Until then, each one is shown
    * automatically when its first results arrive.
    */
   let isChosen = false;
@@ -76,14 +76,15 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   );
   const rows = computed(() => rowsByPoint.value.get(focus.value?.point ?? -1) ?? []);
   /**
-   * The total number of trials at the selected grid point. It can exceed the number of rows, which is capped.
+   * The total number of trials of the selected experiment configuration. It can exceed the number of loaded
+   * rows, which is limited.
    */
   const total = computed(() => trials.value.find(({ point }) => point === focus.value?.point)?.total ?? 0);
   const selected = computed(() => filterTrialsBySelection(rows.value, brush.value));
 
   /**
-   * Returns the number of the chart colour assigned to a grid point, starting at 1, or null if its curve is
-   * hidden.
+   * Returns the number of the chart colour (starting at 1) that is assigned to an experiment configuration,
+   * or null if its curve is hidden.
    */
   function hueOf(point: number): number | null {
     const hue = shown.value.indexOf(point);
@@ -145,14 +146,15 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   }
 
   /**
-   * Chooses which grid points are visible at first, preferring those that have enough results for a median.
+   * Chooses which experiment configurations are shown initially, preferring those that have enough results
+   * for a median.
    */
   function show({ points: all, measures }: ExperimentResults): void {
     const [first] = measures;
     const known = all.filter(({ figures }) => (figures[first?.id ?? '']?.medianFrom ?? null) !== null);
     const some = (known.length > 0 ? known : all).slice(0, VISIBLE_CURVES_MAX);
     shown.value = some.map(({ point }) => point);
-    // Select the most typical grid point: the one in the middle when they are sorted by their medians.
+    // Select the most typical configuration: the middle one when they are sorted by their medians.
     const medianOf = ({ figures }: GridPointResults): number => figures[first?.id ?? '']?.medianFrom ?? 0;
     const rising = [...some].sort((one, other) => medianOf(one) - medianOf(other));
     focused.value = rising[rising.length >> 1]?.point ?? null;

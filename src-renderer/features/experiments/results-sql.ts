@@ -1,11 +1,12 @@
 /**
- * The SQL queries that reproduce the experiment charts, which users can run on the results file. For each
- * grid point, they include only the first `point.trials` trials, or all trials while that column is null.
+ * The SQL queries that reproduce the experiment charts. Users can run them on the results file. For each
+ * experiment configuration, the queries use only as many trials as its `point.trials` column specifies, or
+ * all trials if that column is null.
  */
 
 /**
- * Returns SQL for the cumulative distribution of a measure at each grid point. Trials that timed out sort
- * last.
+ * Returns SQL for the cumulative distribution of a measure in each experiment configuration. Trials that
+ * timed out sort last.
  */
 export function buildDistributionsSql(measure: string): string {
   return `SELECT p.parameters, v.trial, v.value, v.at_least,
@@ -16,8 +17,8 @@ ORDER BY v.point, share`;
 }
 
 /**
- * Returns SQL for the quartiles of a measure at each grid point. Trials that timed out sort last, and a
- * quartile that lands on one of them is null.
+ * Returns SQL for the quartiles of a measure in each experiment configuration. Trials that timed out sort
+ * last, and a quartile that falls on such a trial is null.
  */
 export function buildBoxPlotSql(measure: string): string {
   return `WITH ranked AS (
@@ -35,7 +36,8 @@ FROM ranked GROUP BY point`;
 }
 
 /**
- * Returns SQL for the given trials of one grid point, with one column per measure, ordered by trial number.
+ * Returns SQL for the given trials of one experiment configuration, with one column per measure, ordered by
+ * trial number.
  */
 export function buildElectionPhasesSql(
   measures: readonly string[],
@@ -49,7 +51,7 @@ FROM value WHERE point = ${point} AND trial IN (${trials.join(', ')})
 GROUP BY trial ORDER BY trial`;
 }
 
-/** Returns SQL for the trials of one grid point, slowest first. */
+/** Returns SQL for the trials of one experiment configuration, slowest first. */
 export function buildTrialsSql(measure: string, point: number): string {
   return `SELECT t.trial, t.seed, v.value, v.at_least, t.failure, t.trace
 FROM trial t JOIN point p USING (point)

@@ -5,8 +5,8 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 
 /**
- * Returns a function that opens a trial's trace with the cursor at the time the leader was lost or, if it
- * never was, at the start of the last fault.
+ * Returns a function that opens a trial's trace. The cursor is placed at the time the leader was lost or, if
+ * no leader was lost, at the start of the last fault.
  */
 export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
   const run = useRunStore();

@@ -3,7 +3,7 @@ import type { ChartTable } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
 import { formatCount } from '../../wording/format.ts';
 
-/** The maximum number of measures per request. */
+/** The maximum number of metrics to fetch from the backend in one request. */
 const MEASURES_MAX = 8;
 
 /**

@@ -20,8 +20,8 @@ import type { MessageReleaseAction } from './held-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
 
 /**
- * Lists the held messages by link, with the effect that each would have. The user can deliver, drop or
- * duplicate them in any order.
+ * Lists the messages that are held on each link, with the effect that delivering each one would have. The
+ * user can deliver, drop or duplicate them in any order.
  */
 const held = useHeldMessagesStore();
 const run = useRunStore();
@@ -35,7 +35,10 @@ const next = computed(() => held.messages[0]?.id);
 const links = shallowRef<readonly LinkWithHeldMessages[]>(held.links);
 const list = useTemplateRef('list');
 const isHovered = useElementHover(list);
-/** Removes the placeholders once the list has been unchanged for a while and the pointer is elsewhere. */
+/**
+ * Removes the placeholder rows of released messages once the list has been unchanged for a while and the
+ * pointer is not over it.
+ */
 const closeUp = useTimeoutFn(
   () => {
     if (!isHovered.value) links.value = held.links;
@@ -65,8 +68,8 @@ function release({ messages }: HeldMessageRow, how: MessageReleaseAction): void 
   held.release(messages, how).catch(() => undefined);
 }
 /**
- * Formats how long the oldest message on a link has been held. Returns an empty string below 100 ms, which
- * includes the case where the clocks are frozen.
+ * Formats how long the oldest message on a link has been held. Returns an empty string if that is less than
+ * 100 ms, as it is while the clocks are frozen.
  */
 function waited(rows: readonly HeldMessageRow[]): string {
   const row = rows.find(({ goneMs }) => goneMs === undefined);
@@ -74,8 +77,8 @@ function waited(rows: readonly HeldMessageRow[]): string {
   return ns < 1e8 ? '' : `for ${formatDuration(ns)}`;
 }
 /**
- * Describes what delivering the message would do to its receiver now. Shows only the type until the details
- * have loaded.
+ * Describes how the receiver would react if the message were delivered now. Until the message's contents have
+ * loaded, returns only its type.
  */
 function effectOf({ messages: [message], detail, goneMs }: HeldMessageRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);

@@ -26,7 +26,7 @@ const cluster = useClusterState();
 const control = useClusterControlStore();
 const selection = useSelectionStore();
 const LETTERS = [...'ABCDEFGHI'];
-/** There can be as many groups as nodes. */
+/** The names of the available partition groups: one per node, so that every node can be in its own group. */
 const groupNames = computed(() => LETTERS.slice(0, faults.nodes.length));
 
 const preset = ref<PartitionPreset>('groups');

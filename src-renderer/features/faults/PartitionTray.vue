@@ -4,9 +4,9 @@ import { useFaultsStore } from './faults-store.ts';
 import { describePartition, formatGroups } from './partitions.ts';
 
 /**
- * The drop zones that appear while a node is dragged: one for each side of the partition, and one to isolate
- * the node. It also describes the partition that dropping would create. It is placed over the throughput
- * chart so that it hides no node.
+ * The drop zones that appear while a node is dragged: one for each side of the network partition, and one to
+ * isolate the node. The component also describes the partition that would result. It covers the throughput
+ * chart, so that it hides no node.
  */
 const faults = useFaultsStore();
 const over = computed(() => faults.dragged?.over ?? null);

@@ -255,7 +255,10 @@ export function getFaultScope({ group }: Pick<FaultCatalogueEntry, 'group'>): Fa
   return group === 'Messages' || group === 'Connections' ? 'links' : 'node';
 }
 
-/** Full titles for faults whose title and group do not combine into a natural phrase. */
+/**
+ * Full titles for the faults whose short title does not read naturally when the suffix for its group is
+ * appended.
+ */
 const FULL_TITLES: Partial<Record<FaultType, string>> = {
   partition: 'Cut links',
   rate: 'Limit the rate of links',
@@ -279,8 +282,8 @@ export function getFullFaultTitle({ group, title, type }: FaultCatalogueEntry): 
 }
 
 /**
- * Button titles for the kill and pause faults that have options. They differ from the plain Kill and Pause
- * buttons next to them, which act immediately.
+ * The button titles for the variants of the kill and pause faults that have options. The titles distinguish
+ * them from the plain Kill and Pause buttons, which act immediately.
  */
 const BUTTON_TITLES: Partial<Record<FaultType, string>> = {
   kill: 'Kill at a death point…',
@@ -292,8 +295,8 @@ export function getFaultButtonTitle({ title, type }: FaultCatalogueEntry): strin
 }
 
 /**
- * Returns true if a fault takes a duration. The others are instantaneous, or last until the node is
- * restarted.
+ * Returns true if the user can set a duration for this fault type. Other faults are instantaneous, or last
+ * until the node is restarted.
  */
 export function acceptsDuration(type: FaultType): boolean {
   return type !== 'clock-step' && !NODE_DOWN_FAULT_TYPES.some((down) => down === type);

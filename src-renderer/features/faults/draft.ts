@@ -18,9 +18,9 @@ export function defaultFaultParameters(entry: FaultCatalogueEntry): FaultParamet
 }
 
 /**
- * The result of validating the fault form: either a valid fault, or an error message in `flaw`. In the second
- * case, `asked` holds the invalid fault as entered, which can still be sent so that its rejection is recorded
- * in the trace.
+ * The result of validating the fault form: either a valid `fault`, or an error message in `flaw`. With an
+ * error, `asked` may hold the invalid fault as entered. That fault can still be sent to the backend, so that
+ * the trace records its rejection.
  */
 export type FaultFormResult = { fault: Fault } | { flaw: string; asked?: Fault };
 
@@ -42,7 +42,8 @@ export function buildFaultFromForm(
 }
 
 /**
- * Reconstructs the definition of an active fault. Returns undefined if this version does not know its type.
+ * Reconstructs the definition of an active fault. Returns undefined if this version of Quorum Lab does not
+ * know the fault type.
  */
 export function toInjectedFault({ id, type, targets, parameters }: ActiveFault): InjectedFault | undefined {
   const fault = parseRecordedFault(type, targets, parameters);

@@ -34,7 +34,10 @@ export interface DraggedNode {
   over: DropTarget | null;
 }
 
-/** The active faults, the state of the fault dialogs, and the current partition groups. */
+/**
+ * Holds the active faults, the state of the fault dialogs, and the groups into which the network is currently
+ * partitioned.
+ */
 export const useFaultsStore = defineStore('faults', () => {
   const announcer = useAnnouncer();
   const control = useClusterControlStore();
@@ -115,7 +118,10 @@ export const useFaultsStore = defineStore('faults', () => {
   }
 
   const dragged = ref<DraggedNode | null>(null);
-  /** The groups that dropping the dragged node would create, or null if nothing would change. */
+  /**
+   * The groups into which the network would be partitioned if the dragged node were dropped now, or null if
+   * nothing would change.
+   */
   const groupsAfter = computed<NodeGroups | null>(() => {
     const drag = dragged.value;
     if (!drag?.over) return null;

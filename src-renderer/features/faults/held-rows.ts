@@ -14,7 +14,7 @@ export interface HeldMessageRow {
   readonly detail: MessageDetail | undefined;
   readonly isFolded: boolean;
   /**
-   * The time at which the message was released, on the UI's clock. The row then remains briefly as a
+   * The time, on the UI's clock, at which the message stopped being held. Its row then remains briefly as a
    * placeholder.
    */
   readonly goneMs?: number;
@@ -75,12 +75,15 @@ function rowsOf(
   return rows.map((row) => ({ ...row, isFolded: row.messages.length > 1 }));
 }
 
-/** How long a released row keeps its place, so that a double-click does not hit the next row's button. */
+/**
+ * How long the row of a released message stays in the list as a placeholder, so that a double-click does not
+ * hit the next row's button.
+ */
 export const PLACEHOLDER_ROW_DURATION_MS = 1_000;
 
 /**
- * Merges the current rows into the previous ones without moving any. Released rows remain as placeholders for
- * `PLACEHOLDER_ROW_DURATION_MS`, and new rows are appended.
+ * Updates the list of held messages without moving any existing row. Rows of released messages remain as
+ * placeholders for `PLACEHOLDER_ROW_DURATION_MS`, and new rows are appended.
  *
  * @param isHovered True while the pointer is over the list, in which case no placeholder is removed.
  */

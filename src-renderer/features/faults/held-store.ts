@@ -28,7 +28,10 @@ export const useHeldMessagesStore = defineStore('held', () => {
   const total = computed(() => displayed.nodes.reduce((sum, node) => sum + countHeldMessages(node), 0));
 
   const named = computed(() => messages.value.slice(0, LISTED_MAX));
-  /** The contents of the messages, loaded from the trace because the node state has only their types. */
+  /**
+   * The contents of the held messages. They are loaded from the trace, because the node state contains only
+   * the message types.
+   */
   const details = shallowRef<ReadonlyMap<MessageId, MessageDetail>>(new Map());
   /** The links for which the user has expanded the collapsed row of heartbeats. */
   const unfolded = ref(new Set<string>());

@@ -118,8 +118,8 @@ export function getLinksCutByPartitions(
 }
 
 /**
- * Where a dragged node is dropped: into another node's group, into a new group with another node, or into a
- * group of its own.
+ * The target on which a dragged node is dropped. `group` joins another node's group, `apart` forms a new
+ * group with another node, and `alone` isolates the dragged node.
  */
 export type DropTarget = { kind: 'group' | 'apart'; with: NodeId } | { kind: 'alone' };
 

@@ -128,7 +128,7 @@ export function summarizeOperationOutcome(
   return { tone: 'fault', sentence: 'It did not take effect.' };
 }
 
-/** The summary of a committed write, for each outcome that its client can observe. */
+/** The summary text for a committed write, for each outcome that the client may have observed. */
 const COMMITTED_WRITE_TEXTS = {
   ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
   fail: {

@@ -1,6 +1,6 @@
 /**
- * The items that the user can follow through the cluster (a message, a log entry or a client operation), and
- * their text form in links and prompts.
+ * Defines the items that the user can follow through the cluster (a message, a log entry or a client
+ * operation), and converts them to and from text for links and user input.
  */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
@@ -25,7 +25,10 @@ export function parseFollowTarget(text: string): FollowTarget | null {
   return kind === 'message' ? { kind, id: rest } : { kind: 'operation', id: rest };
 }
 
-/** Parses an entry as a user types it: `1353`, `1,353`, `1353@5` or, in Paxos, `1353@5.n2`. */
+/**
+ * Parses a reference to a log entry as typed by the user. It is an index, optionally followed by a term or
+ * Paxos ballot: `1353`, `1,353`, `1353@5` or `1353@5.n2`.
+ */
 export function parseEntryTarget(
   text: string,
   { numbers }: Pick<ProtocolVocabulary, 'numbers'> = RAFT_VOCABULARY,

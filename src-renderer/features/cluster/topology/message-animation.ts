@@ -14,7 +14,10 @@ export interface MessageInFlight {
   progress: number;
   /** True if the message is dropped or lost before it is delivered. */
   lost: boolean;
-  /** The number of waiting messages on the link that this marker represents, or 1 for a single message. */
+  /**
+   * The number of messages that this marker represents. It is more than 1 if several messages are waiting on
+   * the same link.
+   */
   count: number;
   row: MessageRow;
 }
