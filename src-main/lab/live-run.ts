@@ -174,7 +174,7 @@ export class LiveRun {
       .catch((error: Error) => ended(error.message));
   }
 
-  /** For a forked run, the nodes whose logs contain the entries that were committed in the original run. */
+  /** For a forked run, the nodes whose logs contain all entries that were committed in the original run. */
   get sameCommitted(): readonly NodeId[] {
     return this.#cluster.sameCommitted;
   }

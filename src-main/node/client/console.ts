@@ -16,7 +16,7 @@ export class ClientConsole {
   readonly #recorder: TraceEventRecorder;
   #number: number;
 
-  /** Operation numbers start after `firstNumber`. */
+  /** @param firstNumber The number of the first operation. It becomes part of the operation's id. */
   constructor(session: ClientSession, clock: ClientClock, recorder: TraceEventRecorder, firstNumber = 1) {
     this.#session = session;
     this.#clock = clock;
