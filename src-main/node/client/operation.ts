@@ -16,7 +16,9 @@ export interface OperationCompletion {
   readonly index: LogIndex | null;
   readonly node: NodeId | null;
   readonly error: string | null;
-  /** How a read was served. It is `log` for writes and for unknown outcomes. */
+  /**
+   * The mode in which a read was served. Writes and operations with an unknown outcome use the value `log`.
+   */
   readonly read: ClientReadMode;
 }
 
@@ -54,8 +56,8 @@ export interface ClientOperation extends Invocation {
 }
 
 export function createClientOperation(invocation: Invocation): ClientOperation {
-  // Copy field by field, because a spread would make V8 store most properties out of object, where access is
-  // slower.
+  // Copy field by field. With a spread, V8 would store most properties outside the object itself, where
+  // access is slower.
   const { id, call, data, done, read, preferred, invokedMs, invokeSeq, invokeId } = invocation;
   return {
     id,
@@ -124,7 +126,7 @@ export function createInvokeEventPayload(
   waitedNs?: Nanoseconds,
 ): EventPayload {
   const client = getOperationClientId(operation);
-  // Fast path without spreads for a closed-loop put.
+  // Fast path for a put in a closed-loop workload, which avoids the cost of object spreads.
   if (call.call === 'put' && waitedNs === undefined)
     return { kind: 'invoke', operation, client, call: 'put', key: call.key, value: call.value };
   const waited = waitedNs === undefined ? undefined : { waitedNs };
@@ -142,7 +144,7 @@ export function createCompleteEventPayload(
   completion: OperationCompletion,
 ): EventPayload {
   const { outcome, value, index, node, error, read } = completion;
-  // Fast path without spreads for a successful put.
+  // Fast path for a successful put, which avoids the cost of object spreads.
   if (call.call === 'put' && index !== null && read === 'log' && node !== null && error === null)
     return { kind: 'complete', operation: id, outcome, index, node, attempts };
   return {

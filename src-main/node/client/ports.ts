@@ -1,7 +1,7 @@
 /**
- * The interfaces that clients need from their environment. The load process implements them with timers and
- * TCP, and the simulation with virtual time and links. Routing, retries and completion logic are shared by
- * both.
+ * The interfaces that clients need from their environment. The load generator process implements them with
+ * timers and TCP, and the simulation with virtual time and links. Both share the logic for routing, retrying
+ * and completing operations.
  */
 import type { Milliseconds, OperationId } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';

@@ -49,8 +49,8 @@ export interface SessionOptions {
 const hopsMax = 3;
 const sweepMsMin = 20;
 /**
- * An operation timeout above this value is longer than any election, so it is assumed to be meant for
- * interactive use. Such a timeout is shortened when the run ends, so that shutdown does not wait for it.
+ * An operation timeout above this value is assumed to be meant for interactive use, because it is longer than
+ * any election. Such a timeout is shortened when the run ends, so that it does not delay shutdown.
  */
 const interactiveTimeoutMs = 20_000;
 /** The operation timeout during shutdown. It is just long enough for replies that are already in flight. */
@@ -183,8 +183,8 @@ export class ClientSession {
   }
 
   /**
-   * Resolves when all operations in flight have completed at the end of a run. The timeout bounds the wait,
-   * and a long interactive timeout is shortened first.
+   * Resolves when all operations in flight have completed or timed out. It is called at the end of a run, so
+   * a very long operation timeout is shortened first.
    */
   async settled(): Promise<void> {
     if (this.#inFlight.size === 0) return;
@@ -291,9 +291,9 @@ export class ClientSession {
   }
 
   /**
-   * Updates the known leader after a successful reply. A reply to an operation that goes through the log
-   * identifies the leader. Followers can also serve other kinds of reads, so a reply to one of those is used
-   * as a hint only if no leader is known.
+   * Updates the known leader after a successful reply. Only the leader answers operations that go through the
+   * log. Followers can serve other kinds of reads, so a reply to such a read is used as a hint only if no
+   * leader is known.
    */
   #servedBy(node: NodeConnection, { read }: ClientOperation): void {
     if (read === 'log' || (read !== 'stale' && this.#search.leader === undefined)) this.#search.found(node);
@@ -356,7 +356,7 @@ export class ClientSession {
     if (expired) this.#search.dropEnded();
   }
 
-  /** Hands operations whose replies are overdue to the leader search, which tries the other nodes. */
+  /** Passes operations whose replies are overdue to `LeaderSearch`, which retries them on other nodes. */
   #retryOverdue(nowMs: Milliseconds): void {
     for (const node of this.#ring.lines) {
       for (const operation of node.takeLate(nowMs)) {

@@ -23,13 +23,19 @@ export interface WorkloadSettings {
 }
 
 export interface WorkloadOptions {
-  /** The first operation number, so that a restarted load process does not reuse ids. Defaults to 1. */
+  /**
+   * The first operation number. It is set after a restart of the load generator, so that operation ids are
+   * not reused. Defaults to 1.
+   */
   readonly firstNumber?: number;
   /** Returns a client's think time between calls in a closed loop. If absent, there is none. */
   readonly restMs?: () => Milliseconds;
 }
 
-/** A call can fail immediately, so a client waits this long before the next one to avoid a busy loop. */
+/**
+ * How long a client waits after a failed operation. Without this pause, operations that fail immediately
+ * would cause a busy loop.
+ */
 const pauseAfterFailureMs = 20;
 
 /**

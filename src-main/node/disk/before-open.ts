@@ -5,13 +5,13 @@ import { scanWal } from './wal-scan.ts';
 import type { WalScanResult } from './wal-scan.ts';
 
 /**
- * Checks a database's files before SQLite opens them, because SQLite would silently treat corruption in the
- * write-ahead log as the end of the log.
+ * Checks a database's files before SQLite opens them, because SQLite would silently treat corruption in its
+ * write-ahead log (WAL) as the end of the WAL.
  *
  * @param claim The node's separate record of how much data it had synced, or undefined if there is none.
- * @returns An error if data is missing from the write-ahead log. The caller throws it unless the data is in
- *   the main database file, which happens if another program ran a checkpoint.
- * @throws DamagedDiskError if synced commits are missing or unreadable.
+ * @returns An error if data is missing from the WAL. The caller throws it unless the data is in the main
+ *   database file, which happens if another program ran a checkpoint.
+ * @throws DamagedDiskError if synced transactions are missing or unreadable.
  */
 export function checkDatabaseBeforeOpen(
   databaseFile: string,

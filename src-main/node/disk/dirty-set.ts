@@ -1,9 +1,9 @@
 const WAITING_MAX = 1024;
 
 /**
- * A set of names whose values have changed. New names are buffered in an array and deduplicated in batches.
- * The set is evicted from the CPU cache between writes, so a lookup for each log entry would take a sixth of
- * the time needed to apply that entry.
+ * A set of the names (such as keys) whose values have changed. New names are buffered in an array and
+ * deduplicated in batches, for speed: the set is evicted from the CPU cache between writes, so one lookup per
+ * log entry would take a sixth of the time needed to apply that entry.
  */
 export class DirtySet {
   readonly #names = new Set<string>();

@@ -25,9 +25,9 @@ export function explainWhyFileCannotBeCorrupted(
 }
 
 /**
- * Flips one random bit in meaningful data: a committed frame of a write-ahead log, or a non-zero byte of any
- * other file. If `file` is undefined, it targets the log, preferring its write-ahead log. `random` returns a
- * uniform number in [0, 1).
+ * Flips one random bit in a part of a file that holds real data: a committed frame of a SQLite write-ahead
+ * log (WAL), or a non-zero byte of any other file. If `file` is undefined, it targets the node's log
+ * database, preferring its WAL. `random` returns a uniform number in [0, 1).
  *
  * @throws Error if there is no such file.
  */
@@ -100,8 +100,8 @@ function committedBytes(folder: string): number {
 }
 
 /**
- * Returns the length of the write-ahead log up to its last commit. Only zeros or leftovers from an earlier
- * log follow.
+ * Returns the length of a SQLite write-ahead log (WAL) up to the end of its last committed transaction. The
+ * rest of the file holds only zeros or stale data from before a checkpoint.
  */
 export function countCommittedWalBytes(wal: Buffer): number {
   const { committedFrames } = scanWal(wal, pageBytes);

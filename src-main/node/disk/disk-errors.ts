@@ -26,8 +26,8 @@ export const REPLACE_NODE_ADVICE =
   'The node was not started, because it may have lost votes or entries that other nodes rely on. Replace the node: it rejoins as a learner with an empty disk and a new storage id, and catches up from the others.';
 
 /**
- * Creates the error for a failed write. The process must exit, because it is unknown what is durable and a
- * successful retry proves nothing.
+ * Creates the error for a failed disk write. The process must then exit, because it cannot know which data is
+ * durable, even if a retry succeeds.
  */
 export function createWriteError(file: string, cause: unknown): Error {
   const why = getErrorMessage(cause);

@@ -9,8 +9,8 @@ export interface DiskFaults {
   /** The number of bytes that can still be written, or undefined for no injected limit. */
   readonly bytesLeft: number | undefined;
   /**
-   * Called after a write commits, just before it would count as synced. Returns whether the fsync succeeds,
-   * fails or is interrupted by a power loss.
+   * Called after a database transaction commits, just before it would count as synced. Returns whether the
+   * fsync succeeds, fails or is interrupted by a power loss.
    */
   committed(): 'synced' | 'sync-failed' | 'power-lost';
 }

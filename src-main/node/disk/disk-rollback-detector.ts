@@ -4,9 +4,10 @@
  * disk itself shows that votes and entries are missing. Sealed storage uses the same idea, with a counter
  * that cannot be rolled back.
  *
- * Before each commit, the witness file stores the old and the new digest of the rows (`LastRowDigestTracker`). After the
- * commit, it stores only the new one. The disk must match a stored digest. The file is not synced: a kill
- * leaves it intact, and a power loss that reverts it also reverts the writes.
+ * Before each database transaction commits, the witness file stores the old and the new digest of the rows
+ * (`LastRowDigestTracker`). Afterwards, it stores only the new one. The disk must match a stored digest. The
+ * witness file needs no fsync: a kill leaves it intact, and a power loss that reverts it also reverts the
+ * writes.
  */
 import { closeSync, constants, mkdirSync, openSync, readSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -49,15 +50,15 @@ export class DiskRollbackDetector {
   }
 
   /**
-   * Records the digest that the disk will have after the next commit. Until `confirm` is called, the previous
-   * digest stays valid too.
+   * Records the digest that the disk will have after the next database transaction. Until `confirm` is
+   * called, the previous digest stays valid too.
    */
   announce(digest: number): void {
     this.#write(this.#now, digest);
     this.#now = digest;
   }
 
-  /** Records that the announced write has completed. */
+  /** Records that the write passed to `announce` has completed. */
   confirm(): void {
     this.#write(this.#now, this.#now);
   }

@@ -31,10 +31,10 @@ export interface LogSyncManagerOptions {
 }
 
 /**
- * Syncs commits to the node's log database and records how much is durable. It keeps three records: a marker
- * file next to the log (`WalSyncMarker`), a file outside the disk that detects rollback (`DiskRollbackDetector`), and the
- * state that would survive a simulated power loss. It also injects the disk faults: skipped fsync, failed
- * fsync, full disk and power loss.
+ * Syncs the transactions of the node's log database and records how much is durable. It keeps three records:
+ * a marker file next to the database (`WalSyncMarker`), a file outside the disk that detects rollback
+ * (`DiskRollbackDetector`), and the state that would survive a simulated power loss. It also injects the disk
+ * faults: skipped fsync, failed fsync, full disk and power loss.
  */
 export class LogSyncManager {
   readonly #folder: string;
@@ -47,8 +47,8 @@ export class LogSyncManager {
   readonly #die: () => void;
   #syncedFrames = 0;
   /**
-   * The state that has really been synced, while a fault makes fsync do nothing and until the next real
-   * fsync. Undefined if all writes reported as durable are synced.
+   * The disk state as of the last real fsync. It is set when a fault starts to skip fsyncs, and kept until
+   * the next real fsync. Undefined if every write that was reported as durable has really been synced.
    */
   #reallySynced: SyncedDiskState | undefined;
   #syncs = true;
@@ -78,8 +78,8 @@ export class LogSyncManager {
   }
 
   /**
-   * Called once the log is open and verified, with the digest of its rows. From then on, `sync` makes commits
-   * durable, and SQLite itself syncs only checkpoints.
+   * Called once the log database is open and verified, with the digest of its rows. From then on, this
+   * class's `sync` method makes transactions durable, and SQLite itself syncs only checkpoints.
    */
   begin(database: SqliteDatabase, digest: number): void {
     this.#wal = new WalFile(`${this.#file}-wal`);
@@ -89,7 +89,10 @@ export class LogSyncManager {
     this.#witness?.begin(digest);
   }
 
-  /** Applies any fault changes since the last transaction. Call it before each transaction. */
+  /**
+   * Puts into effect any disk faults that started or ended since the last transaction. Call it before each
+   * transaction.
+   */
   prepare(database: SqliteDatabase): void {
     const { lying, bytesLeft } = this.#faults;
     if (lying === this.#syncs) this.#lie(database, lying);
@@ -102,18 +105,25 @@ export class LogSyncManager {
     }
   }
 
-  /** Records the digest that the next commit will produce. Call it before committing. */
+  /**
+   * Records the digest that the rows will have after the current database transaction. Call it before the
+   * transaction commits.
+   */
   announce(digest: number): void {
     this.#witness?.announce(digest);
   }
 
-  /** Syncs the last commit, unless an injected fault turns fsync into a no-op. Throws if the fsync fails. */
+  /**
+   * Syncs the last database transaction to disk, unless an injected fault turns fsync into a no-op. Throws if
+   * the fsync fails.
+   */
   sync(): void {
     if (this.#syncs) this.#wal?.sync(walHeaderBytes + this.#syncedFrames * this.#frameBytes);
   }
 
   /**
-   * Finishes a commit after `sync` and returns the number of frames in the write-ahead log.
+   * Completes a database transaction after `sync`, and returns the number of frames in SQLite's write-ahead
+   * log.
    *
    * @throws Error if the fsync failed, after which it is unknown what is durable.
    */
@@ -168,8 +178,9 @@ export class LogSyncManager {
     this.#syncs = !lying;
     database.pragma(`synchronous = ${lying ? 'OFF' : 'NORMAL'}`);
     if (!lying || this.#reallySynced !== undefined) return;
-    // While fsync is skipped, any number of the following commits may survive a power loss. The
-    // rollback-detection (witness) file is not synced either, so record it as empty, which accepts any disk.
+    // While fsync is skipped, a power loss may keep any number of the transactions that follow. The
+    // rollback-detection (witness) file cannot predict which, so record it as empty. An empty witness file
+    // accepts any disk.
     this.#reallySynced = { ...this.#platter(), witness: this.#witness === undefined ? null : '' };
     saveSyncedState(this.#folder, this.#reallySynced, false);
   }

@@ -35,9 +35,9 @@ export interface KeyValueStateMachineOptions {
 const storeMsMax = 1000;
 
 /**
- * A node's replicated key-value store. Reads and writes use the in-memory copy. Changes are written to
- * `state.db` in batches, always in one transaction with the applied index, so the two are consistent after a
- * restart.
+ * A node's replicated key-value store. Reads and writes use an in-memory copy. Changes are written to
+ * `state.db` in batches. Each batch shares one transaction with the applied index, so that the data and the
+ * index are consistent after a restart.
  */
 export class KeyValueStateMachine implements StateMachine {
   readonly #store: KeyValueStore;
@@ -156,7 +156,10 @@ export class KeyValueStateMachine implements StateMachine {
     this.#file.close();
   }
 
-  /** Replaces the pairs, sessions and applied index together, in memory and on disk. */
+  /**
+   * Replaces the key-value pairs, client sessions and applied index with those of a snapshot, both in memory
+   * and on disk.
+   */
   #replaceWith(index: LogIndex, image: Uint8Array): void {
     const flaw = this.#store.restore([image]);
     if (flaw !== undefined) this.#snapshots.damaged(index, flaw);

@@ -7,8 +7,8 @@ interface LastRow {
 
 /**
  * Tracks the last row of each table ("space") and combines their checksums into one digest. The last log row
- * contains the chain hash of the whole log, so two databases with the same digest have the same term, vote,
- * log and snapshot.
+ * contains a cumulative hash of the whole log, so two databases with the same digest have the same term,
+ * vote, log and snapshot.
  */
 export class LastRowDigestTracker {
   readonly #bySpace = new Map<string, LastRow | undefined>();

@@ -63,8 +63,8 @@ const checkpointFrames = 2000;
 const format = { format: 'quorum-lab-log', version: 2 };
 
 /**
- * Stores a replica's rows durably in `log.db`. Every commit is synced before `write` reports it as done. A
- * corrupt file is rejected when it is opened.
+ * Stores a replica's log and protocol state durably in the SQLite database `log.db`. Every transaction is
+ * synced before `write` reports it as done. A corrupt file is rejected when it is opened.
  */
 export class LogStore implements Disk {
   readonly file: string;
@@ -318,8 +318,8 @@ function insertStatement(space: string, rows: number): string {
 }
 
 /**
- * Configures and verifies durable commits on every open, because the library's default in WAL mode does not
- * sync each commit.
+ * Configures SQLite to sync every transaction, and verifies the setting. This is done on every open, because
+ * the library's default in WAL mode does not sync each transaction.
  */
 function configureDurability(database: SqliteDatabase, file: string): void {
   database.pragma(`page_size = ${pageBytes}`);

@@ -1,11 +1,12 @@
 /**
  * Simulates a power loss on a node's disk. A kill keeps everything that was passed to the operating system. A
- * power loss keeps only what was synced, plus an arbitrary part of the rest. The node records how much of its
- * write-ahead log is synced. After the node dies, the supervisor truncates the log at or after that position.
+ * power loss keeps only what was synced, plus an arbitrary part of the rest. The node records how much of
+ * SQLite's write-ahead log (WAL) is synced. After the node dies, the supervisor truncates the WAL at or after
+ * that position.
  *
- * The main file and the snapshots need no truncation: checkpoints and snapshots are always synced, and
- * checkpoints are disabled during the fault. `state.db` is never assumed to be synced, so its write-ahead log
- * may be truncated anywhere.
+ * The main database file and the snapshots need no truncation: checkpoints and snapshots are always synced,
+ * and checkpoints are disabled during the fault. `state.db` is never assumed to be synced, so its WAL may be
+ * truncated anywhere.
  */
 import { existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -59,7 +60,7 @@ export function saveSyncedState(folder: string, platter: SyncedDiskState, lost: 
   renameSync(`${note}.new`, note);
 }
 
-/** Deletes the recorded state, because everything is now synced. */
+/** Deletes the record of what would survive a power loss. Called once all data is synced. */
 export function clearSyncedState(folder: string): void {
   rmSync(join(folder, noteName), { force: true });
 }

@@ -3,8 +3,9 @@ import type { DurableStateSummary } from '../host/ports.ts';
 import type { DiskSummaryTracker } from './disk-summary-tracker.ts';
 
 /**
- * Tracks the durable state of a disk: the end of the log (`log`), the term and vote (`meta/0`), and the
- * latest snapshot (`snapshot/0`). An empty log ends at the start recorded in the snapshot row.
+ * Tracks a summary of the Raft state on disk: the last log index (table `log`), the term and vote (row
+ * `meta/0`), and the latest snapshot (row `snapshot/0`). If the log is empty, its last index is the log start
+ * index stored in the snapshot row.
  */
 export class RaftDiskSummaryTracker implements DiskSummaryTracker {
   lastIndex: LogIndex = 0;

@@ -1,5 +1,6 @@
 /**
- * The snapshot file format: a 40-byte header, followed by the image. All numbers are little-endian.
+ * The snapshot file format: a 40-byte header, followed by the image (the serialized state). All numbers are
+ * little-endian. The header fields, by byte offset:
  *
  * - 0: `QLABSNAP`
  * - 8: u32 version

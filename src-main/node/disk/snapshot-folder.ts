@@ -87,8 +87,8 @@ export class SnapshotFolder {
     bytesMax: number,
   ): { readonly data: Uint8Array; readonly total: number } | undefined {
     if (!this.#indexes.includes(index) && index !== this.#reliedOn()) return undefined;
-    // Verify the whole image before the first chunk. Otherwise, a follower would find the damage only at the
-    // end of every attempt.
+    // Verify the whole snapshot before sending the first chunk. Otherwise, a follower would detect any damage
+    // only after receiving all chunks, on every attempt.
     if (!this.#verified.has(index)) this.read(index);
     const file = this.#fileOf(index);
     if (!existsSync(file)) this.#refuse(index, { place: 'byte 0', found: 'the file is missing' });

@@ -18,7 +18,10 @@ const tables = [
   'CREATE TABLE applied (position INTEGER NOT NULL, checksum INTEGER NOT NULL) STRICT',
 ];
 
-/** The changes since the file was last written. Null means deleted. */
+/**
+ * The changes to the key-value state since `state.db` was last written. A null value marks a deleted key or
+ * session.
+ */
 export interface StateChanges {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string | null]>;
@@ -28,7 +31,7 @@ export interface StateChanges {
 /**
  * Stores the replicated state in `state.db`: key-value pairs, client sessions (`body` is the JSON list
  * `[forgotten, numbers, results]`) and the applied index. Each row has a checksum, and one transaction
- * updates them all. Commits are not synced (`synchronous=NORMAL`), because anything lost in a crash is
+ * updates them all. Transactions are not synced (`synchronous=NORMAL`), because anything lost in a crash is
  * rebuilt from the snapshots and the log.
  */
 export class StateFile {

@@ -2,13 +2,14 @@ import { closeSync, fdatasyncSync, fstatSync, openSync, writeSync } from 'node:f
 
 /**
  * The write-ahead log file is extended in steps of this size (about 60 frames), so that only an occasional
- * commit pays for growing it.
+ * transaction pays for growing it.
  */
 const stepBytes = 256 * 1024;
 
 /**
- * Preallocates the write-ahead log, so that commits overwrite it in place and most fsyncs do not have to
- * update file metadata. Both SQLite and `scanWal` treat the zero padding as the end of the log.
+ * Preallocates SQLite's write-ahead log (WAL) file, so that transactions overwrite it in place and most
+ * fsyncs do not have to update file metadata. Both SQLite and `scanWal` treat the zero padding as the end of
+ * the WAL.
  */
 export class WalFile {
   readonly #fd: number;
@@ -21,8 +22,8 @@ export class WalFile {
   }
 
   /**
-   * Makes all commits durable. `usedBytes` is the length of the log before the last commit. Throws if the
-   * fsync fails.
+   * Syncs the WAL file, which makes all of its transactions durable. `usedBytes` is the length of the WAL's
+   * contents before the last transaction. Throws if the fsync fails.
    */
   sync(usedBytes: number): void {
     if (usedBytes + stepBytes / 4 > this.#bytes) this.#lengthen();

@@ -1,9 +1,9 @@
 /**
- * Scans a SQLite write-ahead log before SQLite opens it. SQLite treats the first frame with a bad checksum as
- * the end of the log and silently drops all later commits. This scan distinguishes such corruption from a
- * torn tail, which is the normal result of a crash during an unsynced write.
+ * Scans a SQLite write-ahead log (WAL) before SQLite opens it. SQLite treats the first frame with a bad
+ * checksum as the end of the WAL and silently drops all later transactions. This scan distinguishes such
+ * corruption from a torn tail, which is the normal result of a crash during an unsynced write.
  *
- * A bad frame is corruption if a valid commit with the same salts follows it, because a transaction is
+ * A bad frame is corruption if a valid commit frame with the same salts follows it, because a transaction is
  * written only after the previous one was synced. Otherwise, it is a torn tail.
  *
  * Source: the SQLite file format, §4 "The Write-Ahead Log".
@@ -17,15 +17,15 @@ const magic = 0x377f0682;
 const formatVersion = 3007000;
 
 export interface WalDamage {
-  /** The 1-based frame number, or 0 for the log's header. */
+  /** The 1-based number of the damaged frame, or 0 if the WAL header is damaged. */
   readonly frame: number;
-  /** The byte offset of that frame in the file. */
+  /** The byte offset of the damaged frame in the file. */
   readonly offset: number;
   readonly found: string;
 }
 
 export interface WalScanResult {
-  /** The number of frames up to and including the last commit that SQLite will accept. */
+  /** The number of WAL frames up to the end of the last transaction that SQLite will accept. */
   readonly committedFrames: number;
   readonly salt1: number;
   readonly salt2: number;
@@ -43,8 +43,8 @@ interface WalLayout {
 }
 
 /**
- * Scans a whole `-wal` file. `pageBytes` is the database's page size, which is needed if the log's own header
- * is corrupt.
+ * Scans a whole `-wal` file. `pageBytes` is the database's page size, which is needed if the WAL header is
+ * corrupt.
  */
 export function scanWal(wal: Uint8Array, pageBytes: number): WalScanResult {
   const view = new DataView(wal.buffer, wal.byteOffset, wal.byteLength);
@@ -118,8 +118,8 @@ function scanFrames(wal: WalLayout): WalScanResult {
 }
 
 /**
- * Scans a log with a corrupt header. A later commit with a valid checksum chain proves that the header was
- * once valid.
+ * Scans a WAL file whose header is corrupt. If the file contains a commit frame with a valid checksum chain,
+ * the header must once have been valid.
  */
 function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScanResult {
   const nothing: WalScanResult = { committedFrames: 0, salt1: 0, salt2: 0, tail: 'torn' };
@@ -136,8 +136,8 @@ function scanHeadless(view: DataView, pageBytes: number, wrong: string): WalScan
 }
 
 /**
- * Returns the first frame at or after `from` that is a commit of this log and whose checksum follows from the
- * previous frame.
+ * Returns the first commit frame at or after `from` that has this WAL's salts and whose checksum follows from
+ * the previous frame.
  */
 function laterCommit(wal: WalLayout, from: number): number | undefined {
   for (let frame = from; frame <= wal.frames; frame++) {
@@ -160,7 +160,7 @@ function hasSalts(wal: WalLayout, frame: number): boolean {
   return wal.view.getUint32(at + 8) === wal.salt1 && wal.view.getUint32(at + 12) === wal.salt2;
 }
 
-/** Returns the checksum stored in a frame's header. Frame 0 is the log's header. */
+/** Returns the checksum stored in a frame's header. Frame 0 stands for the WAL header. */
 function storedSum(wal: WalLayout, frame: number): WalChecksum {
   const at = frame === 0 ? 24 : frameOffset(wal, frame) + 16;
   return { s0: wal.view.getUint32(at), s1: wal.view.getUint32(at + 4) };

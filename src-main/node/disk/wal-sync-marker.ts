@@ -1,13 +1,13 @@
 /**
- * A marker file that records how much of the write-ahead log has been synced. It distinguishes a damaged last
- * commit from an unsynced write that a crash cut short. All frames that it counts were acknowledged to the
- * replica, so a shorter log has lost data.
+ * A marker file that records how much of SQLite's write-ahead log (WAL) has been synced. It distinguishes a
+ * damaged last transaction from an unsynced write that a crash cut short. All frames that it counts were
+ * acknowledged to the replica, so a shorter WAL has lost data.
  *
  * The marker is written after each fsync but is not synced itself. After a power loss it may be out of date,
- * but it never counts unsynced frames. It is cleared, with an fsync, before a checkpoint restarts the log.
+ * but it never counts unsynced frames. It is cleared, with an fsync, before a checkpoint restarts the WAL.
  *
  * The marker also holds a digest of the rows. If another program, such as SQLite's own tools, has
- * checkpointed and removed the log, the digest shows whether anything was lost.
+ * checkpointed and removed the WAL, the digest shows whether anything was lost.
  */
 import { closeSync, constants, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { endianness } from 'node:os';
@@ -64,19 +64,19 @@ export class WalSyncMarker {
   }
 
   /**
-   * Marks all current frames as synced, with the digest of the resulting rows, and returns the frame count.
-   * Call it right after a synced commit.
+   * Marks all frames now in the WAL as synced, stores the digest of the resulting rows, and returns the frame
+   * count. Call it right after a transaction has been synced.
    */
   advance(digest: number): number {
     const frames = this.framesNow();
     const index = this.#index;
-    // The salts are big-endian, as in the log's header, but the frame count is in native byte order.
+    // The salts are big-endian, as in the WAL header, but the frame count is in native byte order.
     this.#write(index.readUInt32BE(indexSalt), index.readUInt32BE(indexSalt + 4), frames, digest);
     return frames;
   }
 
   /**
-   * Returns the number of frames in the log, synced or not. The database must have been read at least once.
+   * Returns the number of frames in the WAL, synced or not. The database must have been read at least once.
    */
   framesNow(): number {
     this.#walIndex ??= openSync(this.#walIndexFile, 'r');

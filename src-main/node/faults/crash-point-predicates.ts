@@ -1,6 +1,6 @@
 /**
- * Predicates that identify crash points by the rows being written: votes or promises, entries and snapshots.
- * They apply to every protocol.
+ * Predicates that decide whether a node has reached a crash point (a place at which it can be made to crash),
+ * based on the rows being written: votes or promises, entries and snapshots. They apply to every protocol.
  */
 import type { Message, PersistRequest, StorageRow } from '../../consensus/replica.ts';
 import type { CrashPointMatcher, CrashPointContext } from './crash-points.ts';

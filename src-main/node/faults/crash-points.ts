@@ -13,9 +13,9 @@ import { RAFT_CRASH_POINTS } from './raft-crash-points.ts';
 export interface CrashPointContext {
   readonly self: NodeId;
   /**
-   * The index of the last snapshot received from the leader, or 0. It distinguishes two kinds of snapshot
-   * writes: a write for this index installs the leader's snapshot, and a write for any other index compacts
-   * the node's own log.
+   * The index of the last snapshot received from the leader, or 0 if there is none. A snapshot write with
+   * this index installs the leader's snapshot. A snapshot write with any other index compacts the node's own
+   * log.
    */
   readonly kept: LogIndex;
 }

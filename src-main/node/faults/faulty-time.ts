@@ -19,8 +19,8 @@ export class ClockWithFaults {
   /** The clock's offset from real time, used while the rate is 1. */
   #aheadMs: Milliseconds = 0;
   /**
-   * The clock's reading at real time `#sinceMs`, used while the rate is not 1. The jumps caused by a
-   * `clock-strobe` fault are not included.
+   * The node's clock reading at real time `#sinceMs`. It is used while the clock runs at a rate other than 1,
+   * and excludes the jumps caused by a `clock-strobe` fault.
    */
   #shownMs: Milliseconds = 0;
   #sinceMs: Milliseconds = 0;

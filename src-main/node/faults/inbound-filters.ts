@@ -15,7 +15,7 @@ export class InboundFaultFilters implements InboundFilter {
   readonly #to: NodeId;
   readonly #world: LinkFilterEnvironment;
   readonly #doors = new Map<NodeId, LinkFaultFilter>();
-  /** The filters that have active faults or queued messages. Other links bypass their filter. */
+  /** The filters that have active faults or queued messages. Messages on all other links skip filtering. */
   readonly #active = new Map<NodeId, LinkFaultFilter>();
 
   constructor(to: NodeId, world: LinkFilterEnvironment) {

@@ -15,7 +15,7 @@ export interface ActiveLinkFault {
 type Acting<T extends MessageFault['type']> = { readonly id: FaultId; readonly fault: FaultOf<T> };
 type Deliver = (envelope: MessageEnvelope) => void;
 
-/** A copy of a message that has arrived and is waiting. */
+/** A copy of a message that has arrived and is waiting to be delivered. */
 interface WaitingMessage {
   readonly envelope: MessageEnvelope;
   readonly deliver: Deliver;
@@ -23,7 +23,9 @@ interface WaitingMessage {
 
 const NONE: readonly never[] = [];
 
-/** Once a queue reaches this length, messages that have already left are pruned from it. */
+/**
+ * Once a rate-limit queue reaches this length, the messages that were already released are pruned from it.
+ */
 const LINE_LENGTH = 256;
 
 /** A message that is waiting in a delay or rate-limit queue. */
@@ -87,8 +89,9 @@ export class LinkFaultFilter {
   }
 
   /**
-   * Replaces the active faults. Messages that an ended fault held back, including those queued by a rate
-   * limit, are delivered in order unless a partition drops them. Delayed messages keep their delivery time.
+   * Replaces the active faults. If a fault has ended, the messages that it held back or rate-limited are
+   * delivered in order, unless a partition drops them. Messages under a `delay` fault keep their scheduled
+   * delivery time.
    */
   set(faults: readonly ActiveLinkFault[]): void {
     // Return early if this link's faults are unchanged. That is the usual case, because most changes affect
@@ -190,7 +193,9 @@ export class LinkFaultFilter {
     this.#world.at(leavesNs, () => this.#leaveLane(slowed));
   }
 
-  /** Adds a message to a rate limit's queue, and occasionally prunes messages that have already left. */
+  /**
+   * Adds a message to a rate-limit queue, and occasionally prunes the messages that were already released.
+   */
   #enqueue(line: DelayedMessage[] | undefined, slowed: DelayedMessage): void {
     if (line === undefined) return;
     if (line.length >= LINE_LENGTH && line[0]?.isOut === true) {
@@ -272,7 +277,8 @@ export class LinkFaultFilter {
   }
 
   #of<T extends MessageFault['type']>(type: T): readonly Acting<T>[] {
-    // Avoid an allocation: this runs for every fault type, and few are active at a time.
+    // Return a shared empty list if no fault has this type. That is the common case, and it avoids an
+    // allocation.
     if (!this.#faults.some(({ fault }) => fault.type === type)) return NONE;
     return this.#faults.filter((acting): acting is Acting<T> => acting.fault.type === type);
   }
@@ -287,8 +293,8 @@ export class LinkFaultFilter {
   }
 
   /**
-   * Returns the random stream for a fault type. Each type has its own, so that one does not affect another's
-   * random choices.
+   * Returns the random number generator for a fault type. Each type has a separate generator, so that one
+   * fault does not affect another's random choices.
    */
   #stream(type: MessageFault['type']): () => number {
     let stream = this.#streams.get(type);

@@ -1,6 +1,6 @@
 /**
- * The crash points of a Paxos node. A promise takes the place of a vote, and an acceptance takes the place of
- * an append.
+ * The crash points (places at which a node can be made to crash) of a Paxos node. They reuse the Raft names:
+ * a promise counts as a vote, and accepting a value counts as an append.
  */
 import { getBallotProposer } from '../../consensus/paxos/ballots.ts';
 import type { Message, StorageRow, Term } from '../../consensus/replica.ts';
@@ -53,8 +53,8 @@ export const PAXOS_CRASH_POINTS: CrashPointMatchers = {
 };
 
 /**
- * The basic Paxos crash points. Promises are per slot, and a node stores its own ballot like any other
- * promise.
+ * The crash points of a basic Paxos node. Such a node makes a separate promise for each slot, and stores its
+ * own ballot as a promise too.
  */
 export const BASIC_PAXOS_CRASH_POINTS: CrashPointMatchers = {
   ...PAXOS_CRASH_POINTS,

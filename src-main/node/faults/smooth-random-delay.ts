@@ -15,7 +15,7 @@ const INTERVAL_IN_SPREADS = 5;
  * The class therefore samples a standard normal variable at intervals of five times the delay's standard
  * deviation, and interpolates between samples. The squares of the interpolation weights add up to 1, so the
  * result is standard normal at all times. In about 1 case in 1,000, the delay falls so fast that a message
- * would overtake another, and that message waits.
+ * would overtake the previous one. That message waits instead.
  */
 export class SmoothRandomDelay {
   readonly #distribution: DelayDistribution;

@@ -20,7 +20,10 @@ export type FailpointSite =
   | { readonly at: 'send' | 'sent'; readonly message: Message }
   /** Committed entries are about to be applied. */
   | { readonly at: 'apply'; readonly entries: readonly Entry[] }
-  /** Applied state is being stored. `store-open` is inside the transaction, and `store-done` is after it. */
+  /**
+   * The state machine's data is being written to disk. `store-open` is inside the transaction, and
+   * `store-done` is after it.
+   */
   | { readonly at: 'store-open' | 'store-done'; readonly applied: LogIndex }
   /** Before and after a reply is sent to a client. */
   | { readonly at: 'answer' | 'answered' }
