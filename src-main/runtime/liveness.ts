@@ -1,6 +1,6 @@
 /**
- * Checks whether the process named in a trace or a folder is still running, as opposed to another process
- * that reuses its pid.
+ * Checks whether the process that owns a trace or a folder is still running. An unrelated process that reuses
+ * the same pid does not count.
  */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';

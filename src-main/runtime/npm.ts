@@ -23,7 +23,7 @@ export function exitWhenNpmExits(script: string): void {
     clearInterval(timer);
     process.kill(process.pid, 'SIGTERM');
   }, POLL_MS).unref();
-  // Delay looking up npm's pid, so that short commands, which are the majority, exit without paying for it.
+  // Delay the lookup of npm's pid, so that short commands, which are the majority, exit before it runs.
   setTimeout(() => void findNpmPid(parent).then((pid) => (npm = pid)), POLL_MS / 2).unref();
 }
 

@@ -119,7 +119,7 @@ function isOurs(folder: string): boolean {
 
 /**
  * Returns the path prefix of the files that a folder's cleanup marker lists for removal. Returns undefined if
- * the marker is incomplete, because its owner had not created any files yet.
+ * the marker is incomplete, which means that its owner had not created any files yet.
  */
 function claimIn(folder: string): string | undefined {
   const file = path.join(folder, CLAIM);

@@ -74,9 +74,9 @@ export function assertPlatformSupportsScenario(
 }
 
 /**
- * Returns the protocols that a scenario applies to. If the scenario has a planted bug, these are all
- * protocols that support both the bug and the steps. Otherwise they are the protocols to which its
- * expectations are restricted (by their `under` field) or, if there are none, the scenario's own protocol.
+ * Returns the protocols that a scenario applies to. For a scenario with a planted bug, these are all
+ * protocols that support both the bug and the steps. For other scenarios, they are the protocols named in the
+ * `under` field of its expectations or, if none are named, the scenario's own protocol.
  */
 export function listApplicableProtocols({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
   const { protocol: own } = cluster;

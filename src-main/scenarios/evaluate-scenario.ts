@@ -98,8 +98,8 @@ export interface FinishedScenarioRun {
   readonly overMs?: number;
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /**
-   * The verdict of the live checks, whose findings are already in the trace. If absent, the trace is checked
-   * after the run.
+   * The verdict of the checks that ran during the run, whose findings are already in the trace. If absent,
+   * the trace is checked after the run.
    */
   readonly verdict?: RunVerdict | undefined;
   /** Receives progress updates while the trace is checked. */
@@ -222,8 +222,8 @@ function result(
   const unasked = downUnasked(outcome.faults);
   const isComplete = info.status === 'complete' && info.gaps === 0;
   const expected = expect.flatMap(({ finding }) => finding ?? []);
-  // One violation often causes others, so with a planted bug only the expected finding is required and other
-  // findings are allowed.
+  // One violation often causes others. A scenario with a planted bug therefore requires only its expected
+  // findings (rule violations), and tolerates additional ones.
   const isPlanted = scenario.bug !== undefined && expected.length > 0;
   const isAsFound = isPlanted || findings.every(({ rule }) => expected.some((one) => one === rule));
   return {

@@ -14,7 +14,10 @@ export interface WriteExpectation {
   readonly forMs: number | undefined;
   /** The name of the fault whose active period is the interval. Undefined if `for` is used. */
   readonly during: string | undefined;
-  /** Writes acknowledged within this many milliseconds of the start of the interval are not counted. */
+  /**
+   * The grace period at the start of the interval, in milliseconds. Writes acknowledged during the grace
+   * period are not counted.
+   */
   readonly graceMs: number;
   readonly text: string;
   /** Evaluates the expectation, given the number of writes acknowledged in the interval. */

@@ -74,7 +74,8 @@ export function readReplaySource({
 }
 
 /**
- * Forks by replay. If the replay does not match the trace, forks by restoring the nodes' state instead.
+ * Forks a simulated run by replaying it. If the replay does not match the trace, forks by restoring the
+ * nodes' state instead.
  *
  * @param restore Receives a user-facing explanation of why the run was not replayed.
  */
@@ -99,9 +100,9 @@ export function getDefaultForkTitle({ info, atNs }: ForkPoint): string {
 }
 
 /**
- * Forks a run that was simulated from a schedule. The new run matches the recording up to the fork time and
- * diverges from there. Rejects with a user-facing message on failure or when `signal` aborts. The `place`
- * callback returns the path of the new trace, and nothing is written there unless the trace is complete.
+ * Forks a run that was simulated from a fault schedule. The new run matches the recording up to the fork time
+ * and diverges from there. Rejects with a user-facing message on failure or when `signal` aborts. The `place`
+ * callback returns the path of the new trace. Nothing is written to that path unless the trace is complete.
  */
 export async function forkSimulation(
   forkPoint: ForkPoint,
@@ -215,9 +216,9 @@ const SIMULATION_ENDED: AbortMessages = {
 };
 
 /**
- * Sends a request to the fork process. The trace is built in a scratch folder next to its destination and
- * moved there once complete, because the process may be killed at any time and an existing trace at the
- * destination may be the only copy of its run.
+ * Sends a request to the child process that performs the fork. The trace is built in a scratch folder next to
+ * its destination and moved there once complete. This protects any existing trace at the destination, because
+ * the child process may be killed at any time.
  */
 async function requestFromForker(
   request: ForkWorkerRequest,

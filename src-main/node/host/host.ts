@@ -98,7 +98,10 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#reads = new WaitingReads(this.#outbox, parts.machine);
   }
 
-  /** Starts the replica's first timer, which was armed when the replica was created, outside any step. */
+  /**
+   * Starts the replica's first timer. It needs separate handling, because the replica sets it on creation
+   * instead of in response to an input.
+   */
   start(): void {
     const { deadline } = this.#replica;
     const now = this.#readClock();
@@ -327,7 +330,10 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#reads.answerUpTo(index, step, restored);
   }
 
-  /** Runs one step of the replica, records its transitions and queues its effects. */
+  /**
+   * Passes one input to the replica, records the resulting state changes in the trace, and queues the
+   * resulting effects.
+   */
   #feed(input: ReplicaInput, step: number, cause: EventId | undefined): void {
     const now = this.#readClock();
     const effects: ReplicaEffects = this.#replica.step(input, now);
@@ -345,8 +351,8 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
   }
 
   /**
-   * Executes state machine requests immediately and feeds back their responses. A restore is queued instead,
-   * because it changes the state.
+   * Executes the replica's requests to the state machine immediately and passes the responses back to the
+   * replica. A request to restore a snapshot is queued instead, because it changes the state.
    */
   #executeMachineRequests({ machine }: ReplicaEffects, cause: EventId | undefined): void {
     for (const request of machine) {

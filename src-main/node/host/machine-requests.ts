@@ -3,8 +3,8 @@ import type { Failpoints } from './failpoints.ts';
 import type { StateMachine } from './ports.ts';
 
 /**
- * Executes a replica's request to the state machine. Restores are not handled here, because they are queued
- * with the entries to apply.
+ * Executes a replica's request to the state machine. Requests to restore a snapshot are not handled here,
+ * because they are queued together with the entries to apply.
  */
 export function executeStateMachineRequest(
   machine: StateMachine,

@@ -70,7 +70,7 @@ export class Outbox<P extends PackedMessage> {
     this.#answers.push({ client, answer });
   }
 
-  /** Flushes all recorded events, then sends everything that is staged. */
+  /** Flushes all recorded trace events, and then sends the queued messages and replies. */
   release(): void {
     if (this.#messages.length === 0 && this.#answers.length === 0) return;
     this.#recorder.flush();
@@ -119,7 +119,7 @@ export class Outbox<P extends PackedMessage> {
 }
 
 function answerPayload({ operation, outcome, index, reason, reasonCode, read }: ClientReply): EventPayload {
-  // Fast path without spreads for a successful write.
+  // Fast path for a successful write, which avoids the cost of object spreads.
   if (index !== null && reason === null && read === 'log')
     return { kind: 'answer', operation, outcome, index };
   return {

@@ -65,8 +65,8 @@ export interface StateMachineResult {
   /** A human-readable reason for a failure. */
   readonly reason?: string;
   /**
-   * Set on a failed retry whose original attempt may have been applied. The client's session no longer holds
-   * that attempt's result.
+   * Set if a retry failed but the original attempt may have been applied. The outcome is unknown because the
+   * client's session no longer holds the original result.
    */
   readonly uncertain?: true;
   /**
@@ -118,8 +118,8 @@ export interface StateMachine {
 }
 
 /**
- * A message together with the id of its `send` event, which consists of `message.from`, `incarnation` and
- * `seq`.
+ * A message together with the id of its `send` event. That id consists of `message.from`, `incarnation`
+ * (which start of the sender's process) and `seq`.
  */
 export interface MessageEnvelope {
   readonly incarnation: number;
@@ -168,11 +168,11 @@ export interface ClientReply {
   readonly reason: string | null;
   /** Recorded in the trace, but not sent to the client. */
   readonly reasonCode?: ReasonCode | undefined;
-  /** How a read was served. It is `log` for writes. */
+  /** The mode in which a read was served. Replies to writes use the value `log`. */
   readonly read: ClientReadMode;
 }
 
-/** A serialized message to which the id of its `send` event has not been added yet. */
+/** A serialized message that does not yet contain the id of its `send` event. */
 export interface PackedMessage {
   readonly bytes: number;
 }

@@ -9,8 +9,8 @@ interface Confirmed {
 }
 
 /**
- * Tracks reads that do not go through the log. Each waits for the replica to confirm it, and then for the
- * state machine to catch up.
+ * Tracks reads that do not go through the log. Each read waits until the replica confirms the index at which
+ * it may be served, and then until the state machine has applied that index.
  */
 export class WaitingReads<P extends PackedMessage> {
   readonly #outbox: Outbox<P>;

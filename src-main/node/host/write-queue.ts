@@ -8,7 +8,7 @@ import type {
 } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
-/** A message that waits for all writes requested before it. */
+/** A message that is held back until all disk writes requested before it are durable. */
 export interface DeferredMessage {
   readonly message: Message;
   readonly step: number;
@@ -16,14 +16,14 @@ export interface DeferredMessage {
 }
 
 /**
- * A state machine change that waits for all earlier writes, so that the stored state is never ahead of the
- * stored log. It is either committed entries or a snapshot restore.
+ * A change to the state machine: either applying committed entries or restoring a snapshot. It waits until
+ * all earlier disk writes are durable, so that the stored state is never ahead of the stored log.
  */
 export type DeferredStateMachineChange =
   | {
       readonly kind: 'apply';
       readonly entries: readonly Entry[];
-      /** The chain hash of the log at the last entry. */
+      /** The cumulative hash of the log up to the last of these entries. */
       readonly hash: ChainHash;
       readonly cause: EventId | undefined;
     }

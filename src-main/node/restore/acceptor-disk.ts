@@ -1,6 +1,6 @@
 /**
- * Reconstructs the disk of one Paxos node from its events. An acceptance or promise counts once its write has
- * completed. The protocol's `persistence.ts` defines what is written when.
+ * Reconstructs the disk of one Paxos node from its trace events. An accepted value or a promise is included
+ * only if its disk write had completed. The protocol's `persistence.ts` defines what is written when.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
@@ -9,8 +9,8 @@ import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import type { RestoredAcceptorState, RestoredNode, SlotPromise } from './restore-messages.ts';
 
 /**
- * Identifies the value in a slot. `term` is the ballot in which the value was first proposed, which is unique
- * to it. `ballot` is the ballot in which this node accepted it.
+ * Identifies the value in a slot. `term` is the ballot in which the value was first proposed, which
+ * identifies the value within that slot. `ballot` is the ballot in which this node accepted the value.
  */
 export interface SlotValue {
   readonly term: Term;
@@ -21,12 +21,15 @@ export interface AcceptorDiskContents {
   /** Indexed by slot. Slots up to `start` have been compacted, but their values are still tracked here. */
   slots: (SlotValue | undefined)[];
   start: LogIndex;
-  /** The value of row `chosen/0`, or null if it does not exist. */
+  /**
+   * The last slot of the chosen prefix of the log, as stored in row `chosen/0`. Null if that row does not
+   * exist.
+   */
   chosenTo: LogIndex | null;
   snapshot: { readonly index: LogIndex; readonly ballot: Term } | null;
   /**
-   * The per-slot promises of basic Paxos. Promises for chosen slots are deleted with the next write of any
-   * slot.
+   * The per-slot promises of basic Paxos. Once a slot is chosen, its promise is deleted the next time that
+   * any slot is written.
    */
   promises: Map<LogIndex, Term>;
 }
@@ -35,19 +38,19 @@ type Change = (contents: AcceptorDiskContents) => void;
 type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
 /**
- * The highest accepted ballot covered by each snapshot, keyed by `node/index`. A node that installs a
- * snapshot takes this value from the sender.
+ * For each snapshot, the highest ballot in which any of its slots was accepted, keyed by `node/index`. A node
+ * that installs a snapshot takes this value from the sender.
  */
 export type SnapshotBallots = Map<string, Term>;
 
 export class AcceptorDiskReconstructor {
   readonly #ballots: SnapshotBallots;
   #disk: AcceptorDiskContents = { slots: [], start: 0, chosenTo: null, snapshot: null, promises: new Map() };
-  /** The contents once all pending writes have completed. */
+  /** The contents that the disk will have once all pending writes have completed. */
   #memory: AcceptorDiskContents = copyOf(this.#disk);
   #asked: Change[] = [];
   #writing: Change[] = [];
-  /** The end of the chosen prefix and the chain hash there. */
+  /** The last slot of the log's chosen prefix, and the cumulative hash of the log up to that slot. */
   #chosen: { index: LogIndex; hash: ChainHash } = { index: 0, hash: 0 };
   /** The number of the replica step in which a slot was last written. */
   #step = -1;
@@ -156,8 +159,8 @@ export class AcceptorDiskReconstructor {
   #start(event: EventOf<'node-started'>): void {
     const written = copyOf(this.#disk);
     for (const change of this.#writing) change(written);
-    // If the log found at startup is consistent with both outcomes, assume that the write completed. At worst
-    // this keeps an extra promise, which is safe.
+    // The log found at startup may not reveal whether the interrupted write completed. In that case, assume
+    // that it did. At worst this keeps an extra promise, which is safe.
     const found = [written, this.#disk].find((contents) => isAsFound(contents, event));
     this.#disk =
       found ?? asFound(this.#disk, event, this.#ballots.get(`${event.source}/${event.snapshot?.index ?? 0}`));
@@ -190,7 +193,10 @@ export class AcceptorDiskReconstructor {
     this.#writeChosenPrefix();
   }
 
-  /** Updates the end of the chosen prefix, which is written only together with slots. */
+  /**
+   * Updates the stored end of the log's chosen prefix. The node writes this value only when it also writes
+   * slots.
+   */
   #writeChosenPrefix(): void {
     const { index } = this.#chosen;
     this.#change((contents) => {
@@ -274,8 +280,8 @@ function isAsFound(
 }
 
 /**
- * Rebuilds the contents from what a node found at startup, for a disk that lost acknowledged writes or was
- * replaced. Applied slots are known to be chosen.
+ * Rebuilds a disk's contents from what the node reported at startup. This is needed if the disk lost
+ * acknowledged writes or was replaced. Slots that the node had applied are treated as chosen.
  */
 function asFound(
   { slots, promises }: AcceptorDiskContents,
@@ -290,8 +296,8 @@ function asFound(
     start,
     chosenTo: applied === 0 ? null : applied,
     snapshot: snapshot === undefined ? null : { index, ballot: ballot ?? snapshot.term },
-    // The node found no promise higher than `term`, so drop those. Keep all lower promises, because the trace
-    // does not show which of them were lost.
+    // At startup, the node found no promise higher than `term`, so drop any higher ones. Keep all other
+    // promises, because the trace does not show which of them were lost.
     promises: new Map([...promises].filter(([, promised]) => promised <= term)),
   };
 }

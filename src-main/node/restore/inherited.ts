@@ -14,9 +14,11 @@ const CHARACTERS_MAX = 262_144;
 type Logs = readonly (readonly HashedEntry[])[];
 
 /**
- * Returns the `inherited` events in index order, so that each entry follows its predecessors.
+ * Returns the `inherited` events, which list the entries that a forked run takes over. They are in index
+ * order, so that each entry follows its predecessors.
  *
- * @param committed The cluster's committed entries, which may extend beyond what any node knows.
+ * @param committed The cluster's committed entries, which may extend beyond what any node knows to be
+ *   committed.
  */
 export function createInheritedEntryEvents(
   nodes: readonly ReconstructedNode[],
@@ -30,7 +32,7 @@ export function createInheritedEntryEvents(
 function settledRuns(logs: Logs): HashedEntry[][] {
   const known = new Set<number>();
   return logs.flatMap((log) =>
-    // The chain hash identifies an entry together with all earlier entries.
+    // Deduplicate by the cumulative hash, which identifies an entry together with all earlier entries.
     runsOf(log, ({ hash }) => {
       if (known.has(hash)) return false;
       known.add(hash);
@@ -56,7 +58,8 @@ function openRuns(nodes: readonly ReconstructedNode[], logs: Logs): Entry[][] {
 }
 
 /**
- * Groups the entries selected by `fresh` into consecutive runs of one term, each small enough for one event.
+ * Groups the entries selected by `fresh` into ranges of consecutive entries with the same term. Each range is
+ * small enough for one event.
  */
 function runsOf<E extends Entry>(entries: readonly E[], fresh: (entry: E) => boolean): E[][] {
   const runs: E[][] = [];

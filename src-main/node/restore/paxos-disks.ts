@@ -50,11 +50,13 @@ export class PaxosDiskReconstruction implements DiskReconstruction {
   readonly #ballots: SnapshotBallots = new Map();
   /** All values proposed for each slot. */
   readonly #values: (readonly Entry[] | undefined)[] = [];
-  /** For each slot, the ballot that identifies the chosen value. */
+  /**
+   * For each slot, the ballot in which the chosen value was first proposed. That ballot identifies the value.
+   */
   readonly #chosen: Term[] = [];
   /**
-   * The chosen entries of the first node that was reconstructed. Other nodes share them as far as their logs
-   * agree.
+   * The chosen entries of the first node that was reconstructed. The logs of other nodes reuse these entries
+   * as far as they agree with them.
    */
   readonly #chain: HashedEntry[] = [];
 
@@ -180,7 +182,10 @@ export class PaxosDiskReconstruction implements DiskReconstruction {
     };
   }
 
-  /** Returns the node's chosen prefix, verified against the chain hash that it recorded. */
+  /**
+   * Returns the chosen prefix of the node's log, after verifying it against the log hash that the node
+   * recorded.
+   */
   #logOf(id: NodeId, disk: AcceptorDiskReconstructor, applied: LogIndex): readonly HashedEntry[] {
     const { chosen, contents } = disk;
     const to = Math.max(chosen.index, applied, contents.chosenTo ?? 0);

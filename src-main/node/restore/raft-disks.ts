@@ -1,6 +1,6 @@
 /**
- * Reconstructs the disks of Raft nodes from a trace, using each node's in-memory log. Writes in flight are
- * treated as completed, which is always a valid outcome.
+ * Reconstructs the disks of Raft nodes from a trace, using each node's in-memory log. Disk writes that were
+ * in flight are treated as completed, because completing is always a valid outcome for such a write.
  */
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
@@ -117,7 +117,10 @@ function rowsOf(facts: RestoredNode, log: readonly HashedEntry[]): StorageRow[] 
   return rows;
 }
 
-/** Returns a log position in the form that row `snapshot/0` uses. */
+/**
+ * Returns the index, term and hash of a log entry, in the format that the snapshot metadata row
+ * (`snapshot/0`) uses.
+ */
 export function getLogPosition(
   log: readonly HashedEntry[],
   index: LogIndex,

@@ -10,8 +10,8 @@ export class NotRestorableError extends Error {}
 export interface ReconstructedNode {
   readonly facts: RestoredNode;
   /**
-   * The log with chain hashes, including compacted entries, with entry i at position i − 1. For a log that
-   * may have gaps, this is only the chosen prefix.
+   * The node's log, including compacted entries, with a cumulative hash for each entry. Entry i is at array
+   * position i − 1. For Paxos, whose log may have gaps, this is only the chosen prefix.
    */
   readonly log: readonly HashedEntry[];
   /** The values that the node has accepted but that are not in `log`. */
@@ -29,7 +29,8 @@ export interface DiskReconstruction {
    */
   of(node: NodeState, configuration: Configuration): ReconstructedNode;
   /**
-   * Returns the initial disk of a node that was never started in this forked run, so its disk is unchanged.
+   * Returns the disk of a node that was never started during a forked run. Such a node still has the disk
+   * that was written when the fork was created.
    *
    * @throws NotRestorableError if the trace lacks data that the node had.
    */

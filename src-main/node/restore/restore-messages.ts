@@ -39,15 +39,15 @@ export interface RestoredNode {
   votedFor: NodeId | null;
   lastIndex: LogIndex;
   /**
-   * The chain hash at the last entry. For a log that may have gaps, it is the hash at the end of the chosen
-   * prefix.
+   * The cumulative hash of the log up to its last entry. For Paxos, whose log may have gaps, the hash covers
+   * only the chosen prefix.
    */
   lastHash: ChainHash;
   /** The last entry removed by compaction, or 0 if the log is complete. */
   compacted: LogIndex;
   snapshot: LogIndex | null;
   applied: LogIndex;
-  /** The chain hash of the log at `applied`. */
+  /** The cumulative hash of the log up to index `applied`. */
   appliedHash: ChainHash;
   commit: LogIndex;
   /** Set only for Paxos, whose logs may have gaps. */
@@ -57,7 +57,10 @@ export interface RestoredNode {
 export interface RestoredAcceptorState {
   /** The stored slots, each with the ballot in which it was accepted. */
   readonly runs: readonly SameTermEntryRange[];
-  /** The value of row `chosen/0`, or null if it does not exist. */
+  /**
+   * The last slot of the chosen prefix of the log, as stored in row `chosen/0`. Null if that row does not
+   * exist.
+   */
   readonly chosenTo: LogIndex | null;
   /** The highest ballot of any slot covered by the snapshot. */
   readonly snapshotBallot: Term;

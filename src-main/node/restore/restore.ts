@@ -89,7 +89,10 @@ function assertWithinRun(trace: TraceConnection, atNs: Nanoseconds): void {
     );
 }
 
-/** True unless the node was removed, that is, it is down and no configuration includes it. */
+/**
+ * True if the node is still part of the cluster. A node counts as removed if it is down and no configuration
+ * includes it.
+ */
 function isParticipant(node: NodeState, { nodes }: ClusterState, isWritten: boolean): boolean {
   const isUp = node.status === 'starting' || node.status === 'running' || node.status === 'paused';
   return (
@@ -174,7 +177,7 @@ function leaderOf({ nodes }: ClusterState): NodeId | null {
 }
 
 /**
- * Returns the highest committed index and its chain hash.
+ * Returns the highest committed index and the cumulative hash of the log up to it.
  *
  * @throws NotRestorableError if a node that committed that index has a different entry there.
  */

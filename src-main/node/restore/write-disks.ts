@@ -40,8 +40,8 @@ function writeLog(node: ReconstructedNode, folder: string, protocol: ProtocolId)
 }
 
 /**
- * Writes each node's state and snapshot. Committed entries are the same in all logs, so they are applied only
- * once.
+ * Writes each node's key-value state and snapshot. The committed entries are the same in all logs, so they
+ * are applied once and the result is used for all nodes.
  */
 function writeStates(nodes: readonly ReconstructedNode[], folder: string, sessions: boolean): void {
   const longest = nodes.reduce<ReconstructedNode | undefined>(
@@ -52,7 +52,8 @@ function writeStates(nodes: readonly ReconstructedNode[], folder: string, sessio
   const alike = nodes.filter(
     ({ facts }) => facts.applied === 0 || longest.log[facts.applied - 1]?.hash === facts.appliedHash,
   );
-  // Handle nodes whose committed entries differ separately. That happens only after a safety violation.
+  // Nodes whose committed entries differ from the rest are written separately. Such a difference occurs only
+  // after a safety violation.
   for (const other of nodes) if (!alike.includes(other)) writeStates([other], folder, sessions);
   const store = new KeyValueStore(sessions);
   const stops = new Set(alike.flatMap(({ facts }) => [facts.snapshot ?? 0, facts.applied]));

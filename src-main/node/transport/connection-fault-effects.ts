@@ -4,7 +4,10 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 export interface ConnectionFaultEffects {
   /** A description of the faults, included in the reason if they close the connection. */
   readonly note: string;
-  /** May flip bits in a payload before its checksum is verified. Returns true if it did. */
+  /**
+   * Fault injection hook that may flip bits in a payload before its checksum is verified. Returns true if it
+   * changed the payload.
+   */
   readonly damage?: (payload: Buffer) => boolean;
   /** If true, nothing more is read, and the other end is not notified. */
   readonly deaf?: boolean;

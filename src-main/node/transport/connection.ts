@@ -13,7 +13,7 @@ export interface ConnectionEvents {
    * reading.
    */
   shake(payload: Buffer): HandshakeStep | { readonly state: 'ignored' };
-  /** Called once the other end is authenticated. Frames may be staged from then on. */
+  /** Called once the other end is authenticated. From then on, frames may be queued for sending. */
   opened(other: RemoteIdentity): void;
   /** Handles a payload after the handshake. Returning an error message closes the connection. */
   payload(payload: Buffer): string | undefined;
@@ -21,7 +21,10 @@ export interface ConnectionEvents {
   closed(reason: string): void;
 }
 
-/** One TCP connection: a handshake followed by frames. `flush` sends all staged frames in one write. */
+/**
+ * One TCP connection, which carries a handshake followed by frames. Outgoing frames are queued, and `flush`
+ * sends them all in one write.
+ */
 export class Connection {
   #open = false;
   #closed = false;

@@ -1,12 +1,15 @@
 /**
- * Encodes many short rows as one string and one list of numbers. Serialization cost depends on the number of
- * strings and rows rather than their length, so this is almost twice as fast as a list of rows.
+ * Encodes many short rows as one string and one list of numbers. This serializes almost twice as fast as a
+ * list of rows, because the cost depends mostly on the number of strings and rows, not on their length.
  */
 
-/** All strings concatenated, and all numbers in order, with each string represented by its length. */
+/**
+ * Encoded rows: the concatenation of all string fields, and a list with one number per field. For a string
+ * field, that number is the string's length.
+ */
 export type FlatRows = readonly [text: string, numbers: readonly number[]];
 
-/** Represents null. No length or number is negative. */
+/** The number that encodes null. It is unambiguous, because real lengths and values are never negative. */
 const NONE = -1;
 
 export class FlatRowWriter {

@@ -28,7 +28,10 @@ export function encodeFrame(payload: Uint8Array): Buffer {
 export class FrameReader {
   /** The maximum payload size. It is raised once the other end is authenticated. */
   payloadLimit: number;
-  /** May flip bits in a payload before its checksum is verified. Returns true if it did. */
+  /**
+   * Fault injection hook that may flip bits in a payload before its checksum is verified. Returns true if it
+   * changed the payload.
+   */
   damage: ((payload: Buffer) => boolean) | undefined;
   /** True once `damage` has corrupted a payload. */
   damaged = false;

@@ -70,9 +70,9 @@ class ClientConnection implements ClientLink {
 }
 
 /**
- * The network of a node process: TCP on 127.0.0.1, with one connection per directed link. A node sends
- * messages on the connections that it opened and receives them on those that others opened. Replies to a
- * client use the connection of the request.
+ * The network of a node process: TCP on 127.0.0.1, with one connection for each direction between two nodes.
+ * A node sends messages on the connections that it opened, and receives messages on the connections that
+ * other nodes opened. A reply to a client is sent on the connection that carried the request.
  */
 export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections {
   readonly #self: LocalIdentity;

@@ -1,9 +1,8 @@
 /**
- * The payload formats after the handshake. A peer message is `u32 incarnation, f64 seq, f64 sentNs, msgpack
- * [type, term, body,
- * entries?]`, where `incarnation` and `seq` identify the send event that was recorded at `sentNs`. Client
- * requests and replies are batched, with many per frame. Log entries, requests and replies are encoded as
- * flat rows.
+ * The payload formats used after the handshake. A peer message is `u32 incarnation, f64 seq, f64 sentNs,
+ * msgpack [type, term, body, entries?]`. `incarnation` (which start of the sender's process) and `seq`
+ * identify the trace event that recorded the send at time `sentNs`. Client requests and replies are batched,
+ * with many per frame. Log entries, requests and replies are encoded as described in `flat-rows.ts`.
  */
 import { Packr, RESERVE_START_SPACE, Unpackr } from 'msgpackr';
 import type { Entry, Message, NodeId, Term } from '../../consensus/replica.ts';
@@ -23,7 +22,10 @@ export interface TcpPackedMessage extends PackedMessage {
   readonly frame: Buffer;
 }
 
-/** A request on the wire. The receiving node adds the connection that it arrived on. */
+/**
+ * A client request as it is sent over the network. It omits the client's connection, which the receiving node
+ * adds.
+ */
 export type WireRequest = Omit<IncomingClientRequest, 'client' | 'cause'> & {
   readonly invokeIncarnation: number;
   readonly invokeSeq: number;
@@ -63,8 +65,8 @@ function flatEntries(entries: readonly WireEntry[]): FlatRows {
 }
 
 /**
- * Decodes entries, or returns undefined if the rows are malformed. The protocol checks whether they are
- * consistent.
+ * Decodes log entries, or returns undefined if the encoding is malformed. Checking that the entries are
+ * consistent is left to the protocol code.
  */
 function readEntries(rows: unknown): WireEntry[] | undefined {
   const reader = new FlatRowReader(rows);
@@ -83,7 +85,7 @@ function readEntries(rows: unknown): WireEntry[] | undefined {
   return reader.wasValid ? entries : undefined;
 }
 
-/** Writes the id into a serialized message and returns the complete frame. */
+/** Writes the message id and send time into a serialized message, and returns the complete frame. */
 export function finalizeMessageFrame(
   { frame }: TcpPackedMessage,
   { incarnation, seq, sentNs }: MessageEnvelope,
@@ -95,8 +97,8 @@ export function finalizeMessageFrame(
 }
 
 /**
- * Decodes a peer message. Returns an error message if the payload is not a valid message from this
- * incarnation of `from`.
+ * Decodes a message from a peer. Returns an error message if the payload is invalid or was not sent by the
+ * given incarnation (process instance) of node `from`.
  */
 export function readMessage(
   payload: Buffer,
@@ -126,8 +128,8 @@ export function readMessage(
 }
 
 /**
- * The maximum number of characters per frame. Even at three bytes each, plus overhead, this is far below the
- * payload limit.
+ * The maximum number of characters per frame. Even at three bytes per character plus overhead, a frame stays
+ * far below the payload size limit.
  */
 const frameCharactersMax = 1024 * 1024;
 
