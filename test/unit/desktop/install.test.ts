@@ -1,4 +1,4 @@
-/** `npm ci` must work without Python, make or a compiler. */
+/** Checks that `npm ci` works without Python, make or a compiler. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -10,7 +10,8 @@ it('runs no install scripts, and no dependency needs one', () => {
   const { packages } = JSON.parse(read('package-lock.json')) as {
     packages: Record<string, { hasInstallScript?: true }>;
   };
-  // The script of msgpackr-extract only checks for its prebuilt binary. Review any other package before you add it here.
+  // Only msgpackr-extract may have an install script, because its script just checks for a prebuilt binary.
+  // Review any other package's script before you add the package here.
   expect(Object.keys(packages).filter((name) => packages[name]?.hasInstallScript)).toEqual([
     'node_modules/msgpackr-extract',
   ]);

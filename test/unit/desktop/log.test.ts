@@ -6,7 +6,10 @@ import pino, { type Logger } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openLog } from '../../../src-main/desktop/log.ts';
 
-/** The app keeps its log open until it exits. A test must close it, or Windows may refuse to remove the folder. */
+/**
+ * Closes the app's log file, which the app itself keeps open until it exits. Otherwise Windows may refuse to
+ * remove the test's folder.
+ */
 async function close(log: Logger): Promise<void> {
   const file = Reflect.get(log, pino.symbols.streamSym) as EventEmitter & { end(): void };
   const closed = once(file, 'close');

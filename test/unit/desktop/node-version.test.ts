@@ -6,8 +6,8 @@ const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 
 it('requires the same Node version in the command, the package and the manual', () => {
-  // The command checks the Node version before it imports anything, so its entry file has its own copy of the
-  // number.
+  // The CLI checks the Node version before it imports anything, so its entry file has its own copy of the
+  // minimum version.
   const [, major = '', minor = ''] = /NODE_MIN = \[(\d+), (\d+)\]/.exec(read('src-main/cli/main.ts')) ?? [];
   const { engines } = JSON.parse(read('package.json')) as { engines: { node: string } };
   expect(engines.node).toBe(`>=${major}.${minor}`);

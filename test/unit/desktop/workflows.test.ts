@@ -1,5 +1,6 @@
 /**
- * Static checks of the GitHub workflows, which cannot run locally. The release workflow runs only for a tag.
+ * Static checks of the GitHub workflows. They are needed because the workflows cannot run locally, and the
+ * release workflow runs only when a tag is pushed.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';

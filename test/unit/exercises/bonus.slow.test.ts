@@ -1,6 +1,6 @@
 /**
- * Tests bonus objectives, for students who finish early. An exercise is solved without its bonus, but the
- * bonus must still be shown to be achievable.
+ * Tests bonus objectives, which are for students who finish early. An exercise counts as solved without its
+ * bonus, but its verification must still show that the bonus is achievable.
  */
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise.ts';

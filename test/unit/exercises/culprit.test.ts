@@ -3,7 +3,10 @@ import { FaultyEventFinder } from '../../../src-main/exercises/faulty-event.ts';
 import { faultyEventSchema } from '../../../src-main/exercises/faulty-event-schema.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
-/** Returns the 1-based position of the event of n2 that `culprit` selects. */
+/**
+ * Returns the 1-based position, among n2's events, of the event that the `culprit` pattern identifies as
+ * faulty.
+ */
 function selected(culprit: unknown, payloads: readonly EventPayload[]): number | undefined {
   const bug = {
     bug: 'vote-not-durable',

@@ -38,7 +38,10 @@ export function playSteps(exercise: Exercise, ...steps: object[]): Promise<Attem
   return runSimulatedAttempt(exercise, { name: 'test', steps }, 1);
 }
 
-/** Returns the YAML for a single objective with the given moments, one per line. */
+/**
+ * Returns the YAML for a single objective with the given `moments` (the conditions that it requires), one per
+ * line.
+ */
 export function objectiveYaml(...moments: string[]): string {
   return `objectives:
   - id: only

@@ -59,7 +59,7 @@ it('accepts any event from the same step of the node as the culprit, and no othe
     reason:
       'Not this event: n2 followed the rules, given what it knew. Try the finding’s other events and their causes. Next: select the event, then click Submit.',
   });
-  // Selecting the node's reply counts the same as selecting the vote.
+  // The student may select either the faulty vote or the node's reply that carries it.
   for (const event of ['n2/1/3', 'n2/1/12'])
     expect(graded({ ...right, event }).objectives[0]).toMatchObject({ verdict: 'met', event: 'n2/1/3' });
 });

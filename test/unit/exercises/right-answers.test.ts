@@ -20,7 +20,7 @@ const RIGHT: Readonly<Record<string, string>> = {
   duel: 'They preempt each other again and again',
 };
 
-// The planted bug exercise is left out, because its answer differs between seats.
+// The planted bug exercise is left out, because its answer differs from student to student.
 const asked = listBuiltInExercises().filter(
   ({ engines, bugs }) => engines.includes('simulation') && bugs === undefined,
 );

@@ -15,8 +15,8 @@ describe('shipped exercises', () => {
     async (_, exercise) => {
       // Each seed selects a different bug.
       const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
-      // The run without any action lasts twice `minutes` and dominates the test time, so only the campaign
-      // runs it at full length.
+      // Verification includes a run in which the student does nothing. That run lasts twice `minutes` and
+      // dominates the test time, so only the full test campaign uses the real duration.
       const minutes = sized(2, exercise.minutes);
       const { problems, solution, bonus, decoys } = await verifyExercise({ ...exercise, minutes }, seeds);
       expect(problems).toEqual([]);

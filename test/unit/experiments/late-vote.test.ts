@@ -26,7 +26,7 @@ steps: [{ kill: leader }, { wait: leader elected }, { after: 100ms, end: run }]`
   const database = openDatabase(traceFile, { readonly: true });
   const late = 'SELECT count(*) FROM message, fault WHERE rank = 0 AND term = 1 AND sent_ns > from_ns';
   expect(database.prepare(late).pluck().get()).toBe(1);
-  // Two requests and one reply each for the pre-vote and the vote.
+  // Expect six messages: two requests and one reply for the pre-vote, and the same for the vote.
   expect(readMeasuresFromTrace(database, ['messagesPerElection', 'messagesPerLeaderChange'])).toMatchObject({
     messagesPerElection: 6,
     messagesPerLeaderChange: 6,

@@ -69,7 +69,7 @@ function ask(sql: string, of = file): Record<string, unknown>[] {
   }
 }
 
-/** Returns the outcome of a copy of the results that is marked as complete. */
+/** Copies the results file, marks the copy as complete, and returns its results. */
 async function completeOutcome(reference?: number): Promise<ExperimentResults> {
   const id = 'complete/2026-01-02T03-04-05';
   cpSync(path.dirname(file), path.join(root, id), { recursive: true });
@@ -309,7 +309,7 @@ describe('the SQL shown with a chart of a run', () => {
     );
     const took = ask(buildDistributionSql('operation'), trace);
     expect(classes.reduce((sum, { count }) => sum + count, 0)).toBe(took.length);
-    // A histogram bucket ends at most 4.5% above the values in it.
+    // The upper bound of a histogram bucket is at most 4.5% higher than any value in the bucket.
     const longestMs = Number(took.at(-1)?.['ms']);
     expect(longestMs).toBeLessThanOrEqual(largest);
     expect(longestMs).toBeGreaterThan(largest / 1.045);

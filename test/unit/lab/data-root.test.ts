@@ -1,4 +1,4 @@
-/** How environment variables select the folder for runs. */
+/** Tests how environment variables select the folder for runs. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,6 @@
-/** Copying external traces into the data root, so that later writes never modify the original. */
+/**
+ * Tests that external traces are copied into the data folder, so that later writes never modify the original.
+ */
 import {
   linkSync,
   mkdirSync,

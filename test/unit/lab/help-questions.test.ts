@@ -1,4 +1,7 @@
-/** What people ask, as they type it into the search of Help: the answer is among the first that they see. */
+/**
+ * Searches Help for questions as users would type them, and checks that the right page is among the first
+ * results.
+ */
 import { expect, it } from 'vitest';
 import { loadHelpPages } from '../../../src-main/lab/help-pages.ts';
 import { searchSections, indexSections } from '../../../src-renderer/features/help/search-index.ts';
@@ -22,7 +25,7 @@ it.each([
   ['set my own timeouts', 'raft#set-your-own-timeouts'],
   ['import a jepsen history', 'exchange#import-a-jepsen-history'],
   ['undo a fault', 'faults#how-to-undo-a-fault'],
-  // In words of people who had not read the manual.
+  // Queries in the words of a user who has not read the manual.
   ['cut link one direction only', 'faults#cut-one-direction-of-a-link'],
   ['verdict unknown', 'checks'],
   ['run 1000 trials', 'experiments#set-the-number-of-trials'],

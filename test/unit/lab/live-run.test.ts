@@ -9,9 +9,10 @@ afterEach(() => vi.restoreAllMocks());
 const FINDING = { rule: 'monotonic', atNs: 5, event: 'n1/1/1', text: 'broken', events: ['n1/1/1'] };
 
 /**
- * Returns the scenario's end notifications after an attempt to freeze the cluster.
+ * Simulates an attempt to freeze the cluster at a finding, and returns the argument of each resulting
+ * `scenarioEnded` call.
  *
- * @param refused Why the cluster could not be frozen, or undefined if it was.
+ * @param refused Why the cluster could not be frozen, or undefined if it was frozen.
  */
 async function endsAfter(refused: string | undefined): Promise<(string | undefined)[]> {
   let told: ClusterEvents = {};
@@ -37,7 +38,7 @@ async function endsAfter(refused: string | undefined): Promise<(string | undefin
     },
   );
   told.stoppedAt?.(FINDING, Promise.resolve(refused));
-  // The reaction takes at most one turn of the event loop.
+  // The live run reacts to the finding within one iteration of the event loop.
   await new Promise(setImmediate);
   await run.stop('the test was over');
   return ends;

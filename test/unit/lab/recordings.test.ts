@@ -1,4 +1,7 @@
-/** How the next lab recovers a run whose lab was killed, at each possible point. */
+/**
+ * Tests how the lab, on its next start, recovers a run that was interrupted when the lab was killed. Covers
+ * each point at which the kill can happen.
+ */
 import { spawnSync } from 'node:child_process';
 import {
   existsSync,

@@ -1,4 +1,4 @@
-/** Repeating a run with another protocol: what is kept, what is ignored, and what is rejected. */
+/** Tests repeating a run with another protocol: which of its settings are kept, ignored or rejected. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

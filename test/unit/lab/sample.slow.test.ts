@@ -1,4 +1,4 @@
-/** The sample run that ships with the lab. */
+/** Tests the sample run that ships with the lab. */
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** External traces: how they are migrated, replaced and deleted. */
+/** Tests how external traces are migrated, replaced and deleted. */
 import {
   copyFileSync,
   linkSync,

@@ -1,4 +1,4 @@
-/** The verdict of a scenario, which is stored next to the trace for the window. */
+/** Tests the verdict of a scenario, which is stored next to the trace so that the UI can show it. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

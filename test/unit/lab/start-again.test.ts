@@ -1,4 +1,4 @@
-/** Rerunning a simulation that does not finish. */
+/** Tests rerunning a simulation that is too long to finish. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

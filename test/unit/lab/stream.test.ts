@@ -1,4 +1,4 @@
-/** The rate at which a window receives snapshots. */
+/** Tests the rate at which a window receives snapshots of the lab's state. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getLiveSnapshotIntervalMs } from '../../../src-main/lab/live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotInterval } from '../../../src-main/lab/stream.ts';
@@ -7,7 +7,10 @@ import type { LiveSnapshot } from '../../../src-main/trace/model/live-snapshot.t
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-/** Offers a number every 10 ms for one second, and returns the arrival time and value of each snapshot. */
+/**
+ * Publishes a new number every 10 ms for one second, and returns the arrival time and value of each snapshot
+ * that the subscriber receives.
+ */
 async function told(pace?: SnapshotInterval<number>): Promise<[number, number][]> {
   const startMs = performance.now();
   const came: [number, number][] = [];

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 
-/** Creates a data root in the test's folder. */
+/** Creates the lab's data folder inside the test's folder. */
 export function createTestDataRoot(folder: string): DataRoot {
   const at = (name: string): string => path.join(folder, name);
   const root = {

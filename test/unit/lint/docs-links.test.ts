@@ -40,7 +40,10 @@ function hasSection(page: string, section: string): boolean {
   return splitIntoSections(summary, read(page)).some((known) => known.section === section);
 }
 
-/** The window also links to table rows that start with a name in bold. */
+/**
+ * Returns true if the page has a table row that starts with this name in bold. The UI can link to such rows
+ * as well as to headings.
+ */
 function hasRow(page: string, name: string): boolean {
   return [...read(page).matchAll(/^\| \*\*(.+?)\*\*/gm)].some(
     ([, bold = '']) => toHeadingAnchor(bold) === name,
@@ -77,7 +80,7 @@ describe('the code', () => {
   it('refers only to pages and sections that exist', () => {
     const broken = sources.flatMap((file) =>
       [...read(file).matchAll(/resources\/docs\/([\w-]+\.md)(?:#([\w-]+))?/g)]
-        // This page appears only as an example import in the test of the layering rule.
+        // Ignore `keys.md`, which appears only as an example import in the test of the layering rule.
         .filter(([, page]) => page !== 'keys.md')
         .flatMap(([, page = '', section]) => {
           const problem = missing(`${DOCS}/${page}`, section);

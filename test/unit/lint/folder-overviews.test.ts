@@ -1,4 +1,4 @@
-/** Each source folder has a `README.md`, and the files and types that it names exist. */
+/** Checks that each source folder has a `README.md`, and that the files and types named in it exist. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';

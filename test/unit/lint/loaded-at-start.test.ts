@@ -5,8 +5,8 @@ import { reachableFrom } from '../../lint/graph.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 
 /**
- * Modules that each entry point must not load at startup. A module takes nearly a millisecond to load, in
- * every process of a cluster.
+ * Modules that each entry point must not load at startup. Each module takes nearly a millisecond to load, and
+ * every process of a cluster pays that cost.
  */
 const NEEDLESS = [
   [

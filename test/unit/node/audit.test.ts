@@ -77,7 +77,7 @@ function trace(
 
 interface Held {
   entries: readonly Entry[];
-  /** The last compacted index. The snapshot is at the following entry. */
+  /** The last compacted log index. The snapshot is taken at the next index. */
   compacted?: number;
   /** The entries that the state machine has applied. Defaults to `entries`. */
   applied?: readonly Entry[];

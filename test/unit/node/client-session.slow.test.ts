@@ -20,8 +20,8 @@ describe('A client session', () => {
     );
     const completions = await Promise.all(calls);
     expect(completions.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
-    // Some operations must wait for the connection to drain. If they were sent one at a time, each would need
-    // an extra attempt for every operation ahead of it.
+    // Some operations must wait for the connection's send buffer to drain. If they were then sent one at a
+    // time, each would need an extra attempt for every operation ahead of it.
     expect(Math.max(...completions.map(({ attempts }) => attempts))).toBeLessThan(20);
   });
 
@@ -75,7 +75,8 @@ describe('A client session', () => {
   it('reports an operation as failed if no node is reachable', async () => {
     const { call, networks, session } = await startScriptedNodes({ n1: () => 'silence' }, { timeoutMs: 150 });
     networks.get('n1')?.end('killed');
-    // Wait until the session notices the lost connection. An operation sent earlier would end as unknown.
+    // Wait until the session notices the lost connection. An operation sent before then would have an unknown
+    // outcome instead of failing.
     while (session.reachable > 0) await new Promise((resolve) => setTimeout(resolve, 5));
     const { outcome, error } = await call('c1/1', put);
     expect(outcome).toBe('fail');

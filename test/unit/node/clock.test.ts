@@ -66,7 +66,7 @@ describe('the clock of a node process', () => {
     clock.set([{ id: 'f3', fault: { type: 'clock-step', node: 'n1', byMs: 1_000 } }]);
     vi.advanceTimersByTime(2);
     expect(turns).toBe(3);
-    // Ending a clock step does not undo it, and the step is not applied twice.
+    // Ending a `clock-step` fault does not move the clock back, and does not make it jump again.
     clock.set([]);
     expect(shows()).toBe(1_114);
     clock.set([{ id: 'f4', fault: { type: 'clock-strobe', node: 'n1', byMs: 50, everyMs: 10 } }]);

@@ -23,7 +23,10 @@ import {
 
 const folderOf = temporaryFolders();
 
-/** Returns temporary paths for a disk, its witness file and a copy of the disk. */
+/**
+ * Returns temporary paths for a node's disk, a copy of that disk, and its witness file (which is kept outside
+ * the disk to detect lost writes).
+ */
 function place(): { folder: string; witness: string; copy: string } {
   const folder = folderOf();
   return {
@@ -41,7 +44,7 @@ describe('The witness file outside the disk', () => {
   it('accepts the current disk after a kill or a clean shutdown, in any row order', () => {
     const at = place();
     const log = open(at);
-    // A follower's first write contains the entries, followed by their term.
+    // A follower's first disk write contains log entries, followed by the term in which it received them.
     write(log, [logRow(1), logRow(2), metaRow(1, null)]);
     copyAsKilled(at.folder, at.copy);
     log.close();
@@ -87,8 +90,9 @@ describe('The witness file outside the disk', () => {
     cpSync(at.witness, before.witness);
     copyDisk(at.folder, before.folder);
     expect(() => write(log, [logRow(5, 6)])).toThrow(/a write failed \(EIO/);
-    // Both states are valid: the write was committed but the witness was not updated, or the witness
-    // announced a write that was never committed.
+    // A crash can leave the disk and its witness file one write apart, and both cases must be accepted: the
+    // write reached the disk but the witness was not updated, or the witness announced a write that never
+    // reached the disk.
     copyAsKilled(at.folder, at.copy);
     open({ ...at, folder: at.copy }).close();
     open({ folder: before.folder, witness: at.witness }).close();

@@ -1,4 +1,7 @@
-/** Fake ports that log the host's calls in one journal, and a replica whose effects the test scripts. */
+/**
+ * Fake implementations of the host's dependencies (clock, disk, network and so on) that log its calls in one
+ * journal, and a replica whose effects the test scripts.
+ */
 import type {
   ReplicaEffects,
   Entry,

@@ -4,8 +4,9 @@ import { ClusterPorts } from '../../../src-main/cluster/ports.ts';
 let claimed: Promise<ClusterPorts> | undefined;
 
 /**
- * Returns a port from a block reserved for the current test, as for a cluster. A port that the OS assigned
- * and that was then released could be reassigned before the test listens on it.
+ * Returns a free port from a block that is reserved for the current test, in the same way as a cluster
+ * reserves its ports. Asking the OS for a port and releasing it would be racy, because the port could be
+ * reassigned before the test listens on it.
  */
 export async function freePort(): Promise<number> {
   if (claimed === undefined) {

@@ -1,4 +1,7 @@
-/** The tests of power loss rely on the node's own record of what it synced. These tests check that the system calls really happen. */
+/**
+ * Checks that the node really makes its fsync system calls. The power loss tests cannot check this, because
+ * they rely on the node's own record of what it synced.
+ */
 import type * as Fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';

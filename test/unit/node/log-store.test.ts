@@ -40,8 +40,8 @@ function rowsOrError(folder: string): string {
 }
 
 /**
- * Returns a sample of offsets: every third byte in or right after non-zero data, and every 101st byte of
- * empty space.
+ * Returns a sample of byte offsets to corrupt: every third byte in or right after non-zero data, and every
+ * 101st byte of empty space.
  */
 function placesWorthFlipping(bytes: Buffer): number[] {
   const places: number[] = [];
@@ -52,7 +52,7 @@ function placesWorthFlipping(bytes: Buffer): number[] {
   return places;
 }
 
-/** Returns the write-ahead log up to its last commit, without the unused space after it. */
+/** Returns the SQLite WAL file up to the end of its last transaction, without the unused space after it. */
 function walOf(folder: string): Buffer {
   const file = readFileSync(path.join(folder, 'log.db-wal'));
   return file.subarray(0, countCommittedWalBytes(file));
@@ -180,7 +180,7 @@ describe('The log on disk', () => {
     write(log, [metaRow(4, 'n2')]);
     copyAsKilled(folder, late);
     log.close();
-    // The older copy lacks only one vote.
+    // The older copy has all the log entries, and lacks only the last vote.
     const other = openDatabase(path.join(early, 'log.db'));
     expect(other.prepare('SELECT count(*) FROM log').pluck().get()).toBe(3);
     other.close();

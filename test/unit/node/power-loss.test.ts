@@ -18,9 +18,12 @@ import {
   writeSmallLog,
 } from './disk-folder.ts';
 
-/** `npm run campaign` sets more rounds than a normal test run has time for. */
+/**
+ * The number of simulated power losses. `npm run campaign` raises it beyond what a normal test run has time
+ * for.
+ */
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 100);
-/** Each cluster runs this many rounds. Every second cluster also compacts its logs. */
+/** The number of power losses to simulate per cluster. Every second cluster also compacts its logs. */
 const ROUNDS_A_CLUSTER = 50;
 const folderOf = temporaryFolders();
 
@@ -191,7 +194,8 @@ describe('A cluster that loses power node by node', () => {
           const loss = cluster.cutDisk(victim, random());
           expect(loss?.bytes).toBeGreaterThan(loss?.syncedBytes ?? 0);
           inWrite.add(((loss?.cutAt ?? 0) - (loss?.syncedBytes ?? 0)) % (4096 + 24));
-          // The other nodes commit at least 0, 1 or 2 more writes while the victim is down.
+          // While the victim is down, wait until the other nodes have committed a random number of further
+          // writes (0, 1 or 2).
           const before = cluster.acknowledged.size;
           const more = Math.floor(random() * 3);
           cluster.runUntil(() => {

@@ -10,7 +10,7 @@ const folderOf = temporaryFolders();
 const pageBytes = 4096;
 const frameBytes = walFrameHeaderBytes + pageBytes;
 
-/** Returns a write-ahead log written by SQLite, and the numbers of its commit frames. */
+/** Returns a WAL file written by SQLite, and the numbers of the frames that end a transaction. */
 function realWal(): { wal: Buffer; commits: number[]; frames: number } {
   const folder = folderOf();
   const log = new LogStore({ folder, ...storage });

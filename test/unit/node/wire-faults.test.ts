@@ -113,7 +113,8 @@ describe('slices', () => {
     const began = performance.now();
     for (let seq = 1; seq <= 10; seq++) expect(post(n1, seq)).toBeUndefined();
     await until(() => n2.arrived.length === 10);
-    // Ten frames of more than 40 bytes, in slices of 10.
+    // Ten frames of more than 40 bytes each, sent 10 bytes at a time, make at least 40 slices that are 2 ms
+    // apart.
     expect(performance.now() - began).toBeGreaterThan(40 * 2 * 0.9);
     expect(n2.arrived.map(({ seq }) => seq)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
     for (let seq = 11; seq <= 400; seq++) post(n1, seq);

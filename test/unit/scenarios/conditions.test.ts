@@ -5,7 +5,7 @@ import { ConditionEvaluator } from '../../../src-main/scenarios/performing/condi
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { createInitialClusterState } from '../../../src-main/trace/model/reducer.ts';
 
-/** A fake recording in which nodes start elections. It counts how many events it returns. */
+/** A fake recording in which nodes start elections. It counts the events that it returns to queries. */
 class Campaigns {
   readonly latest: ObservedSnapshot = {
     atNs: 0,

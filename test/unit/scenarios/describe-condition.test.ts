@@ -1,4 +1,7 @@
-/** Tests the descriptions of conditions that users see in place of the phrases of the file format. */
+/**
+ * Tests the plain-language descriptions of scenario conditions, which users see instead of the syntax used in
+ * scenario files.
+ */
 import { describe, expect, it } from 'vitest';
 import { CONDITION_EXAMPLES, conditionSchema } from '../../../src-main/scenarios/language/condition.ts';
 import {

@@ -133,7 +133,7 @@ describe.each([0, 1_500])('an expectation over a time range, with the recording 
     });
   });
 
-  /** The snapshots never show a node as leader. Only the election events are reported. */
+  /** Creates a run whose elections appear only as events. Its snapshots never show a node as leader. */
   function withElections(...atMs: readonly number[]): LateRecording {
     const run = new LateRecording(lagMs);
     for (const at of atMs) run.happens('elected', at);

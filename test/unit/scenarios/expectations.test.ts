@@ -16,7 +16,7 @@ it('memoryUnder applies to the peak memory of every process', () => {
     measured: 'n2 used 749 MB',
   });
   expect(met(751, 120)).toMatchObject({ met: false, measured: 'n1 used 751 MB' });
-  // A simulated run has no processes to measure.
+  // A simulated run has no processes whose memory could be measured, so the expectation counts as met.
   expect(met()).toMatchObject({ met: true });
   const { error } = expectationSchema.safeParse({ memoryUnder: '750' });
   expect(error?.issues[0]?.message).toBe('"750" is not a valid size; use a value such as 500 MB or 2 GB');

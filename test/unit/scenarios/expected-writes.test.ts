@@ -10,7 +10,10 @@ import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulat
 import { readStoredScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 
-/** Returns whether writesGoOn and writesStop are met, first with `for` and then with `during`. */
+/**
+ * Returns whether the expectations `writesGoOn` and `writesStop` are met, first when written with `for` and
+ * then with `during`.
+ */
 async function verdicts(readRatio: number): Promise<boolean[]> {
   const scenario = readStoredScenario(
     'writes.yaml',

@@ -105,8 +105,8 @@ describe('quorum-lab fork', () => {
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
     const closed = once(child, 'close');
     try {
-      // Wait for this specific prefix: the command first probes the folder with a short-lived entry, before
-      // it handles Ctrl-C.
+      // Wait for a file with this specific prefix. Before the command installs its Ctrl+C handler, it briefly
+      // creates another file to probe the folder.
       const isWriting = () => traces().some((name) => name.startsWith('.quorum-lab-fork-'));
       await expect.poll(isWriting, { timeout: 30_000 }).toBe(true);
     } finally {

@@ -1,6 +1,6 @@
 /**
- * Tests forks of a simulated scenario. A fork is identical up to the fork time, and applies the requested
- * changes from then on.
+ * Tests forks of a simulated scenario. A fork is identical to the original run up to the fork time, and
+ * applies the requested changes from then on.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -47,7 +47,9 @@ async function run(...forks: SimulatedForkCommand[]): Promise<TraceEvent[]> {
   return events;
 }
 const until = (events: readonly TraceEvent[], atNs: number) => events.filter((event) => event.atNs <= atNs);
-/** Returns the events of the nodes, which a fork without changes does not affect. */
+/**
+ * Returns only the nodes' events. These must be the same in the original run and in a fork without changes.
+ */
 const ofNodes = (events: readonly TraceEvent[]) =>
   events.filter(({ source }) => source.startsWith('n')).map((event) => ({ ...event, cause: undefined }));
 const asked = (events: readonly TraceEvent[]) =>

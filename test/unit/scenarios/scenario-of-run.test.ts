@@ -37,7 +37,10 @@ class Run {
     return generateScenarioFromRun({ info, options: { preVote: true }, events: this.events });
   }
 
-  /** The generated steps, without the initial transfer that gives the same node the leadership. */
+  /**
+   * The steps of the generated scenario, without the initial leadership transfer that reproduces the run's
+   * first leader.
+   */
   get steps(): readonly object[] {
     const { steps } = parseScenario('again.yaml', this.text);
     return steps[0]?.transfer === undefined ? steps : steps.slice(1);

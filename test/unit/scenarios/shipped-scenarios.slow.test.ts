@@ -1,8 +1,7 @@
 /**
  * Runs every shipped scenario that supports the simulation once, as `quorum-lab run NAME --engine simulation`
- * does, but in this process.
- * The nemesis of the soak scenario, which determines the length of a round, is shortened. The full-length
- * soak runs on real processes, where it also generates random faults.
+ * does, but in this process. In the soak scenario, the nemesis (random fault injection) is shortened, which
+ * shortens each round. The full-length soak runs on real processes, also with random faults.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

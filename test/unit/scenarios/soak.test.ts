@@ -9,7 +9,8 @@ const steps: ScenarioStep[] = [{ nemesis: { for: '40s' } }, { heal: 'all' }].map
 );
 
 /**
- * Simulates a soak in which the other steps of each round take `REST_MS`.
+ * Simulates the timing of a soak test in which each round spends `REST_MS` on steps other than fault
+ * injection.
  * @returns The duration of the faults in each round, and the time at which the last round ended.
  */
 function soak(forMs: number | undefined): { faultsMs: number[]; endedMs: number } {

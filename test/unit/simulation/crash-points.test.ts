@@ -8,7 +8,7 @@ import { listLinksBetween } from '../../../src-main/trace/model/faults/links.ts'
 import { MS, plainSchedule, quiet, writer } from './plain-schedule.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
-/** The number of rounds of `storm` within which every crash point is reached. */
+/** The test expects every crash point to be reached within this many rounds of the `storm` workload. */
 const ROUNDS_MAX = 60;
 
 /** Starts a simulated cluster that has two clients and compacts its logs often. */

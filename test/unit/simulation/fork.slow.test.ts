@@ -25,7 +25,7 @@ const from = (atNs: number) => ({ runId: 'r', title: 'the first run', atNs });
 const upTo = ({ trace }: TracedRun, atNs: number) => trace.filter((event) => event.atNs <= atNs);
 const after = ({ trace }: TracedRun, atNs: number) => trace.filter((event) => event.atNs > atNs);
 
-/** Returns continuations that each change the run in a different way. */
+/** Returns several sets of changes for a fork, each of which alters the run in a different way. */
 function continuations(schedule: Schedule, atNs: number): ForkChanges[] {
   const { electionTimeoutMs } = schedule.options;
   const kill = createFaultAction(atNs + 5 * MS, { type: 'power-loss', node: '@0' }, 300 * MS);

@@ -49,7 +49,7 @@ describe('a planted bug', () => {
     const shrunk = shrinkSchedule(schedule, finding);
     expect(shrunk.finding.rule).toBe(rule);
     expect(countScheduledEvents(shrunk.schedule)).toBeLessThan(countScheduledEvents(schedule));
-    // The shrunk schedule is self-contained, and violates nothing without the bug.
+    // The minimized schedule reproduces the finding on its own, and violates no rule without the bug.
     const read = parseSchedule(JSON.stringify(shrunk.schedule));
     expect(runSchedule(read).finding).toEqual(shrunk.finding);
     expect(runSchedule({ ...read, bug: null }).finding).toBeUndefined();

@@ -56,8 +56,8 @@ const SHOWN_BY: Readonly<Partial<Record<SimulatedBug, string>>> = {
 };
 
 function shownBy(protocol: ProtocolId, bug: SimulatedBug): string {
-  // Basic Paxos has per-slot promises, so the checks notice the proposer's lost promise to itself before the
-  // ballot is reused.
+  // In basic Paxos, promises are per slot. The checks therefore detect that the proposer lost its promise to
+  // itself, before it gets to reuse the ballot.
   if (protocol === 'basic-paxos' && bug === 'ballot-reused') return 'promises-kept';
   return SHOWN_BY[bug] ?? 'a rule that is missing from SHOWN_BY';
 }

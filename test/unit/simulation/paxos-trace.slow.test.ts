@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
 
-/** Runs a random schedule without the final liveness phase. */
+/** Runs a random schedule without its final phase, which checks liveness after all faults are healed. */
 function run(seed: number): { readonly simulation: Simulation; readonly events: readonly TraceEvent[] } {
   const events: TraceEvent[] = [];
   const schedule = generateSchedule(seed, { protocol: 'paxos' });

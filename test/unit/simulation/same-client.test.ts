@@ -1,6 +1,6 @@
 /**
- * Real and simulated clients share one session implementation, so the transport must not affect the outcome
- * of an operation.
+ * Checks that the transport does not affect the outcome of an operation, because real and simulated clients
+ * share one session implementation.
  */
 import { expect, it } from 'vitest';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
@@ -17,11 +17,17 @@ import { createVirtualNodes } from './scripted-virtual-nodes.ts';
 
 interface Case {
   readonly what: string;
-  /** A factory, because scripts have state and each transport needs fresh ones. */
+  /**
+   * Creates the scripts of node replies. This is a factory because scripts have state, and each transport
+   * needs fresh ones.
+   */
   readonly scripts: () => Record<string, Script>;
   readonly session: SessionChanges;
   readonly ends: Partial<CallResult>;
-  /** The alternative outcome over sockets, where an attempt may be in flight at the timeout. */
+  /**
+   * A second acceptable outcome over real sockets, where an attempt may still be in flight when the operation
+   * times out.
+   */
   readonly orUnderWay?: Partial<CallResult>;
   readonly call?: ClientCall;
 }
@@ -125,7 +131,7 @@ it.each(cases)(
     expect(ended).toMatchObject(ended.outcome === orUnderWay.outcome ? orUnderWay : ends);
     const simulated = createVirtualNodes(scripts(), session);
     expect(simulated.call('c1/1', what, 'n1')).toMatchObject(ends);
-    // The recorded events also agree.
+    // The recorded `complete` event reports the same outcome.
     const recorded = simulated.events.filter(({ kind }) => kind === 'complete');
     expect(recorded).toHaveLength(1);
     expect(recorded[0]).toMatchObject({ operation: 'c1/1', outcome: ends.outcome });

@@ -1,4 +1,4 @@
-/** Formatting of sizes and durations at the boundaries between units. */
+/** Tests the formatting of sizes and durations at the boundaries between units. */
 import { expect, it } from 'vitest';
 import { formatSize } from '../../../src-main/trace/model/amounts.ts';
 import {

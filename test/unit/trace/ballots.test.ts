@@ -1,4 +1,4 @@
-/** Queries about the ballots in a trace of basic Paxos (leaderless). */
+/** Tests queries about the ballots in a trace of basic Paxos (leaderless). */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatScenarioResult } from '../../../src-main/cli/format-scenario-result.ts';
@@ -66,7 +66,8 @@ describe('the ballots of duelling proposers', () => {
     expect(few.ballots).toHaveLength(2);
     expect(few.total).toBe(all.length);
     const outbid = all.filter(({ end }) => end === 'outbid').length;
-    // The query counts narrow buckets from the events, and wide buckets from the recorder's aggregates.
+    // Test both code paths: the query counts narrow time buckets from individual events, and wide ones from
+    // the recorder's aggregates.
     for (const window of [
       { fromNs: 0, toNs: endNs, buckets: 100 },
       { fromNs: 0, toNs: 1e9, buckets: 10 },

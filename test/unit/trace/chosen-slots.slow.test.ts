@@ -44,7 +44,10 @@ interface Written {
   readonly node: string;
   readonly atNs: number;
   readonly runs: readonly Run[];
-  /** True if the write was found on disk at a restart. The process may have exited before recording it. */
+  /**
+   * True if the write is known only because it was found on disk at a restart. The process may have exited
+   * before recording it.
+   */
   readonly isFound: boolean;
 }
 

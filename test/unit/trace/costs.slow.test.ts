@@ -60,7 +60,7 @@ function gapsIn(watched: TracedRun): number {
   return gaps;
 }
 
-/** The name of each metric as an experiment measure. */
+/** Maps each metric of the `costs` query to the name of the corresponding experiment measure. */
 const MEASURED = {
   messages: 'messagesPerCommand',
   bytes: 'bytesPerCommand',
@@ -210,7 +210,8 @@ describe('The costs of a run', () => {
       const file = await goingOnFrom({ n1: 405, n2: 405, n3 });
       const cost = { messages: 4, bytes: 400, syncs: 2 };
       expect(costsIn(file), `n3 starts at ${n3}`).toMatchObject(cost);
-      // External traces record no clients, so costs are computed per entry.
+      // Delete the client events to imitate an external trace. Costs are then computed per log entry instead
+      // of per operation.
       const database = openDatabase(file);
       database.exec("DELETE FROM event WHERE kind IN ('invoke', 'complete')");
       database.close();
@@ -234,7 +235,8 @@ describe('The costs of a run', () => {
   it('are computed for a long run without parsing the body of each entry', async () => {
     const file = await goingOnFrom({ n1: 0, n2: 0, n3: 0 });
     const database = openDatabase(file);
-    // One node, where every fourth write saves only a promise: three fsyncs per two commands.
+    // Build a single-node trace in which every fourth disk write saves only a promise, giving three fsyncs
+    // per two commands.
     database.exec(`DELETE FROM event WHERE kind IN ('append', 'complete', 'persist-begun');
       WITH RECURSIVE write (at) AS (SELECT 1 UNION ALL SELECT at + 1 FROM write WHERE at < 160000),
       told (place, kind) AS (VALUES (1, 'append'), (2, 'persist-begun'), (3, 'complete'))

@@ -22,7 +22,10 @@ import {
 } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
-/** Creates a fake trace from a list of keys per source. The events are one nanosecond apart. */
+/**
+ * Creates a fake trace in which each source's events are given as a list of comparison keys. The events are
+ * one nanosecond apart.
+ */
 function listed(courses: Record<string, readonly string[]>): ComparedRun & { asked: number } {
   const run = {
     alignNs: 0,
@@ -206,7 +209,7 @@ describe('two traces of one schedule', () => {
         expect(found).toBeNull();
       }
     }
-    // Make sure that the comparison was not empty.
+    // Make sure that there were events to compare, so that the test does not pass trivially.
     const all = one.query('course', {
       source: 'n2',
       scope: 'everything',

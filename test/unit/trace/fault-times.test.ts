@@ -1,6 +1,6 @@
 /**
- * The lab records the start of a fault before the nodes apply it, and its end after they have lifted it.
- * Leaderless time uses the nodes' timestamps.
+ * Tests that leaderless time uses the times at which the nodes applied and lifted a fault. The lab's own
+ * record is wider: it starts before the nodes apply the fault, and ends after they have lifted it.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -48,7 +48,10 @@ const commits =
       run.at(ms).record('n1', { kind: 'commit', from: at, to: at + 1, hash: 1 });
   };
 
-/** The lab's records span 1,000 to 1,500 ms. Both followers are cut off from 1,002 to 1,495 ms. */
+/**
+ * The lab records the fault from 1,000 to 1,500 ms, but both followers are actually cut off only from 1,002
+ * to 1,495 ms.
+ */
 const held: Part = (run) => {
   run.at(1_000).record('lab', { ...HOLD, parameters: {}, confirmedBy: ['n2', 'n3'] });
   run.at(1_001).record('n2', { kind: 'fault-applied', fault: 'f1' });

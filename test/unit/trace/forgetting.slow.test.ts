@@ -106,7 +106,8 @@ describe('a trace that retains only time windows', () => {
       expect(left.total).toBeLessThan(100);
       expect(left.events.filter(({ event }) => event.kind === 'append')).toEqual([]);
       const { rows } = windows.query('messages', { fromNs, toNs, limit: 10, heartbeats: true });
-      // One message remains, because it was never delivered and could have been at any time.
+      // One undelivered message is kept, because it could still have been delivered later. No delivered
+      // message remains.
       expect(rows.filter(({ deliveredNs }) => deliveredNs !== null)).toEqual([]);
     }
     expect(whole.query('info', {}).forgotten).toEqual([]);

@@ -1,4 +1,4 @@
-/** Messages that stay in flight across several rounds of discarding old events. */
+/** Tests messages that stay in flight while the recorder discards old events several times. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

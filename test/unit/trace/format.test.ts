@@ -179,8 +179,9 @@ describe('the manual’s page on the trace format', () => {
     expect(
       recorded.map(({ leader, started_ns, first_candidacy_ns }) => [leader, started_ns, first_candidacy_ns]),
     ).toEqual([
-      // Two of the three voters were up at 15 ms. The leader told n4 to start an election, which cost the
-      // leader its quorum. n2 was the first to start a pre-vote after n4 was lost.
+      // One row per election. For n1, timing starts at 15 ms, when two of the three voters were up. For n4,
+      // the old leader told it to start an election, and lost its quorum as a result. For n3, detection ends
+      // when n2 starts the first pre-vote after n4 was lost.
       ['n1', 15 * MS, 150 * MS],
       ['n4', (TIMES.elected - 7) * MS, (TIMES.elected - 10) * MS],
       ['n3', 2_200 * MS, 2_300 * MS],

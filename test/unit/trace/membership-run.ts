@@ -1,7 +1,7 @@
 /**
- * Writes the spools of a run with membership changes. n1 leads n1, n2 and n3, and compacts its log. n4 joins
- * as a learner, receives a snapshot, replaces n1 through a joint configuration, and becomes the leader by a
- * leadership transfer. Finally, n1 is removed.
+ * Writes the spools (per-process event files) of a run with membership changes. n1 leads n1, n2 and n3, and
+ * compacts its log. n4 joins as a learner, receives a snapshot, replaces n1 through a joint configuration,
+ * and becomes the leader by a leadership transfer. Finally, n1 is removed.
  */
 import type { Configuration, FollowerProgressState } from '../../../src-main/consensus/replica.ts';
 import type { EventId } from '../../../src-main/trace/model/events.ts';
@@ -228,7 +228,7 @@ function install(run: SampleRun, cause: EventId): void {
 
 const ALL_NODES = ['n1', 'n2', 'n3', 'n4'];
 
-/** n4 replaces n1: entry 14 is the joint configuration, and entry 15 leaves it. */
+/** n4 replaces n1: entry 14 is the joint configuration, and entry 15 is the final configuration. */
 function replaceMember(run: SampleRun): void {
   run.at(TIMES.joint).record('lab', {
     kind: 'operator',

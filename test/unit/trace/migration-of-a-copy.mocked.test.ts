@@ -1,4 +1,4 @@
-/** Migration of an old trace that cannot be written in place. */
+/** Tests the migration of an old trace whose file cannot be modified in place. */
 import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

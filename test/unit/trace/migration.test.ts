@@ -54,7 +54,8 @@ afterEach(() => {
 function interruptMigration(): void {
   const before = readFileSync(file);
   const database = openDatabase(file);
-  // This makes the journal complete before the last page is written.
+  // With syncing off, SQLite's rollback journal is already usable before the transaction commits, so the test
+  // can copy it.
   database.pragma('synchronous = OFF');
   database.exec('BEGIN');
   migrateTraceDatabase(database);
@@ -78,7 +79,8 @@ function comparable(query: QueryName, answer: unknown): unknown {
         ...{ number, term, leader, previousLeader, electedNs, firstCommitNs, event },
       }),
     );
-  // Bucket bounds are powers, whose last digit depends on the system and the version of Node.
+  // Round the bucket bounds. They are computed by exponentiation, so their last digit depends on the system
+  // and the version of Node.
   if (query === 'latencies')
     return (answer as QueryResult<'latencies'>).classes.map(({ toMs, count }) => [
       toMs.toPrecision(12),
@@ -291,7 +293,7 @@ describe('a trace of version 1', () => {
     for (const part of ['pages', 'forms'] as const)
       expect(verifyTrace(file, part, () => undefined)).toEqual([]);
     expect(readdirSync(folder)).toEqual(['v1.qlab', 'v1.qlab-journal']);
-    // The file header already shows the current version.
+    // The file still needs migration, even though its header already shows the current version.
     expect(fileNeedsMigration(file)).toBe(true);
     migrateExternalTrace(file);
     expect(fileNeedsMigration(file)).toBe(false);

@@ -1,4 +1,4 @@
-/** Paxos traces, with gaps in logs and values that are accepted again in a higher ballot. */
+/** Tests Paxos traces that have gaps in the logs and values that are accepted again in a higher ballot. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -43,7 +43,10 @@ function slotsOf(spans: readonly PaxosSlotRange[] = []): number[] {
   return spans.flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, at) => first + at));
 }
 
-/** Lists runs slot by slot, because one range may be stored in several rows. */
+/**
+ * Expands ranges of slots into one item per slot, so that results compare equal however a range is split
+ * across rows.
+ */
 function bySlot(runs: readonly Held[]): string[] {
   return runs
     .flatMap(({ first, last, term, ballot }) =>
@@ -92,7 +95,7 @@ describe('a Paxos trace', () => {
       expect.arrayContaining(['created', 'adopted', 'appended', 'durable', 'acknowledged']),
     );
     expect(story.moments.some(({ text }) => text.includes('first proposed in ballot'))).toBe(true);
-    // Each ballot has one proposer, and the story includes its Accept messages.
+    // Each ballot has one proposer, and the slot's lifecycle includes that proposer's Accept messages.
     const proposed = story.moments.filter(({ stage }) => stage === 'created' || stage === 'adopted');
     expect(proposed.map(({ where, ballot }) => [where, ballot])).toEqual(
       proposed.map(({ ballot }) => [`n${(ballot ?? 0) % 100}`, ballot]),
@@ -128,8 +131,8 @@ describe('a Paxos trace', () => {
     for (const format of ['perfetto', 'shiviz'] as const) {
       const out = path.join(folder, `run.${format}`);
       exportTrace({ ...EXPORT, traceFile: file, out, part: `${out}.part`, format }, () => undefined);
-      // The ShiViz export puts the event kind before each description, and kinds are the same for all
-      // protocols.
+      // Strip the event kind that the ShiViz export puts before each description, because kinds have the same
+      // names in all protocols.
       const text = readFileSync(out, 'utf8').replaceAll(/^(\S+ \{.*?\} \d+ \S+) \S+/gm, '$1');
       expect(text).toMatch(/ballot \d+\.n\d/);
       expect(text).toMatch(format === 'shiviz' ? /sends Accept .*, slots \d/ : /Accept to .*"slots":"\d/);
@@ -174,7 +177,8 @@ describe('a Paxos trace', () => {
       const first = firstCommitNs === null ? null : at(firstCommitNs);
       if (first?.slot)
         expect(counted(first.acceptances).length).toBeGreaterThanOrEqual(first.acceptances.needed);
-      // A reply takes time to travel from the acceptor to the proposer.
+      // Sample the time after the election finely, to catch replies that an acceptor has sent but the
+      // proposer has not yet received.
       const untilNs = Math.min(firstCommitNs ?? electedNs, electedNs + 20e6);
       for (let atNs = electedNs; atNs < untilNs; atNs += 0.2e6)
         for (const { stage } of at(atNs)?.acceptances.answers ?? []) stages.add(stage);

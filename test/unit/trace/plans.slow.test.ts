@@ -139,7 +139,7 @@ async function askOfProposers(): Promise<void> {
 }
 
 /**
- * Runs the queries that apply only to runs with ballots, both while slots are open and after they are
+ * Runs the queries that apply only to runs with ballots, both while slots are undecided and after they are
  * compacted.
  */
 async function askOfPaxos(): Promise<void> {
@@ -173,7 +173,7 @@ describe('a reader’s queries', () => {
       .prepare("SELECT name FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL")
       .pluck()
       .all() as string[];
-    // These two indexes serve the recorder and the query for the story of an entry.
+    // Exempt two indexes, which are used by the recorder and by the query for a log entry's lifecycle.
     const others = new Set(['entry_open', 'entry_by_end']);
     for (const index of indexes)
       if (!others.has(index)) expect(plans).toMatch(new RegExp(`INDEX ${index}\\b`));

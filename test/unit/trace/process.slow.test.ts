@@ -114,7 +114,8 @@ describe('a recorder process', () => {
     ]);
     expect(snapshot.elections.map((election) => election.leader)).toEqual(['n1', 'n2']);
     expect(snapshot.votes).toHaveLength(6);
-    // The rate is 0 because the run's clock started an hour ago.
+    // The message rate is 0 because the sample run's clock started an hour ago, so none of its messages is
+    // recent.
     expect(snapshot.links).toContainEqual({ from: 'n2', to: 'n3', perSecond: 0 });
     expect(snapshot.notable.map((one) => one.text)).toContain(
       'n2 becomes leader of term 3: votes from n2, n3',

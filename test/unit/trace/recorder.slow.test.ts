@@ -158,7 +158,8 @@ describe('a recording', () => {
     async (eventsApart) => {
       const run = writeLongRun(folder);
       const lab = run.at(1_350).begin('lab');
-      // This is larger than one read, so the rest of the run is recorded before the following events.
+      // This event is larger than the recorder reads from a spool (per-process event file) at once, so the
+      // rest of the run is recorded before the lab's following events.
       const command = { kind: 'note', text: 'x'.repeat(2 ** 21) };
       run.record('lab', { kind: 'operator', command, origin: 'test' });
       lab.flush();

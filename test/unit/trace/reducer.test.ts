@@ -120,7 +120,8 @@ describe('held messages', () => {
       LISTED_HELD_MESSAGES_MAX + 3,
       1,
     ]);
-    // A newer message does not overtake those that are only counted.
+    // When the list of held messages is full, further ones are only counted. A newer message must not enter
+    // the list ahead of them.
     const fewer = n1(...all, letPass('n2/1/0'), letPass(`n2/1/${LISTED_HELD_MESSAGES_MAX}`), each(900));
     expect(fewer.held).toHaveLength(LISTED_HELD_MESSAGES_MAX - 1);
     expect(fewer.heldBehind).toEqual({ n2: 3 });

@@ -1,6 +1,6 @@
 /**
- * Writes the spools of a small sample run: three nodes, two elections, a kill, a restart and a truncated log
- * tail.
+ * Writes the spools (per-process event files) of a small sample run: three nodes, two elections, a kill, a
+ * restart and a truncated log tail.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -48,7 +48,7 @@ export class SampleRun {
     return this;
   }
 
-  /** Opens a new incarnation of the source. */
+  /** Starts a new incarnation (process lifetime) of the source, and returns the writer for its events. */
   begin(source: string): SpoolWriter {
     const incarnation = (this.#incarnations.get(source) ?? 0) + 1;
     this.#incarnations.set(source, incarnation);

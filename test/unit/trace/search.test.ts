@@ -1,4 +1,4 @@
-/** Searches in a trace that is too long to scan in one query. */
+/** Tests searching a trace that is too long to scan in one query. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -37,7 +37,8 @@ afterAll(() => {
 afterEach(() => vi.restoreAllMocks());
 
 /**
- * Mocks the clock, so that a search either takes no time or times out after each time range that it scans.
+ * Mocks the clock. With a step of 0, a search takes no time. With 5,000 ms, it times out after each time
+ * range that it scans.
  */
 function clock(stepMs: 0 | 5_000): void {
   let nowMs = 0;

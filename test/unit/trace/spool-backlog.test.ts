@@ -16,7 +16,7 @@ it('reads a spool to its end when the run stops while many of its events are sti
   };
   const spools = new SpoolFolder(folder, new Map());
   write(2_000);
-  // A live round reaches the end of the file, and holds its events back until the next round.
+  // While the run is live, a read that reaches the end of the file holds its events back until the next read.
   expect(spools.round().events).toEqual([]);
   write(10);
   writer.close();

@@ -97,7 +97,7 @@ describe('the spools of a live run', () => {
     expect(spools.round().events.map(({ seq }) => seq)).toEqual([1]);
     record();
     expect(spools.round().events.map(({ seq }) => seq)).toEqual([2]);
-    // Nothing new was read, so no event can precede the waiting one.
+    // This read found nothing new, so no event can precede the one that was held back, and it is released.
     expect(spools.round().events.map(({ seq }) => seq)).toEqual([3]);
     spools.close();
     writer.close();
@@ -157,7 +157,7 @@ describe('a spool split into parts', () => {
     events.push(...spools.round(true).events);
     expect(events.map(({ seq }) => seq)).toEqual(Array.from({ length: 201 }, (_, at) => at + 1));
     expect(gapsOf(events).every((missing) => missing === 0)).toBe(true);
-    // A reader that had already opened the deleted parts reads them to the end.
+    // A reader that opened the spool files before they were deleted can still read them to the end.
     const seen: SpooledEvent[] = [];
     for (let caughtUp = false; !caughtUp;) {
       const round = late.round(true);
@@ -207,7 +207,8 @@ describe('a spool split into parts', () => {
     spools.round(true);
     const [first = '', ...others] = parts();
     const held = path.join(folder, first);
-    // Deleting a folder as if it were a file fails for every user, including root.
+    // Replace the file with a folder to make its deletion fail. Unlike permissions, this also works when the
+    // test runs as root.
     rmSync(held);
     mkdirSync(held);
     let times = 0;

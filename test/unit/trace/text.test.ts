@@ -1,4 +1,4 @@
-/** Decoding text files in common encodings, and rejecting other files with a specific error. */
+/** Tests decoding text files in common encodings, and rejecting other files with a specific error. */
 import { expect, it } from 'vitest';
 import { TextDecodingError, decodeTextFile } from '../../../src-main/trace/model/text-decoding.ts';
 

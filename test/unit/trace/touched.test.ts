@@ -1,4 +1,4 @@
-/** Valid traces that other programs have modified, or that are stored in a read-only location. */
+/** Tests valid traces that other programs have modified, or that are stored in a read-only location. */
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -40,7 +40,7 @@ it('a trace in WAL mode opens unchanged even if its shared-memory file cannot be
   database.pragma('journal_mode = WAL');
   database.close();
   chmodSync(file, 0o444);
-  // A folder with this name blocks even the root user.
+  // Create a folder where SQLite's `-shm` file would go. Unlike permissions, this blocks even the root user.
   mkdirSync(`${file}-shm`);
   const before = statSync(file);
   for (const foreign of [false, true]) {

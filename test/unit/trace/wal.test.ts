@@ -1,4 +1,4 @@
-/** The write-ahead log of a trace that is being recorded. */
+/** Tests the SQLite WAL file of a trace that is being recorded. */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,7 +10,10 @@ import { SampleRun, replicate, sampleHeader, startNode } from './sample-run.ts';
 
 const MB = 1024 * 1024;
 const WAL_BYTES_MAX = 2 * MB;
-/** The most that delayed rounds write at once. */
+/**
+ * The most data that the recorder writes at once after a delay. The WAL file may exceed its size limit by
+ * this much.
+ */
 const ROUND_BYTES_MAX = 4 * MB;
 
 let folder: string;

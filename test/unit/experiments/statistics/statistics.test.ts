@@ -95,7 +95,7 @@ describe('the binomial distribution', () => {
     expect(Math.exp(logGamma(11))).toBeCloseTo(3_628_800, 4);
     expect(logGamma(0.5)).toBeCloseTo(Math.log(Math.sqrt(Math.PI)), 13);
     expect(incompleteBeta(0.3, 1, 1)).toBeCloseTo(0.3, 14);
-    // 1 - (0.7^5 + 5 * 0.3 * 0.7^4)
+    // For 5 trials with p = 0.3, P(X ≥ 2) = 1 - (0.7^5 + 5 * 0.3 * 0.7^4).
     expect(computeBinomialUpperTail(5, 0.3, 2)).toBeCloseTo(0.47178, 12);
     expect([computeBinomialUpperTail(5, 0.3, 0), computeBinomialUpperTail(5, 0.3, 6)]).toEqual([1, 0]);
   });
@@ -144,7 +144,7 @@ describe('two distributions', () => {
 
   it('that are shifted are detected, with the size and direction of the shift', () => {
     const { larger, chance } = runMannWhitneyTest(drawn(1, 200, 0.5), drawn(2, 200));
-    // An exponential variable exceeds another one plus 0.5 with probability e^-0.5 / 2.
+    // For two independent exponential variables X and Y with mean 1, P(X > Y + 0.5) = e^-0.5 / 2.
     expect(larger).toBeCloseTo(1 - Math.exp(-0.5) / 2, 1);
     expect(chance).toBeLessThan(1e-6);
     expect(runMannWhitneyTest([1, 1, 2], [1, 2, 2]).larger).toBeCloseTo(1 / 3, 12);

@@ -70,7 +70,8 @@ describe('the manual page on measures', () => {
         const row = database.prepare(query).get() as Record<string, number | null>;
         for (const [measure, value] of Object.entries(row)) {
           if (MEASURES_BY_ID.has(measure)) told.add(measure);
-          // Measures without a gauge are computed by this same SQL, and `known-answers.test.ts` tests them.
+          // Skip measures that have no `gauge` (incremental collector). They are computed by this same SQL,
+          // so comparing them would prove nothing; `known-answers.test.ts` tests them.
           if (MEASURES_BY_ID.get(measure)?.gauge === undefined) continue;
           const reading = result.readings[measure];
           if (value === null) expect(reading, measure).toBeNull();
@@ -99,7 +100,8 @@ describe('the manual page on measures', () => {
   });
 
   it('is checked against trials in which each measure is positive at least once', () => {
-    // These stay at zero in a correct Raft run. `costs.test.ts` and `new-leader.test.ts` use Paxos traces.
+    // These measures are always zero in a correct Raft run. `costs.test.ts` and `new-leader.test.ts` cover
+    // them with Paxos traces.
     const never = ['lostWrites', 'logGaps', 'slotsRecovered', 'electedBehind'];
     for (const id of MEASURES_BY_ID.keys())
       if (!never.includes(id))

@@ -1,4 +1,7 @@
-/** Tests the measures of new leaders and proposers on Raft and Paxos runs with known results. */
+/**
+ * Tests the experiment measures that describe new leaders and proposers, using Raft and Paxos runs with known
+ * results.
+ */
 import { expect, it } from 'vitest';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
@@ -23,8 +26,8 @@ it('a new Raft leader has every committed entry, while a new Paxos leader can la
   const [raft, paxos] = [await read(0), await read(1)];
   expect(raft).toMatchObject({ electedBehind: 0, proposers: 2, lostWrites: 0 });
   expect(paxos).toMatchObject({ electedBehind: 21, proposers: 2, lostWrites: 0 });
-  // There are 24 commands. In Raft, n3 loses an election, and each of the two leaders starts with a no-op
-  // entry.
+  // Paxos needs 2 ballots for the 24 commands. Raft needs 3 terms, because n3 loses an election, and 26
+  // entries, because each of its two leaders adds a no-op.
   expect(paxos['ballotsPerDecision']).toBeCloseTo(2 / 24, 6);
   expect(raft['ballotsPerDecision']).toBeCloseTo(3 / 26, 6);
 });

@@ -93,7 +93,8 @@ describe('a simulated workload', () => {
     ]);
     const [closed, open, again, off] = counts;
     expect(closed).toMatchObject({ planned: 0, clients: 4 });
-    // The query skips the first 20 ms of the second, in which the operations in flight complete.
+    // Expect slightly fewer than 100 calls in this one-second phase. The query skips its first 20 ms, while
+    // operations from the previous phase complete.
     expect(open?.calls).toBeGreaterThanOrEqual(95);
     expect(open?.calls).toBeLessThanOrEqual(100);
     expect(open).toMatchObject({ planned: open?.calls, clients: 4 });

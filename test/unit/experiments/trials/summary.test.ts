@@ -51,7 +51,8 @@ describe('the metrics of a configuration', () => {
       trialsOf([...upTo(50), ...given]),
       against(upTo(100)),
     );
-    // Up to 60, the reference has ten more values. The order of the values beyond 60 is unknown.
+    // The reference sample has ten more values up to 60, so the distance is 0.1. Half of the trials timed out
+    // at 60, so values above 60 cannot be compared.
     expect(figures['election']?.comparison?.distance).toBeCloseTo(0.1, 12);
     expect(figures['election']?.comparison?.larger).toBeCloseTo(0.525, 12);
     expect(

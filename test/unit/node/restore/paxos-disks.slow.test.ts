@@ -14,7 +14,10 @@ const MOMENTS = 20;
 
 interface Moment {
   readonly disks: PaxosDiskReconstruction;
-  /** The running nodes, each with its reconstructed disk and the rows on its virtual disk. */
+  /**
+   * The running nodes, each with the disk reconstructed from the trace and the actual rows on its simulated
+   * disk.
+   */
   readonly nodes: readonly { readonly restored: ReconstructedNode; readonly real: readonly StorageRow[] }[];
 }
 

@@ -13,8 +13,8 @@ interface Seen {
 }
 
 /**
- * Builds a CCF trace. It tracks the state that each node's lines show, and the caller updates that state
- * between lines.
+ * Builds a trace in the log format of CCF (Confidential Consortium Framework). It tracks the state that each
+ * node prints in its log lines, and the caller updates that state between lines.
  */
 class Story {
   readonly lines: string[] = [];
@@ -165,7 +165,7 @@ describe('a CCF consensus trace', () => {
     const { out } = await folder.imported(folder.write('ndjson', told.lines.join('\n')));
     withTrace(out, (trace) => {
       const lost = trace.query('leaderless', {}).leaderless.filter(({ leader }) => leader === 'n0');
-      // The leader is lost only when node 1 is elected.
+      // The partitioned leader counts as lost only when node 1 is elected.
       expect(lost.map(({ election }) => election)).toEqual([2]);
     });
   });
