@@ -250,7 +250,8 @@ describe('two linked timelines', () => {
     expect(both.b.timeline.view).toEqual({ fromNs: 50, toNs: 150 });
     expect(both.b.cursor.atNs).toBe(110);
 
-    // When the inactive side reaches the end of its run, it must not pull the active side back.
+    // When the cursor of the inactive run reaches the end of that run, it must not pull back the cursor of
+    // the active run.
     both.a.cursor.seek(900);
     both.b.timeline.view = { fromNs: 0, toNs: 100 };
     expect(both.b.cursor.atNs).toBe(500);

@@ -186,14 +186,14 @@ export class FakeLab implements BackendConnection {
     this.#live.get(snapshot.runId)?.(snapshot);
   }
   /**
-   * Sends a progress snapshot to the window's running check or, given a string, ends the check with that
-   * error.
+   * Sends a progress update for the trace check that the UI is running. If given a string, ends the check
+   * with that error instead.
    */
   tellCheck(snapshot: TraceCheckStatus | string): void {
     if (typeof snapshot === 'string') this.#check?.onEnd?.(snapshot);
     else this.#check?.onSnapshot(snapshot);
   }
-  /** Sends the list of experiments and the running one to the window, if it is subscribed. */
+  /** Sends the list of experiments and the currently running experiment to the UI, if it is subscribed. */
   tellExperiments(snapshot: StreamSnapshot<'experiments'>): void {
     this.#onExperiments?.(snapshot);
   }

@@ -18,7 +18,7 @@ const sections = new Map(
     .map((section) => [section.slice(0, section.indexOf('\n')), section]),
 );
 const types = faultSchema.options.map((option) => option.shape.type.value);
-/** Operator actions, which the page also documents. */
+/** Operator actions that are not faults, but that the manual's page on faults also documents. */
 const OPERATIONS = ['add', 'remove', 'promote', 'transfer', 'snapshot', 'campaign', 'client retry'];
 
 describe('the help page on faults', () => {

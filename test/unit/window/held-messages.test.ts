@@ -149,7 +149,8 @@ describe('held messages', () => {
     expect(told(mergeRowsInPlace(delivered, [], 100 + PLACEHOLDER_ROW_DURATION_MS, true))).toEqual(
       told(mergeRowsInPlace(delivered, [], 200)),
     );
-    // Each placeholder expires on its own schedule, even if the list keeps changing.
+    // The placeholder row of each removed message expires after its own delay, even if the list keeps
+    // changing.
     expect(
       told(
         mergeRowsInPlace(

@@ -1,4 +1,4 @@
-/** Seeded runs in which faults are injected in the same nanosecond as an election or a commit. */
+/** Tests seeded runs in which faults are injected in the same nanosecond as an election or a commit. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -89,7 +89,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     expect(result.leaderless.map(({ ms }) => ms)).toEqual(lengthsMs);
     expect(Math.max(...lengthsMs.map(Number))).toBeGreaterThan(15);
 
-    // Compute it as an experiment does, from the events as they happen.
+    // Compute the leaderless time as an experiment does, from the events as they happen.
     const happened: TraceEvent[] = [];
     const plan = { scenario, nodes: header.nodes, protocol, options, seed };
     await new VirtualRun(plan, (event) => happened.push(event)).perform();
@@ -100,7 +100,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     expect([...readAllEvents(database)].map(formatEventId)).toEqual(happened.map(formatEventId));
     database.close();
 
-    // Compute it as the window does.
+    // Compute the leaderless time as the UI does.
     const trace = openTrace(traceFile);
     const { leaderless } = trace.query('leaderless', {});
     const { elections } = trace.query('elections', {});
@@ -116,7 +116,8 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
           ({ id, role, status }) => role === 'leader' && status === 'running' && !cutOff.has(id),
         );
       };
-      // Starting and stopping a process takes a few events.
+      // Check slightly after the start of the period, because starting or stopping a process takes a few
+      // events.
       if (period.toNs! - period.fromNs > 1e6) expect(able(period.fromNs + 100), `period ${at}`).toEqual([]);
     }
     trace.close();

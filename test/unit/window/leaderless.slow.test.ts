@@ -92,8 +92,8 @@ async function run(name: string, text: string) {
 type Run = Awaited<ReturnType<typeof run>>;
 
 /**
- * Checks that every source agrees with the experiment on the length of the first leaderless period, and
- * returns that length in ms.
+ * Checks that every part of the lab reports the same length for the first leaderless period as the experiment
+ * does, and returns that length in ms.
  */
 function agreed({ result, measured, info, elections, leaderless, figures }: Run): number {
   const [period] = leaderless;

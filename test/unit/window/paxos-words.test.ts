@@ -58,7 +58,7 @@ describe('a slot to follow', () => {
   it('can be qualified with a ballot', () => {
     expect(parseEntryTarget('1353@5.n2', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: 502 });
     expect(parseEntryTarget('1353', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: null });
-    // A round alone is ambiguous, because several ballots share it.
+    // A round number without a proposer is ambiguous, because several ballots can have the same round.
     expect(parseEntryTarget('1353@5', PAXOS)).toBeNull();
     expect(parseEntryTarget('1353@5.n2')).toBeNull();
   });

@@ -214,8 +214,8 @@ describe('the cursor', () => {
       firstCommitMs: 10,
     });
     /**
-     * Plays until playback stops. A frame counts for at most 250 ms, which is 1.25 ms of the run at speed
-     * 1/200.
+     * Advances animation frames until playback stops. Each frame advances playback by at most 250 ms of
+     * wall-clock time, which is 1.25 ms of the run at speed 1/200.
      */
     function playOut(cursor: { playing: boolean }): void {
       for (let frame = 0; frame < 100 && cursor.playing; frame++) frames.pass(250);

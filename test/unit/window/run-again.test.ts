@@ -1,6 +1,6 @@
 /**
- * Tests running a run again with another protocol. When the second run ends, the window compares the two,
- * unless the user has moved to another view.
+ * Tests repeating a run with another protocol. When the second run ends, the window compares the two, unless
+ * the user has moved to another view.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { RerunPlan } from '../../../src-main/api/index.ts';
@@ -31,7 +31,7 @@ beforeEach(() => {
   });
 });
 
-/** Runs the run again with the dialog's defaults. */
+/** Repeats the run with the default settings of the "Run again" dialog. */
 async function runAgain(): Promise<ReturnType<typeof useRerunStore>> {
   const again = useRerunStore();
   again.begin(RUN);

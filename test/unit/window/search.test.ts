@@ -77,7 +77,8 @@ describe('the command palette', () => {
       },
       { id: 'a.draw', title: 'Draw a cut', group: 'View', keys: [], run: kill },
     ]);
-    // Test files share their modules, and therefore the command registry.
+    // Unregister the commands afterwards, because test files share their modules, including the command
+    // registry.
     onTestFinished(dispose);
     lab.setRuns(summary({ title: 'The cut of Tuesday' }));
     useRunsStore().scenarios = [

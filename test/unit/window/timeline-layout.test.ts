@@ -216,7 +216,8 @@ describe('spans', () => {
     expect(formatElectionBreakdown(election({ firstCommitMs: null, firstCommitNs: null }))).toBe(
       '486 ms = 231 detection + 255 campaign, no commit',
     );
-    // The leader's first commit came much later, when a client sent a request.
+    // The leader had nothing to commit until a client sent a request much later, so there is no first-commit
+    // time.
     expect(formatElectionBreakdown(election({ firstCommitMs: null }))).toBe(
       '486 ms = 231 detection + 255 campaign, nothing to commit',
     );

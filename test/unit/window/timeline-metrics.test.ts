@@ -41,8 +41,8 @@ describe('operations over time', () => {
   });
 
   /**
-   * Builds the series from 50 ms buckets for a client that gets a reply every `everyMs`, except during the
-   * outage.
+   * Builds a throughput series from 50 ms buckets, for a client that gets a reply every `everyMs` except
+   * during the outage.
    */
   function steady(everyMs: number, seconds: number, outageMs = { from: 0, to: 0 }) {
     const counts = new Array<number>(seconds * 20).fill(0);

@@ -1,4 +1,7 @@
-/** The coverage of an imported trace, across exports, imports and checks. */
+/**
+ * Tests that the coverage of an imported trace (which aspects of the run it records) is preserved by exports
+ * and imports, and respected by checks.
+ */
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
@@ -21,8 +24,8 @@ beforeAll(async () => {
 });
 
 /**
- * Exports the logs and imports them again with another coverage in the header. Pass undefined to imitate an
- * export from before version 6.
+ * Exports the trace of the server logs and imports it again, with the given `coverage` value in the header.
+ * Pass undefined to imitate an export from before version 6 of the format.
  */
 async function reimported(coverage: object | undefined, redact = false): Promise<string> {
   const [first = '', ...rest] = folder.exported(logs, 'ndjson', { redact }).split('\n');

@@ -137,7 +137,10 @@ describe('an export in the etcd-io/raft trace format', () => {
   });
 });
 
-/** The requirements of `Traceetcdraft.tla` that can be checked from the lines alone. */
+/**
+ * Checks those requirements of etcd's trace specification, `Traceetcdraft.tla`, that can be verified from the
+ * exported lines alone.
+ */
 describe('the lines of a whole run', () => {
   interface Written {
     readonly ts: string;

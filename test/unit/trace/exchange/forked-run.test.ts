@@ -49,7 +49,8 @@ describe('a forked run', () => {
       'invoke ["k" "found"]',
       'ok ["k" "found"]',
       'invoke ["k" "accepted"]',
-      // This value may or may not be chosen later.
+      // This value is accepted but not committed, so its outcome is unknown: it may or may not be chosen
+      // later.
       'info ["k" "accepted"]',
       'invoke ["k" nil]',
       'ok ["k" "found"]',

@@ -265,7 +265,8 @@ describe('an exported client history', () => {
     for (const text of folder.exported(simulated, 'jepsen').trim().split('\n')) {
       const op = readEdn(text).value as Map<string, unknown>;
       const process = op.get('process');
-      // The nemesis has a name instead of a number, and logs each action twice.
+      // Skip the nemesis (Jepsen's fault injector), which has a name instead of a process number and logs
+      // each action twice.
       if (typeof process !== 'number') continue;
       const begins = (op.get('type') as EdnKeyword).name === 'invoke';
       expect(busy.get(process) ?? false).toBe(!begins);

@@ -3,8 +3,8 @@ import { deriveFaults } from '../../../../src-main/trace/exchange/history-faults
 import { readEdnOps } from '../../../../src-main/trace/exchange/history-edn.ts';
 
 /**
- * Derives faults from nemesis operations such as `kill ["n1"]`, one per line. The result `2-5 kill n1` is a
- * fault that started at line 2 and ended at line 5.
+ * Derives faults from Jepsen nemesis operations such as `kill ["n1"]`, one per line. The result `2-5 kill n1`
+ * is a fault that started at line 2 and ended at line 5.
  */
 function faultsIn(...said: readonly string[]): string[] {
   const lines = said.map((text, at) => {

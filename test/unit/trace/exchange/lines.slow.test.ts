@@ -1,4 +1,4 @@
-/** Reading long files line by line, with common encodings and line endings. */
+/** Tests reading long files line by line, with common encodings and line endings. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -44,7 +44,10 @@ function note(file: string): void {
   database.close();
 }
 
-/** Returns all tables of a trace, except for the spool read positions. */
+/**
+ * Returns the contents of all tables in a trace, except the recorder's read positions in the spools
+ * (per-process event files).
+ */
 function contents(file: string): Record<string, unknown[]> {
   const database = openDatabase(file, { readonly: true });
   const tables = [...getExpectedSchemaObjects()].filter(
@@ -230,7 +233,7 @@ function change(lines: string[], at: number, what: string | RegExp, by: string):
   lines[at] = (lines[at] ?? '').replace(what, () => by);
 }
 
-/** Corrupts one byte of a frame in the middle of the spool. */
+/** Corrupts one byte in the middle of a spool (per-process event file). */
 function damageMiddle(file: string): void {
   const bytes = readFileSync(file);
   const middle = Math.floor(bytes.length / 2);

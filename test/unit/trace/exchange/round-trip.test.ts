@@ -100,7 +100,8 @@ describe.each(Object.entries(COURSES))('the trace of %s', (_what, course) => {
   it('keeps every verdict that needs no clients through etcd-ndjson', async () => {
     const out = await back('etcd-ndjson');
     const found = await verdictsOf(out);
-    // The format has no client operations, and too little of the logs to show that a rule was not exercised.
+    // Some verdicts become `unknown`. The etcd format has no client operations, and it records too little of
+    // the nodes' logs to prove that a rule was never exercised.
     const idle = (await checkTrace(out)).rules.filter(({ checked }) => checked === 0);
     const unknown = [...idle.map(({ id }) => id), 'linearizability'];
     expect(found).toEqual({ ...verdicts, ...Object.fromEntries(unknown.map((id) => [id, 'unknown'])) });

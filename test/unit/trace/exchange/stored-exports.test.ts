@@ -1,4 +1,4 @@
-/** Stored exports of the run in `v5.qlab`, one for each version of the lab's own ndjson format. */
+/** Tests stored exports of the run in `v5.qlab`, one for each version of the lab's own ndjson format. */
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
