@@ -57,7 +57,7 @@ const phases = computed(() => {
   return hasCommit ? [...all, { name: 'first commit', colour: ok }] : all;
 });
 
-/** The ids of the selected metric and of the election phases that make it up. */
+/** The ids of the selected metric and of the metrics that break it down, such as the election phases. */
 const parts = computed(() => Object.keys(store.rows[0]?.parts ?? {}));
 const drawnSql = computed(() =>
   buildElectionPhasesSql(
