@@ -7,7 +7,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { parseEntryTarget } from './follow-target.ts';
 import { useFollowedItemStore } from './following-store.ts';
 
-/** Asks the user which entry or operation to follow. */
+/** The dialog that asks the user which log entry or client operation to follow through the cluster. */
 const following = useFollowedItemStore();
 const run = useRunStore();
 const selection = useSelectionStore();

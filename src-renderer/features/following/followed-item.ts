@@ -56,12 +56,12 @@ export interface FollowedItem {
   /** A subtitle, such as the command or its outcome. */
   readonly note: string | null;
   /**
-   * The outcome of each log entry that belongs to this item. For a client operation, the `outcome` field
-   * summarizes them.
+   * The outcome of each log entry that belongs to the followed item. For a client operation, the `outcome`
+   * field summarizes these outcomes.
    */
   readonly fates: readonly EntryOutcome[];
   readonly outcome: { readonly tone: StepDisplayStyle; readonly sentence: string } | null;
-  /** Other entries that any node held at the same index. */
+  /** The other log entries that any node held at the same index as the followed entry. */
   readonly others: readonly { readonly index: LogIndex; readonly term: Term }[];
   /** The client operation that created the entry. */
   readonly operation: OperationId | null;
@@ -88,7 +88,7 @@ const LABELS: Record<LifecycleStage, string> = {
   completed: 'completed',
 };
 
-/** Paxos labels for the stages that a value goes through again in every ballot that proposes it. */
+/** The Paxos labels for the lifecycle stages that repeat in every ballot in which a value is proposed. */
 const IN_BALLOT: Partial<Record<LifecycleStage, string>> = {
   created: 'proposed',
   adopted: 're-proposed',
@@ -116,7 +116,8 @@ export function buildFollowedEntry(
   const { index, term, otherTerms, command, moments, missing, operation } = story;
   return {
     kind: 'entry',
-    // Include the term, so that a link still leads to this entry if another one replaces it.
+    // Include the term in the target, so that a URL still refers to this log entry after another entry
+    // replaces it at the same index.
     target: target.kind === 'entry' ? { ...target, term } : target,
     title: `${capitalize(words.entry)} ${formatCount(index)} of ${words.named(term)}`,
     ...collectMessages([story]),
@@ -197,7 +198,8 @@ function toStep(
     node: where,
     atNs,
     label: good ? label : `${label}: ${outcome}`,
-    // A rejection is normal: a node that is not the leader rejects the request, and the client tries another.
+    // Do not style a rejection as a fault. It is normal for a node that is not the leader to reject a
+    // request, and the client then tries another node.
     tone: good ? (TONES[stage] ?? 'plain') : outcome === 'refused' ? 'plain' : 'fault',
     text,
     event,

@@ -6,8 +6,8 @@ import type { FollowTarget } from './follow-target.ts';
 import { useFollowedItemStore } from './following-store.ts';
 
 /**
- * Returns the commands that follow a message's causes and effects, an entry through the cluster, or an
- * operation from call to reply.
+ * Returns the Follow commands. They trace the causes and effects of a message, the replication of a log
+ * entry, or a client operation from call to reply.
  */
 export function createFollowCommands(): CommandDefinition[] {
   const run = useRunStore();
@@ -16,7 +16,10 @@ export function createFollowCommands(): CommandDefinition[] {
   const history = useRunHistoryStore();
   const open = (): boolean => run.runId !== null && run.endNs > 0;
 
-  /** Returns the follow target for the current selection: an operation, or an event's causes and effects. */
+  /**
+   * Returns the item to follow for the current selection: a client operation, or an event with its causes and
+   * effects.
+   */
   function selected(): FollowTarget | null {
     const item = selection.item;
     if (item?.kind === 'message' || item?.kind === 'event') return { kind: 'message', id: item.id };

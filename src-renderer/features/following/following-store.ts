@@ -14,7 +14,10 @@ import { formatFollowTarget } from './follow-target.ts';
 import type { FollowedItem, FollowedStep } from './followed-item.ts';
 import { buildFollowedCausalChain, buildFollowedEntry, buildFollowedOperation } from './followed-item.ts';
 
-/** The maximum number of causes and effects to fetch. A leader's timer can have very many. */
+/**
+ * The maximum number of causes and effects to fetch. The causal chain of a leader's timer event can be very
+ * long.
+ */
 const CHAIN_MAX = 200;
 /** How often the followed item is refreshed in a live run. */
 const LIVE_MS = 1_000;
@@ -26,7 +29,7 @@ const DOT_SHARE = 0.03;
 
 /**
  * Holds the item that the user is following: a message with its causes and effects, a log entry, or a client
- * operation. It stays pinned while the cursor and the selection change.
+ * operation. Moving the playback cursor or changing the selection does not affect it.
  */
 export const useFollowedItemStore = defineStore('following', () => {
   const run = useRunStore();
@@ -37,7 +40,7 @@ export const useFollowedItemStore = defineStore('following', () => {
   const target = shallowRef<FollowTarget | null>(null);
   const followed = shallowRef<FollowedItem | null>(null);
   const error = ref<string | null>(null);
-  /** The kind of item that the prompt is asking for, or null if the prompt is closed. */
+  /** The kind of item that the Follow dialog is asking the user for, or null if the dialog is closed. */
   const asking = ref<'entry' | 'operation' | null>(null);
   let requestId = 0;
   let refreshesInFlight = 0;
@@ -51,9 +54,9 @@ export const useFollowedItemStore = defineStore('following', () => {
   }
 
   /**
-   * Zooms the timeline to the followed item, from its start to its first successful step, if it is off screen
-   * or too small to see. A causal chain can reach far back in time, so it is left alone if any of its steps
-   * is visible.
+   * If the followed item is off screen or too small to see, zooms the timeline to the range from the item's
+   * start to its first successful step. A causal chain can reach far back in time, so the timeline is not
+   * zoomed if any step of the chain is already visible.
    */
   function reveal({ kind, moments }: FollowedItem): void {
     const [first, last] = [moments[0], moments.at(-1)];
@@ -77,8 +80,8 @@ export const useFollowedItemStore = defineStore('following', () => {
   }
 
   /**
-   * Fetches the followed item, and scrolls to it the first time it is found. That may take several calls in a
-   * live run, because the item may not have been recorded yet.
+   * Fetches the followed item, and scrolls to it the first time it is found. In a live run, finding it may
+   * take several calls, because the item may not have been recorded yet.
    */
   async function refresh(): Promise<void> {
     const wanted = target.value;

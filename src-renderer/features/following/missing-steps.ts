@@ -1,6 +1,6 @@
 /**
- * Formats the expected steps that never happened to a log entry or operation, such as replication to a node,
- * with one line per reason.
+ * Formats the steps that were expected for a log entry or client operation but never happened, such as
+ * replication to a node. Each reason gets one line.
  */
 import type { MissingLifecycleStep, NodeId } from '../../../src-main/api/index.ts';
 import { formatList } from '../../wording/format.ts';

@@ -22,7 +22,8 @@ export interface ForkDraft {
   readonly title: string;
   readonly atNs: number;
   /**
-   * True if the fork replays the run and continues in virtual time. Otherwise it starts a new real cluster.
+   * True if the fork is simulated: it replays the original run and then continues in virtual time. If false,
+   * the fork starts a new cluster of real processes.
    */
   readonly simulated: boolean;
   readonly live: boolean;

@@ -8,8 +8,8 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 
 /**
- * Lists all commands with their shortcuts. "Change" binds the next key that is pressed, and unbinds it from
- * any other command.
+ * Lists all commands with their keyboard shortcuts. After the user clicks "Change", the next key press
+ * becomes the command's shortcut and is removed from any other command.
  */
 const settings = useSettingsStore();
 const announcer = useAnnouncer();

@@ -7,7 +7,7 @@ import { getErrorMessage } from '../../wording/format.ts';
 import { searchSections, indexSections, type HelpSearchResult, type HelpIndex } from './search-index.ts';
 import { splitIntoSections } from './sections.ts';
 
-/** The licences page is not indexed, because it would match almost every query. */
+/** The licences page is excluded from the search index, because it would match almost every query. */
 const UNSEARCHED = 'licences';
 
 /** The list of Help pages and their search index. */

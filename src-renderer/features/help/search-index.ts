@@ -10,7 +10,10 @@ export interface HelpSearchResult extends HelpSection {
 }
 
 const AROUND_CHARS = 140;
-/** Synonyms. A section that contains a word is also indexed under the words listed for it. */
+/**
+ * Synonyms for the Help search. A section that contains one of the keys is also found by searching for any of
+ * that key's values.
+ */
 const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ['undo', ['remove', 'cancel', 'revert', 'repair', 'fix', 'restore', 'heal']],
   ['heal', ['repair', 'fix', 'whole']],

@@ -13,21 +13,25 @@ import { useFollowedItemStore } from '../following/following-store.ts';
 import { describeBallotPhase } from './describe-ballot-phase.ts';
 
 /**
- * Shows the progress of a Paxos ballot's two phases at the playback cursor, with one box per voter in reply
- * order and a line that marks the quorum. Phase 2 is shown for one log slot: the one that the user is
- * following, or else the ballot's first slot during its election and its latest slot afterwards.
+ * Shows the progress of a Paxos ballot's two phases at the playback cursor. Each voter has a box, in the
+ * order of the replies, and a line marks the quorum. Phase 2 is shown for a single log slot. This is the slot
+ * that the user is following, if any. Otherwise it is the ballot's first slot during the election, and its
+ * latest slot afterwards.
  */
 const props = defineProps<{
   ballot: number;
-  /** When the ballot's election ended. If omitted, the latest slot is always shown. */
+  /**
+   * The time at which the ballot's election ended. If omitted, phase 2 is always shown for the latest log
+   * slot.
+   */
   settledNs?: number | undefined;
 }>();
 
 /** The refresh interval. It is short enough to show the voters' replies arriving one by one. */
 const LOOK_MS = 100;
 /**
- * How long after the end of the election the first log slot is still shown, so that the display does not
- * switch slots before a replay of the election has finished.
+ * Phase 2 keeps showing the ballot's first log slot for this long after the election ends, so that the
+ * display does not switch slots before a replay of the election has finished.
  */
 const TAIL_NS = 5e6;
 const SPANS_SHOWN = 12;

@@ -38,7 +38,9 @@ const everything = computed(() => {
     return true;
   });
 });
-/** Only the nearest causes and effects are shown by default, because timer chains can be very long. */
+/**
+ * Only the nearest causes and effects are shown by default, because a chain of timer events can be very long.
+ */
 const rows = computed(() => {
   if (all.value) return everything.value;
   const at = everything.value.findIndex(({ id }) => id === props.currentId);

@@ -44,8 +44,8 @@ const run = useRunStore();
 const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const timeline = useTimelineStore();
-// An election can get its first commit after it is selected, so the query is repeated when the live snapshot
-// has a new election.
+// The new leader's first commit may happen after the election is selected, so repeat the query whenever the
+// live state reports a new election.
 const { answer, error } = useTraceQuery(
   'elections',
   () => ({}),
@@ -111,7 +111,7 @@ const facts = computed(() => {
   ];
 });
 
-/** True if the previous leader triggered this election with a TimeoutNow message. */
+/** True if the previous leader triggered this election by transferring leadership (a TimeoutNow message). */
 const wasTransferred = computed(() => {
   const row = election.value;
   return (
@@ -130,8 +130,8 @@ const wasTransferred = computed(() => {
  */
 const forcedTimeout = computed(() => {
   const leader = election.value?.leader;
-  // Use the winner's last command or timeout, because the causal chain also includes the timeouts of its
-  // earlier, failed elections.
+  // Find what triggered the winning attempt: the last operator command or timeout on the winner. It must be
+  // the last one, because the causal chain also includes the timeouts of earlier, failed attempts.
   const trigger = chain.value?.causes.findLast(
     ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
   )?.event;
@@ -147,7 +147,7 @@ const sections = computed(() =>
     : { sections: run.words.electionSections },
 );
 
-/** The election of the previous leader. */
+/** The election in which the previous leader was elected. */
 const before = computed(() => {
   const { previousLeader, number = 0 } = election.value ?? {};
   const row = answer.value?.elections.find((other) => other.number === number - 1);

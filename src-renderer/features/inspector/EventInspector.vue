@@ -25,8 +25,8 @@ const ballot = computed(() =>
   detail.value && hasBallots(run.protocol) ? getEventBallot(detail.value.event) : null,
 );
 /**
- * True if the election timer was reset after the `timer-armed` event, so that it fired at a different
- * deadline.
+ * True if the election timer was reset after the `timer-armed` event, and therefore fired at a different time
+ * than that event shows.
  */
 const wasTimerReset = computed(() => {
   const [armed, fired] = (chain.value?.causes ?? []).slice(-2).map(({ event }) => event);

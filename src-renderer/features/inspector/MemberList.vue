@@ -17,7 +17,10 @@ interface Row {
   name: string;
   nodes: readonly string[];
   areLearners?: true;
-  /** Explains why these nodes are listed separately, if the row's name does not. */
+  /**
+   * A note that explains why this row's nodes are listed separately, if the row's name does not make that
+   * clear.
+   */
   note?: string;
 }
 const rows = computed<Row[]>(() => {

@@ -43,7 +43,8 @@ const CLUSTER = [
 
 /**
  * The commands to offer for this node. Leadership transfer is omitted in basic Paxos, which has no leader.
- * Disk replacement is omitted for a failed node, because that button is then shown above its error message.
+ * Disk replacement is omitted for a failed node, because its button is shown above the node's error message
+ * instead.
  */
 const commands = computed(() =>
   CLUSTER.filter(

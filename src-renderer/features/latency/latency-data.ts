@@ -30,7 +30,7 @@ export interface LatencyData {
 
 const LIVE_MS = 600;
 const BUCKETS = 240;
-/** Shorter buckets hold too few operations for a meaningful p99. */
+/** The minimum length of a time bucket. Shorter buckets hold too few operations for a meaningful p99. */
 const BUCKET_NS_MIN = 20_000_000;
 
 export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error: Ref<string | null> } {

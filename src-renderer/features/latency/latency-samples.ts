@@ -34,8 +34,9 @@ function findLeaderlessByDuration(
 }
 
 /**
- * Finds the election or leaderless period in an overlaid run whose duration is closest to `ms`. Returns
- * undefined for operation latency, because operations can be looked up only in the open run.
+ * In a run that is overlaid on the chart, finds the election or leaderless period whose duration is closest
+ * to `ms`. Returns undefined if the metric is operation latency, because operations can be looked up only in
+ * the open run.
  */
 export function locateLatencySample(
   { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,
@@ -54,8 +55,8 @@ export function locateLatencySample(
 }
 
 /**
- * Returns a function that shows, in the Timeline, the election or operation of the open run that took about
- * `ms`.
+ * Returns a function that finds an election or operation in the open run that took about `ms` milliseconds,
+ * and shows it in the Timeline.
  */
 export function useShowLatencySample(
   data: () => LatencyData | null,

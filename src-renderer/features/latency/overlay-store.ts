@@ -69,7 +69,7 @@ export const useOverlayStore = defineStore('overlay', () => {
       : [...curves.value, key];
   }
 
-  // When an overlaid run is opened, remove it from the overlays.
+  // When the user opens a run that is overlaid on the chart, remove it from the list of overlays.
   watch(
     () => run.runId,
     (runId) => {

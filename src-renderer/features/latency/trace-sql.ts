@@ -17,7 +17,7 @@ const PARTS: Readonly<Record<ElectionMetric, string>> = {
   downtime: 'downtime_ms',
 };
 
-/** Returns a query for each value of a metric and its cumulative fraction. */
+/** Returns an SQL query that lists each value of a metric together with its cumulative fraction (the CDF). */
 export function buildDistributionSql(subject: DistributionMetric): string {
   if (subject === 'operation')
     return `SELECT (completed_ns - invoked_ns) / 1e6 AS ms,

@@ -39,8 +39,8 @@ export function formatLocationQuery(place: AppLocation): string {
 }
 
 /**
- * The current location in the app (run, view, time and selection), and navigation to other locations from the
- * URL, from links, and after a file is opened.
+ * Holds the current location in the app: the run, view, time and selection. It also navigates when the URL
+ * changes, a link is followed or a file is opened.
  */
 export const useLocationStore = defineStore('place', () => {
   const view = useViewStore();
@@ -52,11 +52,11 @@ export const useLocationStore = defineStore('place', () => {
   const following = useFollowedItemStore();
   const other = useComparisonRunStore();
   const announcer = useAnnouncer();
-  /** True during a navigation, when the URL must not be rewritten. */
+  /** True while a navigation is in progress. The URL must not be rewritten during that time. */
   const going = ref(false);
   /**
-   * The target of a link whose run is not on this machine. It is followed once the user opens that run's
-   * file.
+   * The target of a link to a run that is not on this machine. The app navigates to it once the user opens
+   * that run's file.
    */
   const awaited = shallowRef<AppLocation | null>(null);
 
@@ -92,7 +92,8 @@ export const useLocationStore = defineStore('place', () => {
       if (place.runId) await run.open(place.runId);
       else run.close();
       const name = place.view && isViewName(place.view) ? place.view : place.runId ? 'cluster' : 'home';
-      // If the user chose a view while the run was opening (even the current one), stay in that view.
+      // If the user selected a view while the run was opening, even the view that was already shown, do not
+      // switch to the link's view.
       if (view.choices === choices) view.show(name);
       if (run.error !== null && run.info === null) awaited.value = place;
       else show(place);

@@ -8,8 +8,8 @@ import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 /**
- * Shows how far the view is behind a live run, as a button that returns to the present. It sits inside the
- * run bar, so that the layout does not shift when it appears.
+ * A button that shows how far playback is behind a live run, and returns to the present when clicked. It is
+ * placed inside the top bar, so that the layout does not shift when it appears.
  */
 const run = useRunStore();
 const cursor = useCursorStore();

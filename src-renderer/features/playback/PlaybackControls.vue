@@ -40,8 +40,8 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
     <span class="mono mr-1.5 whitespace-nowrap text-t2" title="Cursor time">
       <!-- Reserve the maximum width, so that the neighbouring controls do not move during playback. -->
       <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>
-      <!-- The total length is hidden for a live run, where `PastBanner` shows how far the cursor is
-           behind instead. -->
+      <!-- Hide the run's total length while it is live. `PastBanner` then shows how far the cursor is
+           behind the present. -->
       <span v-if="!run.live" class="hidden text-t3 min-[1100px]:inline">
         of {{ formatTimestamp(run.endNs) }}</span
       >

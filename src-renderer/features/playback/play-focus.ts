@@ -11,7 +11,10 @@ import { useCursorStore } from '../../stores/cursor.ts';
 export function usePlayButtonFocus(play: Ref<HTMLElement | null>): void {
   const cursor = useCursorStore();
   let isByPointer = false;
-  /** True if the action came from a menu, which first returns the focus to its own trigger. */
+  /**
+   * True if the action was chosen from a menu. A closing menu first returns the focus to the button that
+   * opened it.
+   */
   let isFromMenu = false;
 
   const take = (): void => play.value?.focus({ preventScroll: true });

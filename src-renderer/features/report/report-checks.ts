@@ -22,8 +22,9 @@ import { renderImageFigure } from './report-picture.ts';
 import { renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
 
 /**
- * The rules whose findings mention only nodes, terms, entries and operations, so they need no redaction.
- * Findings of other rules, including unknown ones, may contain keys, values or their hashes.
+ * The rules whose violation reports mention only nodes, terms, log entries and operations, and so need no
+ * redaction. The reports of all other rules, including unknown rules, may contain client keys, values or
+ * their hashes.
  */
 const RULES_WITHOUT_CLIENT_DATA: ReadonlySet<string> = new Set([
   'election-safety',

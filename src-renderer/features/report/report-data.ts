@@ -68,7 +68,10 @@ export interface ReportData {
   readonly moments: readonly ReportBookmark[];
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
-  /** Server crashes and stops. Only loaded if the trace does not record faults. */
+  /**
+   * The events in which a server crashed or stopped. They are loaded only if the trace does not record
+   * injected faults.
+   */
   readonly exits: readonly EventDetail[];
   readonly figures: RunMetrics;
   readonly totals: TraceTotals;
@@ -104,7 +107,7 @@ export interface ReportContext {
 
 const EXITS_MAX = 1_000;
 const BUCKETS = 160;
-/** Shorter buckets hold too few operations for a meaningful p99. */
+/** The minimum length of a time bucket. Shorter buckets hold too few operations for a meaningful p99. */
 const BUCKET_NS_MIN = 20_000_000;
 
 /**

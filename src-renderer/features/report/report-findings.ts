@@ -9,11 +9,14 @@ import type { ReportImage, ReportContext } from './report-data.ts';
 
 export interface ReportFinding extends FindingListItem {
   readonly evidence: readonly EvidenceEvent[];
-  /** An image of the Timeline around the evidence. */
+  /** An image of the Timeline around the events involved in the violation. */
   readonly picture: ReportImage | null;
 }
 
-/** The maximum number of images. Only the first finding of each rule gets one. */
+/**
+ * The maximum number of Timeline images for rule violations in a report. Only the first violation of each
+ * rule gets an image.
+ */
 const PICTURES_MAX = 4;
 const EVIDENCE_MAX = 12;
 /** The minimum time shown before and after the events involved in a violation. */

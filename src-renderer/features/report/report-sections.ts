@@ -83,8 +83,8 @@ function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): str
 }
 
 /**
- * Returns the text for a section that has no rows. The `absent` text states that nothing happened, so it is
- * used only if the trace records this kind of data in full.
+ * Returns the text for a report section that has no rows. The `absent` text claims that nothing happened, so
+ * it is used only if the trace fully records this kind of data.
  */
 function emptyText(aspect: CoverageAspect, coverage: Coverage, absent: string): string {
   if (coverage[aspect] === 'full') return absent;

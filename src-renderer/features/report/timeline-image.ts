@@ -21,9 +21,12 @@ const SCALE = 2;
 const LANE_PX = 62;
 /** The height of everything except the node lanes: the ruler, elections, one row of faults, and clients. */
 const AROUND_LANES_PX = 132;
-/** The time shown on each side of a bookmark that has no usable saved range. */
+/** The time to show before and after a bookmark if the time range saved with it is missing or unsuitable. */
 const AROUND_NS = 1e9;
-/** A saved range wider than this is too coarse to show what happened at the bookmark. */
+/**
+ * The longest time range saved with a bookmark that is used for its image. A longer range would not show
+ * enough detail.
+ */
 const CLOSE_NS_MAX = 4e9;
 
 export async function renderTimelineImage(

@@ -2,8 +2,8 @@
 import { runCommand } from '../../commands/registry.ts';
 
 /**
- * A miniature Timeline of the sample run, with one lane per node and one colour per term. Clicking it opens
- * the sample; keyboard users have the button next to it.
+ * A miniature Timeline of the sample run, with one row per node and one colour per term. Clicking it opens
+ * the sample run. Keyboard users can use the button next to it instead.
  */
 const KILLED = 190;
 const ELECTED = 330;

@@ -11,7 +11,10 @@ const again = useRerunStore();
 const runs = useRunsStore();
 const draft = computed(() => again.draft);
 const first = computed(() => runs.byId.get(draft.value?.runId ?? ''));
-/** A randomly generated simulation has its own options instead of a profile. */
+/**
+ * A randomly generated simulation has no profile (a named set of cluster options); its options are stored
+ * with the run.
+ */
 const hasProfile = computed(() => first.value?.profile !== 'simulation');
 const profileTitle = computed(
   () => runs.profiles.find(({ name }) => name === first.value?.profile)?.title ?? first.value?.profile,

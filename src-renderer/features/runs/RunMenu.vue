@@ -11,7 +11,7 @@ import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useImportExportStore } from '../exchange/exchange-store.ts';
 import { useRerunStore } from './rerun-store.ts';
 
-/** The menu of actions for a run. Its slots add more items. */
+/** The menu of actions for a run. The parent component can add items through Vue slots. */
 const props = defineProps<{
   summary: RunSummary;
   align: 'start' | 'end';

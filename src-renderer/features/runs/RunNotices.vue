@@ -6,8 +6,8 @@ import { useRerunStore } from './rerun-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
 /**
- * The notices below the run bar. They list any settings or steps that a new run had to omit, and offer to
- * compare a repeated run with the original once it has ended.
+ * The notices below the top bar. One lists any settings or steps that a newly started run had to omit. The
+ * other offers to compare a finished rerun with the original run.
  */
 const notices = useNoticesStore();
 const again = useRerunStore();

@@ -33,7 +33,8 @@ const found = computed(() => {
   });
 });
 /**
- * The list's summary of a live run is updated only occasionally, so use the live snapshot for the open run.
+ * The run list updates its summary of a live run only occasionally, so take the open run's values from its
+ * live state instead.
  */
 const rows = computed(() => {
   const live = displayed.snapshot;

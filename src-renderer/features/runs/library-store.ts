@@ -16,7 +16,7 @@ import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
-/** File extensions that identify a file as something other than a server log. */
+/** Matches the extensions of files that are known not to be server logs. */
 const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
 
 /** The operation in progress, so that its button can show a busy state. */
@@ -37,8 +37,8 @@ export const useRunLibraryStore = defineStore('library', () => {
   const busy = ref<RunLibraryAction | null>(null);
   const error = ref<{ task: RunLibraryAction; text: string } | null>(null);
   /**
-   * How many times the user had switched views when the last action started. If the count has changed by the
-   * time the action finishes, the view that the user chose is kept.
+   * The number of times the user had switched views when the last action started. If the user switches again
+   * before the action finishes, the action does not change the view.
    */
   let choices = 0;
 
@@ -58,7 +58,10 @@ export const useRunLibraryStore = defineStore('library', () => {
     }
   }
 
-  /** Opens a live or saved run. A rejected trace is not opened; its row on Home shows the reason. */
+  /**
+   * Opens a live or saved run. A trace that failed validation is not opened; its row in the Home view shows
+   * the reason.
+   */
   async function open(runId: RunId): Promise<void> {
     if (runs.byId.get(runId)?.status === 'refused') return;
     await run.open(runId);
@@ -125,7 +128,7 @@ export const useRunLibraryStore = defineStore('library', () => {
       const read =
         file.size > MAX_EXERCISE_FILE_CHARS ? '' : await readTextFile(file).catch((cause: Error) => cause);
       if (read instanceof Error) {
-        // Errors are displayed on Home.
+        // Switch to the Home view, because that is where the error is displayed.
         view.show('home');
         await attempt('scenario', () => Promise.reject(read));
         return;
@@ -152,7 +155,7 @@ export const useRunLibraryStore = defineStore('library', () => {
   }
 
   /**
-   * Opens the bundled sample in the Timeline, at the first bookmark that has a saved range.
+   * Opens the bundled sample run in the Timeline, at the first bookmark that has a saved time range.
    * @returns The id of the run, or undefined if it could not be opened.
    */
   async function openSample(): Promise<RunId | undefined> {

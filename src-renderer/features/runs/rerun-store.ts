@@ -31,9 +31,7 @@ interface Pair {
   readonly second: RunId;
 }
 
-/**
- * The user is considered to be watching the end of a run if the playback cursor is within this time of it.
- */
+/** The user counts as watching the end of a run if the playback cursor is at most this far from the end. */
 const NEWEST_NS = 1e9;
 
 /** Repeats a run with another protocol, profile or seed, and then compares the two runs. */
@@ -56,13 +54,13 @@ export const useRerunStore = defineStore('again', () => {
   const plan = shallowRef<RerunPlan | null>(null);
   /** Why the run cannot be repeated, or why it failed to start. */
   const problem = ref<string | null>(null);
-  /** The dialog values of the run that is currently being started or simulated, or null. */
+  /** The dialog's values for the rerun that is being started or simulated, or null if there is none. */
   const starting = shallowRef<RerunDraft | null>(null);
   const busy = computed(() => draft.value !== null && starting.value === draft.value);
   const awaited = shallowRef<Pair | null>(null);
   /**
-   * Set if the second run ended while the user was looking elsewhere, so that the comparison is offered
-   * instead of opened.
+   * The original run and its rerun, if the rerun ended while the user was looking elsewhere. The UI then
+   * offers the comparison instead of opening it automatically.
    */
   const offered = shallowRef<Pair | null>(null);
   let planGeneration = 0;
@@ -71,8 +69,8 @@ export const useRerunStore = defineStore('again', () => {
   function begin(runId: RunId): void {
     const summary = runs.byId.get(runId);
     if (!summary) return;
-    // The Home view normally loads the profiles, but it is skipped when the app is opened from a link. If
-    // loading fails, the run keeps its own profile.
+    // Load the profiles here if necessary. The Home view normally loads them, but that view is skipped when
+    // the app is opened from a link. If loading fails, the rerun uses the original run's profile.
     if (runs.profiles.length === 0) runs.loadChoices().catch(() => undefined);
     draft.value = {
       runId,
@@ -162,7 +160,7 @@ export const useRerunStore = defineStore('again', () => {
     },
   );
 
-  /** Closes the dialog and cancels its simulation, if one is running. */
+  /** Closes the dialog and cancels the simulated rerun, if one is in progress. */
   function close(): void {
     if (busy.value && draft.value)
       bridge.call('cancelAgain', { runId: draft.value.runId }).catch(() => undefined);

@@ -7,8 +7,8 @@ import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
 import { useRunLibraryStore } from './library-store.ts';
 
 /**
- * The bundled sample recording of a leader crash. While it is open, its bookmarks serve as captions, and the
- * UI shows the latest one before the playback cursor.
+ * Holds the state of the bundled sample run, a recording of a leader crash. While the sample is open, its
+ * bookmarks serve as captions: the UI shows the last one before the playback cursor.
  */
 export const useSampleStore = defineStore('sample', () => {
   const library = useRunLibraryStore();

@@ -9,7 +9,7 @@ import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 
 /** The filter input of the Timeline, with completions. It selects which messages and events are shown. */
 defineProps<{
-  /** The match count as text, or null if no filter is active. */
+  /** The number of filter matches, formatted for display, or null if no filter is active. */
   shown: string | null;
 }>();
 
@@ -26,7 +26,10 @@ const offered = computed(() =>
   open.value ? getFilterCompletions(store.line, caret.value, store.known) : [],
 );
 
-/** The filter error. It is hidden while completions are offered, because the word may be unfinished. */
+/**
+ * The filter's syntax error. It is hidden while completions are offered, because the user may still be typing
+ * the word.
+ */
 const visibleError = computed(() => (offered.value.length === 0 ? store.error : null));
 
 function readCaret(): void {

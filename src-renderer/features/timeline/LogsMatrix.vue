@@ -71,8 +71,8 @@ function textOf({ ballot, removed }: LogMatrixCell): string {
 }
 
 /**
- * Returns the term of the overwritten entry to show in a cell, or an empty string if there is none or it does
- * not fit next to the current term.
+ * Returns the term of the entry that was overwritten in this cell, as a label. Returns an empty string if
+ * there is no such entry or the label does not fit next to the current term.
  */
 function replacedIn(cell: LogMatrixCell): string {
   const before = cell.term !== null && cell.removed ? run.words.number(cell.removed.term) : '';

@@ -7,7 +7,10 @@ import RoleLegend from '../../components/RoleLegend.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { BALLOT_SYMBOLS, getLaneLegendSymbols, TIMELINE_SYMBOLS } from '../../wording/legend-symbols.ts';
 
-/** A popover legend for the bars and markers on the lanes, in the same colours and shapes as the Timeline. */
+/**
+ * A popover legend for the bars and markers in the nodes' rows, drawn in the same colours and shapes as in
+ * the Timeline.
+ */
 const run = useRunStore();
 const forms = computed(() =>
   [

@@ -40,7 +40,7 @@ export interface SlotDescription {
   readonly nodes: readonly { readonly node: NodeId; readonly text: string }[];
 }
 
-/** Returns a text version of the slot grid, with one row per slot, newest first. */
+/** Returns a text version of the grid of Paxos log slots, with one row per slot, newest first. */
 export function describeSlots(
   window: NodeLogsSlice,
   rows: readonly LogMatrixRow[],

@@ -1,12 +1,12 @@
-/** Chooses the range of log indexes that the log matrix shows. */
+/** Chooses the range of log indexes to show in the log matrix, the grid that displays all nodes' logs. */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type { LogIndex, NodeLogsSlice, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../wording/format.ts';
 
 /**
- * Returns the first log index to display so that the ends of the logs are visible within `count` columns,
- * with some empty columns after them. The result changes in steps of a quarter of `count`, so that the cells
- * do not shift with every appended entry.
+ * Returns the first log index to display so that the newest entries fit within `count` columns, followed by
+ * some empty columns. The result changes in steps of `count / 4`, so that the cells do not shift with every
+ * appended entry.
  */
 export function getPageStartForLogTail(lastIndex: LogIndex, count: number): LogIndex {
   const step = Math.max(1, Math.floor(count / 4));
@@ -16,8 +16,8 @@ export function getPageStartForLogTail(lastIndex: LogIndex, count: number): LogI
 }
 
 /**
- * Returns the first log index to display so that `index` is visible. It shows the ends of the logs if that
- * includes `index`, and otherwise puts `index` near the left edge.
+ * Returns the first log index to display so that `index` is visible. If `index` is among the newest entries,
+ * the ends of the logs are shown. Otherwise `index` is placed near the left edge.
  */
 export function getPageStartForIndex(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
   const first = getPageStartForLogTail(lastIndex, count);

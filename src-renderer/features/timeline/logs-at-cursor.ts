@@ -18,7 +18,7 @@ export interface LogsAtCursor {
   readonly lastIndex: ComputedRef<LogIndex>;
   /** True if the ends of the logs are visible. */
   readonly atEnds: ComputedRef<boolean>;
-  /** Scrolls an entry into view. Null stops tracking the entry. */
+  /** Scrolls a log entry into view and keeps it there. Pass null to stop keeping an entry in view. */
   reveal(index: LogIndex | null): void;
   /** Moves forward by `pages` pages, or backward if it is negative. */
   turn(pages: number): void;
@@ -32,7 +32,7 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
   const clusterState = useClusterState();
   const lastIndex = computed(() => Math.max(0, ...clusterState.nodes.map((node) => node.lastIndex)));
   const pinned = ref<LogIndex | null>(null);
-  /** The entry to keep in view until the user pages away. */
+  /** The index of the log entry to keep in view until the user moves to another page. */
   const wanted = ref<LogIndex | null>(null);
   const first = computed(
     () => pinned.value ?? getPageStartForIndex(wanted.value, lastIndex.value, count.value),
