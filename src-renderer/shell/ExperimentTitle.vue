@@ -4,7 +4,10 @@ import { runCommand } from '../commands/registry.ts';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import { useRunStore } from '../stores/run.ts';
 
-/** Shows the selected experiment and its state in the run bar. Any open run stays open in the background. */
+/**
+ * Shows the selected experiment and its state in the top bar, in place of the run's title. Any open run stays
+ * open in the background.
+ */
 const experiments = useExperimentsStore();
 const run = useRunStore();
 const summary = computed(() =>

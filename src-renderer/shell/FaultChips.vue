@@ -18,9 +18,9 @@ import { listActiveProblems } from '../wording/faults.ts';
 import { pluralize } from '../wording/format.ts';
 
 /**
- * Shows the faults that are active at the cursor as chips, with their remaining time if known. While
- * following a live run, each chip can heal its fault. The chips collapse into a menu if there is not enough
- * room.
+ * Shows the faults that are active at the playback cursor as chips, with their remaining time if it is known.
+ * While the view follows a live run, the user can heal a fault from its chip. The chips collapse into a menu
+ * if there is not enough room.
  */
 const displayed = useDisplayedStateStore();
 const control = useClusterControlStore();

@@ -35,14 +35,14 @@ const { width } = useElementSize(useTemplateRef('bar'), undefined, { box: 'borde
  */
 const widthRem = computed(() => width.value / appearance.tokens.rem);
 /**
- * A live run needs more room for its extra controls. Room for `PastBanner` is always reserved, so that the
- * layout does not shift.
+ * True if the bar is too narrow for its full layout. A live run needs more width for its extra controls.
+ * Space for `PastBanner` is always reserved, so that the layout does not shift.
  */
 const isCompact = computed(() => width.value > 0 && widthRem.value < (wasLive.value ? 74 : 59.5));
 
 /**
- * True if this run has been live. The buttons for a live run then stay in place after it stops, so that no
- * other button moves under the pointer.
+ * True if the run has been live at any time since it was opened. The buttons for a live run then stay in
+ * place after the run stops, so that no other button moves under the pointer.
  */
 const wasLive = ref(false);
 watch(

@@ -68,7 +68,10 @@ const ending = computed(() => {
   if (run.info?.status === 'recording') return 'being recorded by another process';
   return run.info ? (run.info.statusReason ?? 'truncated') : '';
 });
-/** The Experiments view shows the status of the results instead of the open run. */
+/**
+ * True if the status bar describes the open run. In the Experiments view, it describes the experiment results
+ * instead.
+ */
 const ofRun = computed(() => run.runId !== null && view.name !== 'experiments');
 const results = computed(() => {
   if (view.name !== 'experiments') return '';

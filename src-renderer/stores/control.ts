@@ -25,8 +25,8 @@ export const useClusterControlStore = defineStore('control', () => {
   );
 
   /**
-   * True if commands can be sent, false if no run is open, or a string that explains why they cannot be sent
-   * now.
+   * True if commands can be sent, and false if no run is open. Otherwise it is a string that explains why
+   * commands cannot be sent now.
    */
   const ready = computed<boolean | string>(() => {
     if (!run.runId) return false;
@@ -44,8 +44,8 @@ export const useClusterControlStore = defineStore('control', () => {
   }
 
   /**
-   * Sends a command, and rejects if it fails. The failure is also stored in `error` for display, unless
-   * `shownBy` is `asker`, which means that the caller shows it.
+   * Sends a command to the cluster, and rejects if it fails. The error is also stored in `error`, which the
+   * UI displays. Set `shownBy` to `asker` to prevent that if the caller displays the error itself.
    */
   async function execute(command: Command, shownBy: 'all' | 'asker' = 'all'): Promise<CommandResult> {
     const runId = run.runId;

@@ -29,9 +29,9 @@ import { describeMessageDrawing } from './omitted-messages.ts';
 import { buildTooltipText } from './tooltip.ts';
 
 /**
- * The Timeline drawing. It uses three canvases so that each is redrawn only when needed: the main one changes
- * with the view and the data, the overlay changes with the cursor and the pointer, and the one with the row
- * labels rarely changes.
+ * Draws the Timeline on three canvases, so that each is redrawn only when needed. The main canvas changes
+ * with the visible range and the data. The overlay changes with the cursor and the pointer. The canvas with
+ * the row labels rarely changes.
  */
 const props = defineProps<{ data: TimelineData | null }>();
 const emit = defineEmits<{ plotWidth: [px: number] }>();
@@ -60,7 +60,10 @@ const faults = computed(() =>
     (fault) => fault.toNs ?? Infinity,
   ),
 );
-/** A separate computed value, so that a live update with the same row count does not recompute the layout. */
+/**
+ * The number of rows that the faults need. It is a separate computed value, so that the layout is recomputed
+ * only when this number changes.
+ */
 const faultRowCount = computed(() => faults.value.reduce((rows, { row }) => Math.max(rows, row + 1), 1));
 const layout = computed(() =>
   layoutTimeline({
@@ -85,8 +88,8 @@ const clocks = computed(() => {
   return computeLogicalClocks({ nodes: run.nodes, ...data, window: data.loaded.window });
 });
 /**
- * The time that the ruler labels as zero, in relative or causal mode. In other modes it is constant, so that
- * moving the cursor does not redraw the main canvas.
+ * The time that the ruler labels as zero when it shows relative time or causal order. In the other modes it
+ * is always 0, so that moving the cursor does not redraw the main canvas.
  */
 const zeroNs = computed(() =>
   clocks.value || timeline.rulerMode === 'relative' ? (timeline.originNs ?? cursorNs.value) : 0,
@@ -116,8 +119,8 @@ const names = shallowRef<readonly PositionedLabel[]>([]);
 const scene = computed(() => ({ ...picture.value, names: names.value }));
 
 /**
- * The row labels. Live state arrives 30 times per second, so their canvas is redrawn only when this text
- * changes.
+ * The row labels. The live state arrives 30 times per second, so the labels' canvas is redrawn only when
+ * their text changes.
  */
 const rowWords = computed(() => ({
   ...buildGutterLabels(moment.nodes, moment.clients, run.words),

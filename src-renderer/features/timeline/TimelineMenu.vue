@@ -45,7 +45,7 @@ const groupsOf = ({ term, entry, contest }: ProtocolVocabulary): readonly (reado
     { id: 'follow.operation', words: 'Follow a client operation…' },
   ],
 ];
-/** Hide the commands that do not apply here, as the command palette does. */
+/** Hide the commands that do not apply in the current context, as the command palette does. */
 const groups = computed(() =>
   groupsOf(run.words).map((group) => group.filter(({ id }) => getCommandAvailability(id) !== false)),
 );

@@ -93,8 +93,8 @@ watch(() => run.endNs, refresh);
 onScopeDispose(() => clearTimeout(timer));
 
 /**
- * The positions of the view and the cursor, rounded to a quarter pixel. Most playback frames move them less
- * than that and need no redraw.
+ * The positions of the visible range and the cursor on the minimap, rounded to a quarter of a pixel. In most
+ * playback frames they move less than that, so no redraw is needed.
  */
 const places = computed(() => {
   const { fromNs, toNs } = timeline.view;

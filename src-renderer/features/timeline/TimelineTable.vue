@@ -27,7 +27,10 @@ const timelineFilter = useTimelineFilterStore();
 const ROWS_MAX = 400;
 const TYPE_HEADS = { events: 'kind', messages: 'type', operations: 'call', ballots: 'ballot' } as const;
 type What = keyof typeof TYPE_HEADS;
-/** What the table lists. For basic Paxos the default is ballots, which are what its Timeline mainly shows. */
+/**
+ * Which kind of item the table lists. For basic Paxos it defaults to ballots, because they are the main
+ * content of the Timeline for that protocol.
+ */
 const what = ref<What>(run.words.isLed ? 'events' : 'ballots');
 const choices = computed(() => [
   ...(run.words.isLed ? [] : [{ value: 'ballots', label: 'Ballots' } as const]),

@@ -1,5 +1,6 @@
 /**
- * Converts the logs of all nodes to the rows of the log matrix, with one row per node and one cell per index.
+ * Converts the logs of all nodes into a grid (the log matrix), with one row per node and one cell per log
+ * index.
  */
 import { formatTimestamp, RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
@@ -18,13 +19,13 @@ export interface LogMatrixCell {
   /** The term of the entry, or null if the node has no entry at this index. */
   readonly term: Term | null;
   /**
-   * The ballot in which the node last accepted the entry. It equals `term` unless the protocol distinguishes
-   * the two.
+   * The ballot in which the node last accepted the entry. It differs from `term` only in Paxos, where a value
+   * can be accepted again in a later ballot.
    */
   readonly ballot: Term | null;
   /** The entry that was removed from this index, if any. */
   readonly removed: RemovedEntry | null;
-  /** True if this index is empty but a later one is not. */
+  /** True if the node has no entry at this index but has one at a later index. */
   readonly hole: boolean;
   readonly committed: boolean;
   /** True if a value has been chosen here and this node does not know it yet. */
@@ -43,7 +44,10 @@ export interface LogMatrixRow {
   readonly commit: LogIndex;
   /** The highest ballot that the node has promised. Undefined for protocols without ballots. */
   readonly promise: Term | undefined;
-  /** Undefined if none of the visible entries has been compacted. */
+  /**
+   * The block that represents the entries compacted into a snapshot. Undefined if none of the visible entries
+   * has been compacted.
+   */
   readonly snapshot: SnapshotBlock | undefined;
   readonly cells: readonly LogMatrixCell[];
 }
@@ -146,8 +150,8 @@ export function findAdjacentCell(
 }
 
 /**
- * Returns the term of the entry to follow when a cell is clicked: that of its current entry or, if it is
- * empty, of the entry that was removed from it.
+ * Returns the term of the log entry to follow when a cell is clicked. This is the cell's current entry or, if
+ * the cell is empty, the entry that was removed from it.
  */
 export function getCellEntryTerm({ term, removed }: Pick<LogMatrixCell, 'term' | 'removed'>): Term | null {
   return term ?? removed?.term ?? null;

@@ -22,7 +22,10 @@ export function describeMessageDrawing(
   return `${pluralize(messages.length, 'message')} drawn as arrows${dense === '' ? '' : `, ${dense} drawn as shading`}`;
 }
 
-/** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
+/**
+ * Describes which messages in the visible range are not drawn as arrows. Returns null if every message is
+ * drawn as an arrow.
+ */
 export function describeOmittedMessages(
   { crowded, passing, loaded }: Pick<TimelineData, 'crowded' | 'passing' | 'loaded'>,
   view: Viewport,

@@ -20,7 +20,7 @@ export interface PlotGestures {
 const CLICK_PX = 4;
 const WHEEL_LINE_PX = 16;
 const ZOOM_PER_PX = 0.0022;
-/** How much faster a pinch zooms than the wheel, per pixel. */
+/** The zoom speed of a trackpad pinch relative to the mouse wheel, for the same reported scroll distance. */
 const PINCH = 4;
 
 function zoomFactor(wheelPx: number): number {

@@ -55,7 +55,10 @@ export function createTimelineCommands(toggleLogs: () => void): CommandDefinitio
     return found?.course;
   }
 
-  /** Replays the selected ballot, or else the last one that ended before the cursor. */
+  /**
+   * Replays the selected ballot in slow motion. If none is selected, replays the last ballot that ended
+   * before the cursor.
+   */
   async function replayBallot(): Promise<void> {
     const item = selection.item;
     const before = { atNs: cursor.atNs + 1, direction: 'previous', kind: 'election' } as const;

@@ -7,7 +7,7 @@ import type { RunWideData, TimelineData } from './picture/load-timeline.ts';
 import { loadRunWideData, loadTimelineData } from './picture/load-timeline.ts';
 import type { TimelineScope } from './scope.ts';
 
-/** The minimum time between two loads of a growing recording. */
+/** The minimum time between two data loads while the trace is still being recorded. */
 const LIVE_MS = 400;
 /** The number of loaded ranges that are cached, enough to zoom or pan back a few steps. */
 const CACHE_SIZE = 10;
@@ -70,8 +70,8 @@ export function useTimelineData(
         filter: filter.active ? filter.filter : undefined,
       });
       if (ended || asked !== generation) return;
-      // When the view scrolls automatically, move it only now that its data has arrived, unless the user has
-      // moved it in the meantime.
+      // If the view is scrolling automatically, it is moved only now that the data for the new range has
+      // arrived. Skip the move if the user has moved the view in the meantime.
       if (timeline.follow !== 'none' && timeline.view === before) timeline.view = view;
       keep(answer);
       error.value = null;

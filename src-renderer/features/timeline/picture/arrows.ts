@@ -20,13 +20,16 @@ export interface MessageArrow {
 }
 
 /**
- * How far an arrow is drawn for a message dropped by its sender (in pixels), and for one that never arrived
- * (as a fraction of the way).
+ * The length of the arrow for an undelivered message. `DROPPED_PX` is the length in pixels if the sender
+ * dropped it. `LOST_SHARE` is the fraction of the way to the receiver if it was lost in transit.
  */
 const DROPPED_PX = 26;
 const LOST_SHARE = 0.85;
 const FLIGHT_NS_DEFAULT = 100_000;
-/** The minimum slant of a lost message, so that it is not mistaken for a grid line. */
+/**
+ * The minimum horizontal extent of a lost message's arrow, so that it is not mistaken for a vertical grid
+ * line.
+ */
 const LEAN_PX_MIN = 4;
 
 export function getMessageStyle({ type, entries }: MessageRow): MessageStyle {
@@ -44,7 +47,10 @@ export function describeDeliveryStatus(fate: MessageRow['fate']): string {
   return fate === 'under-way' ? 'in flight' : fate;
 }
 
-/** Returns the median transit time of the messages that arrived. It is used to draw those that did not. */
+/**
+ * Returns the median transit time of the messages that arrived. It determines the slope of the arrows for
+ * messages that never arrived.
+ */
 export function computeMedianTransitNs(rows: readonly MessageRow[]): number {
   const flights: number[] = [];
   for (const row of rows) {

@@ -1,7 +1,7 @@
 /**
- * Lays out basic Paxos ballots in their proposers' lanes. Ballots too narrow to tell apart are merged into
- * blocks, and when there are thousands, only their counts are loaded. This keeps the number of shapes below
- * the width in pixels.
+ * Lays out basic Paxos ballots in their proposers' rows of the Timeline. Ballots that are too narrow to tell
+ * apart are merged into blocks, and if there are thousands, only their counts are loaded. This keeps the
+ * number of shapes lower than the plot's width in pixels.
  */
 import type { BallotOutcomeBucket, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -13,9 +13,12 @@ export interface PositionedBallot {
   /** The start and end in pixels from the left edge of the plot. They may be outside the plot. */
   readonly x: number;
   readonly endX: number;
-  /** Where the proposal phase starts. Equals `endX` if nothing was proposed. */
+  /** The x position at which the ballot's Accept phase starts. Equals `endX` if no value was proposed. */
   readonly proposedX: number;
-  /** Where the proposer's backoff after this ballot ends. Equals `endX` if there was none. */
+  /**
+   * The x position at which the proposer's backoff after this ballot ends. Equals `endX` if there was no
+   * backoff.
+   */
   readonly pauseX: number;
 }
 
@@ -34,7 +37,7 @@ export interface MergedBallots {
 interface BallotColumn {
   readonly x: number;
   readonly width: number;
-  /** The fraction of the ballots ending in this column that were preempted, from 0 to 1. */
+  /** Of the ballots that ended in this pixel column, the fraction that were preempted (0 to 1). */
   readonly outbidShare: number;
 }
 

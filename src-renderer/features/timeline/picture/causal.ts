@@ -1,7 +1,8 @@
 /**
  * Computes logical clocks for the loaded part of a run (Lamport, "Time, Clocks, and the Ordering of Events in
- * a Distributed System", 1978). Each event gets a column that is after its node's previous event and, for a
- * received message, after the send. Events in the same column are concurrent.
+ * a Distributed System", 1978). Each event is assigned a column to the right of its node's previous event.
+ * The receipt of a message is also placed to the right of its send event. Events in the same column are
+ * concurrent.
  */
 import type { LaneSegment, MessageId, MessageRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -9,9 +10,12 @@ import type { Viewport } from '../../../drawing/viewport.ts';
 import { PiecewiseLinear } from './piecewise-linear.ts';
 
 export interface LogicalClocks {
-  /** The mapping from time to columns for each node. */
+  /** For each node, the mapping from real time to logical clock columns. */
   readonly lanes: ReadonlyMap<NodeId, PiecewiseLinear>;
-  /** The average of all nodes' mappings from time to columns, used for items that belong to no node. */
+  /**
+   * The average of all nodes' mappings from real time to logical clock columns. It positions items that
+   * belong to no node.
+   */
   readonly cluster: PiecewiseLinear;
   readonly sent: ReadonlyMap<MessageId, number>;
   readonly ended: ReadonlyMap<MessageId, number>;
@@ -34,7 +38,7 @@ export function computeLogicalClocks(given: {
   readonly nodes: readonly NodeId[];
   readonly messages: readonly MessageRow[];
   readonly segments: readonly LaneSegment[];
-  /** Other instantaneous events on a lane. */
+  /** Instantaneous events on a node other than sending or receiving a message. */
   readonly marks?: readonly { readonly node: NodeId; readonly atNs: number }[];
   readonly window: Viewport;
 }): LogicalClocks {
@@ -111,7 +115,8 @@ class Clocks {
     const sends = waiting.filter(({ send }) => send !== undefined);
     const free = sends.filter(({ node }) => !expecting.has(node));
     if (free.length > 0) return free;
-    // Messages with zero transit time form a cycle, so break it by letting one node send first.
+    // If no event is ready, messages with zero transit time have formed a dependency cycle. Break it by
+    // letting one node send first.
     return sends.length > 0 ? sends.filter(({ node }) => node === sends[0]?.node) : waiting;
   }
 
@@ -151,7 +156,10 @@ class Clocks {
   }
 }
 
-/** Returns the mean of the curves. It rises wherever any of them does, so it is invertible. */
+/**
+ * Returns the pointwise mean of the functions. The mean increases wherever any of them does, so it is
+ * invertible.
+ */
 function meanOf(curves: readonly PiecewiseLinear[], fromNs: number, toNs: number): PiecewiseLinear {
   if (curves.length === 0) return new PiecewiseLinear([fromNs, toNs], [0, 1]);
   const times = [...new Set(curves.flatMap(({ xs }) => [...xs]))].sort((a, b) => a - b);
@@ -181,7 +189,10 @@ export function createCausalAxis(clocks: LogicalClocks, view: Viewport, widthPx:
 
 const STEP_PX_MIN = 56;
 
-/** Returns ruler ticks at round numbers of causal steps before and after `zeroNs`, spaced to fit. */
+/**
+ * Returns the ruler ticks for causal order. They are placed at round numbers of logical clock steps before
+ * and after `zeroNs`, far enough apart for their labels to fit.
+ */
 export function computeCausalAxisTicks(
   clocks: LogicalClocks,
   view: Viewport,

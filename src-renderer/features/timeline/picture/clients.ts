@@ -15,7 +15,10 @@ export interface DowntimePeriod {
   readonly text: string;
 }
 
-/** Shorter gaps are normal and are not shown, unless they contain an election. */
+/**
+ * Periods without an acknowledged operation that are shorter than this are normal. They are not shown as
+ * downtime unless they contain an election.
+ */
 const SILENCE_NS_MIN = 150_000_000;
 const SILENT_BUCKETS_MIN = 3;
 

@@ -11,7 +11,7 @@ import type { MergedBallots, PositionedBallot, BallotLayout } from './ballots.ts
 import { drawCross } from './draw-marks.ts';
 
 /**
- * The left padding of a ballot's label. It leaves room for the cross that marks the previous ballot as
+ * The left padding of a ballot's label. It leaves room for the cross symbol that marks the previous ballot as
  * preempted.
  */
 const INSET_PX = 8;
@@ -19,7 +19,10 @@ const LINE_PX = 14;
 const CROSS_PX = 4.5;
 /** The minimum distance between any text and the cross that marks a preempted ballot. */
 const CROSS_ROOM_PX = 7;
-/** With more preemption lines than this, none are drawn, because they would hide the ballots. */
+/**
+ * The maximum number of lines that show which ballot preempted which. If there are more, none are drawn,
+ * because they would hide the ballots.
+ */
 const LINES_MAX = 120;
 
 export function drawBallots(
@@ -33,8 +36,8 @@ export function drawBallots(
 }
 
 /**
- * Draws one ballot: solid if its value was chosen, pale otherwise. On a pale box, a line along the bottom
- * marks the proposal phase.
+ * Draws one ballot as a box, which is solid if its value was chosen and pale otherwise. On a pale box, a line
+ * along the bottom marks the Accept phase.
  */
 function drawBallot(context: CanvasRenderingContext2D, placed: PositionedBallot, palette: Palette): void {
   const { row, lane, x, endX, proposedX } = placed;
@@ -76,7 +79,10 @@ function drawBackoff(
   context.stroke();
 }
 
-/** Draws merged ballots as columns, filled red from the bottom by the fraction that was preempted. */
+/**
+ * Draws a block of merged ballots as narrow columns. Each column is filled with red from the bottom, in
+ * proportion to the fraction of its ballots that were preempted.
+ */
 function drawRun(
   context: CanvasRenderingContext2D,
   { lane, columns }: MergedBallots,

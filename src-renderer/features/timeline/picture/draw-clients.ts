@@ -1,6 +1,6 @@
 /**
- * Draws the clients row: the number of acknowledged operations or, when zoomed in, each operation from call
- * to reply.
+ * Draws the Timeline's row for clients. It shows the number of acknowledged operations or, when zoomed in,
+ * each operation from call to reply.
  */
 import type { OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';

@@ -79,7 +79,10 @@ export function drawQuorumLossPeriods(
   return drawn;
 }
 
-/** Returns helpers that draw the bars of the row in order and compute how far a label may extend. */
+/**
+ * Returns helper functions for the elections row. They draw the bars for leaderless periods from left to
+ * right, and compute how far a label may extend.
+ */
 function leaderlessBars(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
@@ -125,8 +128,8 @@ function startsAfter<T>(items: readonly T[], startOf: (item: T) => number): (atN
 }
 
 /**
- * Writes the title inside the bar and the phase breakdown next to it, as far as they fit. Returns the number
- * of labels and the x position where they end.
+ * Draws an election's title inside its bar and the durations of its phases next to the bar, if they fit.
+ * Returns the number of labels and the x position at which they end.
  */
 function writeElection(
   context: CanvasRenderingContext2D,

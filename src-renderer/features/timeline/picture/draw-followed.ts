@@ -1,6 +1,6 @@
 /**
- * Highlights the log entry or operation that the user is following on the Timeline. Everything else is
- * dimmed, its messages are emphasized, and its events are marked on the lanes.
+ * Highlights the log entry or client operation that the user is following on the Timeline. The item's
+ * messages are emphasized, its events are marked in the nodes' rows, and everything else is dimmed.
  */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
@@ -10,7 +10,7 @@ import { layOutMessageArrows } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
 import type { TimelineLayout } from './layout.ts';
 
-/** The opacity of the background colour that dims everything that is not followed. */
+/** The opacity of the layer of background colour that dims everything except the item being followed. */
 const VEIL_ALPHA = 0.66;
 const MARK_PX = 4;
 const LABEL_GAP_PX = 7;
@@ -21,7 +21,7 @@ export interface PositionedFollowedStep {
   readonly moment: FollowedStep;
   readonly x: number;
   readonly y: number;
-  /** The candidate y positions for its label: above the lane's bar, then below it. */
+  /** The y positions at which to try placing the event's label: first above the node's bar, then below it. */
   readonly labelYs: readonly number[];
 }
 
@@ -99,7 +99,10 @@ function drawMark(
   context.stroke();
 }
 
-/** Draws as many labels as fit on each lane without overlapping. Markers are drawn regardless. */
+/**
+ * Draws as many event labels as fit in each node's row without overlapping. An event whose label does not fit
+ * still gets its marker.
+ */
 function drawLabels(
   context: CanvasRenderingContext2D,
   placed: readonly PositionedFollowedStep[],

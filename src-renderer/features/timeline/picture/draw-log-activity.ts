@@ -12,7 +12,7 @@ import { toPixelRanges } from './log-activity.ts';
 import { getClearedPixelRows } from './pixel-rows.ts';
 
 const STRIP_PX = 4;
-/** The opacity of entries that are appended but not yet committed. */
+/** The opacity with which the log activity band shows entries that are appended but not yet committed. */
 const APPENDED_ALPHA = 0.45;
 
 /**

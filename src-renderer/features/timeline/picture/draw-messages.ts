@@ -10,7 +10,10 @@ interface ArrowStyle {
 }
 
 const HEAD_PX = 5;
-/** With more arrows of one style than this, they are faded so that the lanes behind them stay readable. */
+/**
+ * If there are more message arrows of one style than this, they are faded so that the role bars behind them
+ * stay readable.
+ */
 const CROWD = 160;
 /** The cosine and sine of half the arrowhead's angle (0.42 radians). */
 const [HEAD_COS, HEAD_SIN] = [Math.cos(0.42), Math.sin(0.42)];

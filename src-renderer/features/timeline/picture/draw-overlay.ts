@@ -12,8 +12,8 @@ import type { NodeLaneLayout, TimelineLayout } from './layout.ts';
 import { RULER_LABEL_ROW, SPAN_BAR_HEIGHT_PX } from './layout.ts';
 
 /**
- * Draws the cursor line and its time label in the ruler. In causal order, each lane has its own position for
- * the same time, so the line steps from lane to lane.
+ * Draws the playback cursor as a vertical line, with its time label in the ruler. In causal order, the same
+ * time has a different x position in each node's row, so the line is stepped.
  */
 export function drawCursor(
   context: CanvasRenderingContext2D,

@@ -15,7 +15,10 @@ export interface OverviewDrawingData {
   readonly atNs: number;
   readonly density: readonly EventDensityBucket[];
   readonly bucketNs: number;
-  /** The time ranges whose detailed events were discarded. Their bars are pale. */
+  /**
+   * The time ranges whose detailed events were discarded from the trace. The minimap draws them in a paler
+   * colour.
+   */
   readonly forgotten: TraceInfo['forgotten'];
   readonly faults: readonly FaultRow[];
   readonly elections: readonly ElectionRow[];

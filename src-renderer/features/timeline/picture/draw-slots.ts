@@ -1,4 +1,4 @@
-/** Draws the slots row of basic Paxos, which shows how each slot's value was chosen. */
+/** Draws the Timeline row for the log slots of basic Paxos, which shows how each slot's value was chosen. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { getSlotTitleAlternatives, type SlotBallotSummary } from '../../../wording/ballots.ts';

@@ -1,6 +1,6 @@
 /**
- * Draws faults and findings above the lanes. The exported drawing functions return the number of shapes they
- * drew.
+ * Draws faults and rule violations above the nodes' rows of the Timeline. The exported drawing functions
+ * return the number of shapes they drew.
  */
 import type { EventDetail, FaultRow, FindingRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -24,7 +24,10 @@ export interface PositionedLabel {
 }
 
 export const LABEL_INSET_PX = 8;
-/** Spans that start within this many pixels of the previous one are indistinguishable, and are drawn once. */
+/**
+ * Bars (such as faults and elections) that start within this many pixels of the previous one cannot be told
+ * apart, so only one is drawn.
+ */
 export const SPAN_SPACING_PX_MIN = 1.5;
 
 export function drawFaults(
@@ -54,8 +57,9 @@ export function drawFaults(
     drawn += 2;
     const start = instant ? left + MARK_PX : Math.max(left, 0) + LABEL_INSET_PX;
     const next = faults.slice(position + 1).find((other) => rowOf(other.row, layout) === shownRow);
-    // A fault's title goes inside its bar, or next to its marker if it is instantaneous. The title must end
-    // before the next fault in the same row, which can overlap this one when there are too few rows.
+    // A fault's title goes inside its bar or, for an instantaneous fault, next to its marker. The title must
+    // end before the next fault in the same row starts. That can be before this fault ends, if there are too
+    // few rows to separate them.
     const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
     const limit = Math.min(nextPx, instant ? layout.plotPx : right);
     if (limit - start <= 12) continue;
@@ -133,8 +137,9 @@ export function drawRejectedRequests(
 export const REJECTED_MARKER_RADIUS_PX = 5;
 
 /**
- * Tints the lanes that faults act on, so that cause and effect appear together. A node fault tints the whole
- * lane. A link fault tints the top edge of the receiver's lane, because it is applied at the receiver.
+ * Tints the rows of the nodes that faults act on, so that cause and effect appear together. A node fault
+ * tints the node's whole row. A link fault tints the top edge of the receiver's row, because link faults take
+ * effect at the receiver.
  */
 export function drawFaultShading(
   context: CanvasRenderingContext2D,

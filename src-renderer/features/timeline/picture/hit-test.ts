@@ -52,7 +52,7 @@ export type HitTestInput = Pick<
 };
 
 const REACH_PX = 3;
-/** Half the width of a finding's marker. */
+/** Half the width of the marker for a rule violation. */
 const FLAG_PX = 7;
 
 /**
@@ -104,8 +104,8 @@ export function hitTest(scene: HitTestInput, x: number, y: number): TimelineHitT
   const lane = findLaneAtY(layout, y);
   const isOnBar = lane !== undefined && Math.abs(y - lane.centerPx) <= lane.leaderPx / 2 + 2;
   const ballot = isOnBar ? findBallotAtPosition(scene.ballots, lane.node, x) : undefined;
-  // Ballots take priority over the arrows that cross them, since arrows can still be clicked between the
-  // lanes.
+  // Ballots take priority over the message arrows that cross them, because the arrows can still be clicked in
+  // the space between the nodes' rows.
   if (ballot)
     return 'row' in ballot ? { kind: 'ballot', ballot: ballot.row } : { kind: 'ballots', run: ballot };
   const arrow = findArrowAtPosition(scene.arrows, x, y);

@@ -16,15 +16,15 @@ export interface PositionedMarker {
 
 /** Half the width of a marker. */
 const REACH_PX = 5;
-/** The offset of a marker that would otherwise cover one of a different shape. */
+/** How far a marker is shifted sideways if it would otherwise cover a marker of a different shape. */
 const BESIDE_PX = 11;
 /** The furthest that a marker may be shifted from the position of its timestamp. */
 const ASIDE_PX_MAX = 2 * BESIDE_PX;
 
 /**
- * Positions the markers just below each node's role bar, where no arrows end. When two markers of the same
- * shape collide (such as a configuration that was adopted and then committed), the later one covers the
- * earlier. A marker of a different shape is shifted sideways instead.
+ * Positions the markers just below each node's role bar, where no message arrows end. If two markers of the
+ * same shape collide (such as those for appending and committing a configuration), the later one covers the
+ * earlier one. A marker of a different shape is shifted sideways instead.
  */
 export function layoutLaneMarkers(
   marks: readonly TimelineMarker[],

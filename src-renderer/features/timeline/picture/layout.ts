@@ -15,7 +15,10 @@ export const SPAN_BAR_HEIGHT_PX = 16;
 export const FAULT_ROWS_MAX = 4;
 const CLIENTS_PX = 44;
 const LANE_PITCH_MAX = 112;
-/** The minimum lane height. Below it, the labels would overlap, so the Timeline scrolls instead. */
+/**
+ * The minimum height of a node's row. In a smaller row the labels would overlap, so the Timeline scrolls
+ * instead of shrinking further.
+ */
 const LANE_PITCH_MIN = 36;
 const BOTTOM_PX = 8;
 
@@ -36,7 +39,7 @@ export interface TimelineLayout {
   /** The height of the whole drawing. It exceeds the visible height if the lanes do not fit. */
   readonly heightPx: number;
   readonly gutterPx: number;
-  /** The width of the plot, which excludes the gutter. */
+  /** The width of the plot area, excluding the column of row labels on the left. */
   readonly plotPx: number;
   readonly bookmarksPx: number;
   readonly electionsPx: number;

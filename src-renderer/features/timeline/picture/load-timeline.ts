@@ -71,10 +71,13 @@ export interface TimelineData extends RunWideData {
   readonly messages: readonly MessageRow[];
   /** The median transit time of those messages. */
   readonly flightNs: number;
-  /** The message classes that are too dense for arrows and appear in the heat map instead. */
+  /**
+   * The message classes (such as heartbeats) that have too many messages to draw as arrows, and are shown as
+   * a heat map instead.
+   */
   readonly crowded: readonly MessageClass[];
   readonly haze: MessageHeatMap | null;
-  /** Null if no filter is active. */
+  /** The numbers of messages that match the filter, or null if no filter is active. */
   readonly passing: FilterMatchCounts | null;
   readonly buckets: readonly OperationBucket[];
   /** The periods in which clients waited and no operation was acknowledged. */
@@ -114,8 +117,8 @@ export interface TimelineRequest {
 }
 
 /**
- * The width of the time buckets for client operations and lane markers, as a multiple of the smallest time
- * bucket (a column).
+ * The width of the time buckets for client operations and node markers, as a multiple of the Timeline's
+ * smallest time bucket.
  */
 const BAR_COLUMNS = 3;
 /**
@@ -232,8 +235,8 @@ async function loadMessages(
 }
 
 /**
- * Loads the matching messages in the view and, if the search is fast enough, those on either side for
- * panning.
+ * Loads the messages that match the filter in the visible range. If the search is fast enough, it also loads
+ * those on either side of that range, so that they are ready when the user pans.
  */
 async function loadMatchingMessages(
   query: TraceQueryFunction,

@@ -24,13 +24,14 @@ export interface LoadedRange {
 }
 
 /**
- * The minimum width of a time bucket, in pixels. Rounding its duration can make it up to 2.5 times as wide.
+ * The minimum width of a time bucket, in pixels. A bucket can be up to 2.5 times as wide, because its
+ * duration is rounded up.
  */
 const COLUMN_PX_MIN = 1.5;
 const COLUMNS_MAX = 1_990;
 /**
- * More data is loaded when the user pans so far that the loaded range extends beyond the view by less than
- * this fraction of the view's width.
+ * The minimum margin of loaded data on each side of the view, as a fraction of the view's width. More data is
+ * loaded when panning leaves a smaller margin.
  */
 const MARGIN = 0.35;
 

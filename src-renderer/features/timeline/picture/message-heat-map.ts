@@ -1,6 +1,6 @@
 /**
- * Shows messages as a heat map when there are too many to draw as arrows. In the gap between two nodes'
- * lanes, the opacity at each time reflects the number of messages that crossed that gap.
+ * Shows messages as a heat map when there are too many to draw as arrows. The heat map fills the gaps between
+ * the nodes' rows. Its opacity reflects how many messages crossed each gap at that time.
  */
 import type { MessageClass, NodeId, QueryResult } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -14,7 +14,10 @@ export interface HeatMapGroup {
   readonly class: MessageClass | 'lost';
   /** The intensity, from 1 to `LEVELS`. */
   readonly level: number;
-  /** Parallel arrays that locate each cell: its time bucket, and the index of the lane above it. */
+  /**
+   * Parallel arrays that give the position of each heat map cell: its time bucket (`columns`), and the index
+   * of the node row above it (`gaps`).
+   */
   readonly columns: Uint16Array;
   readonly gaps: Uint8Array;
 }
@@ -30,8 +33,8 @@ const ALPHA: readonly number[] = [0, 0.14, 0.22, 0.32, 0.44, 0.6];
 const CLASSES: readonly MessageClass[] = ['heartbeats', 'entries', 'elections'];
 
 /**
- * Counts the messages that crossed each gap between two lanes, per column. A message crosses every gap
- * between its sender and its receiver.
+ * Counts the messages that crossed each gap between two nodes' rows, per time bucket. A message crosses every
+ * gap between its sender's row and its receiver's row.
  */
 export function buildMessageHeatMap(
   answer: Pick<QueryResult<'traffic'>, 'haze'>,
@@ -54,7 +57,7 @@ export function buildMessageHeatMap(
           add(weight, bucket * gaps + gap, count);
         bucket += count < 0 ? -count : 1;
       }
-      // Lost messages are marked next to the lane that they never reached.
+      // A lost message is marked in the gap next to its receiver's row.
       const beside = Math.min(a < b ? b - 1 : b, gaps - 1);
       for (const at of link.lost) add(lost, at * gaps + beside, 1);
     }

@@ -70,7 +70,7 @@ const FAR_NS = 1e16;
 
 /** The result of one paint. */
 export interface PaintResult {
-  /** The number of lanes that have a bar. */
+  /** The number of node rows in which at least one role bar was drawn. */
   readonly lanes: number;
   /** The number of shapes and labels drawn. */
   readonly primitives: number;
@@ -84,8 +84,8 @@ export interface TimelineDrawingInput {
   readonly edgeNs: number;
   readonly scale: TimeScale;
   /**
-   * If set, the x axis shows logical time (causal order) instead of real time. Steps are counted from the
-   * ruler's zero or from `cursorNs`.
+   * If set, the x axis shows logical time (causal order) instead of real time. Logical time is counted from
+   * the ruler's origin or from `cursorNs`.
    */
   readonly clocks: LogicalClocks | null;
   readonly cursorNs: number;
@@ -114,9 +114,9 @@ export function layoutTimelineDrawing(given: TimelineDrawingInput): TimelineDraw
 }
 
 /**
- * Extends each lane's first and last segments beyond the loaded time range. In causal order the lanes are
- * shifted relative to each other, so the view can show parts of a lane outside that range, where the node is
- * assumed to keep its state.
+ * Extends the first and last bar of each node's row beyond the loaded time range. In causal order the rows
+ * are shifted relative to each other, so the view can show part of a row that is outside that range. The node
+ * is assumed to keep its state there.
  */
 function unclipped(data: TimelineData | null): LaneSegment[] {
   if (!data) return [];

@@ -1,6 +1,7 @@
 /**
- * Draws rows of many small cells quickly. Each row is composed as a single line of pixels, which the canvas
- * scales to the row's height. A thousand cells then cost a few image copies instead of a thousand rectangles.
+ * Draws rows of many small cells quickly. Each row is built as an image one pixel high, which the canvas
+ * stretches to the row's height. A thousand cells then cost a few image copies instead of a thousand
+ * rectangles.
  */
 import type { Rgb } from '../../../drawing/colour.ts';
 

@@ -1,5 +1,6 @@
 /**
- * Lays out and labels the bars of the node lanes. Colour shows the term, and shape shows the role and status.
+ * Lays out and labels the bars in the nodes' rows of the Timeline. Colour shows the term, and shape shows the
+ * role and status.
  */
 import { RAFT_VOCABULARY } from '../../../../src-main/api/index.ts';
 import type { LaneSegment, ProtocolVocabulary, Role } from '../../../../src-main/api/index.ts';
@@ -50,7 +51,7 @@ export function formatSegmentLabel(
   return `${form === 'paused' ? form : words.roles[form]} · ${term}`;
 }
 
-/** Describes a node's role and status during one segment of its lane, for the tooltip. */
+/** Describes a node's role and status during the period that one bar covers, for the tooltip. */
 export function describeSegment(segment: LaneSegment, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
   const term = `${words.named(segment.term)}`;
   const form = getLaneSegmentStyle(segment);
@@ -129,7 +130,7 @@ function rectOf(
   };
 }
 
-/** Returns the segment of a lane that contains `atNs`. */
+/** Returns the segment (a period of constant role, term and status) of a node's row that contains `atNs`. */
 export function findSegmentAtTime(
   segments: readonly LaneSegment[],
   lane: NodeLaneLayout,
