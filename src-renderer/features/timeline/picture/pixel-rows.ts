@@ -1,7 +1,6 @@
 /**
  * Draws rows of many small cells quickly. Each row is built as an image one pixel high, which the canvas
- * stretches to the row's height. A thousand cells then cost a few image copies instead of a thousand
- * rectangles.
+ * scales to the row's height. A thousand cells then cost a few image copies instead of a thousand rectangles.
  */
 import type { Rgb } from '../../../drawing/colour.ts';
 
