@@ -1,4 +1,7 @@
-/** Records when operations were acknowledged, and how long clients waited in between. Pure. */
+/**
+ * Records when client operations were acknowledged, and how long clients waited between acknowledgements.
+ * This module does no I/O.
+ */
 import type { OperationId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from './events.ts';
 
@@ -22,7 +25,8 @@ export class AcknowledgementTracker {
   feed(event: Extract<TraceEvent, { kind: 'invoke' | 'complete' | 'forgotten' }>): void {
     this.#waitedSinceLastNs = this.waitedSinceLastNs(event.atNs);
     this.#countedToNs = Math.max(this.#countedToNs, event.atNs);
-    // Events were discarded here, so the operations in flight may have completed unseen.
+    // A `forgotten` event marks a time range whose events were discarded. The operations in flight may have
+    // completed in that range, so stop tracking them.
     if (event.kind === 'forgotten') this.#inFlight.clear();
     else if (event.kind === 'invoke') this.#inFlight.add(event.operation);
     else {
@@ -50,8 +54,9 @@ export class AcknowledgementTracker {
   }
 
   /**
-   * The longest wait between two consecutive acknowledgements whose interval overlaps [startedNs, endNs]. Only time with an operation in
-   * flight counts. Returns null unless there is an acknowledgement on both sides.
+   * Returns the longest wait between two consecutive acknowledgements whose interval overlaps [startedNs,
+   * endNs]. Only time with an operation in flight counts. Returns null unless operations were acknowledged
+   * both before and after that range.
    */
   longestWaitMs(startedNs: Nanoseconds, endNs: Nanoseconds): number | null {
     let before = firstAbove(this.#atNs, startedNs) - 1;

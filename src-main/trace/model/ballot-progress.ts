@@ -32,13 +32,16 @@ export interface BallotProgress {
   proposer: NodeId;
   promises: BallotPhase;
   /**
-   * The slot that `acceptances` refers to. Null if the ballot has not proposed anything yet, or if a snapshot
-   * has replaced all its slots.
+   * The log slot that the `acceptances` field refers to. Null if nothing has been proposed in this ballot
+   * yet, or if a snapshot has replaced all the slots that were proposed in it.
    */
   slot: LogIndex | null;
   /** The nodes that accepted the value in that slot. */
   acceptances: BallotPhase;
-  /** The slots that the new leader had to recover. Null until the ballot is won. */
+  /**
+   * The log slots that the new leader had to re-propose or fill with no-ops. Null until the proposer has won
+   * the ballot.
+   */
   takenUp: RecoveredSlots | null;
   /** The ballot's outcome. Present only in basic Paxos. */
   course?: BallotRow;

@@ -1,6 +1,6 @@
 /**
  * Reconstructs the ballots of basic Paxos from events. Each node runs its own ballots one at a time, and each
- * ballot is for one slot. Pure.
+ * ballot is for one slot. This module does no I/O.
  */
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from './events.ts';
@@ -22,13 +22,13 @@ export interface BallotRow {
   end: BallotOutcome | null;
   /** The higher ballot that preempted this one. */
   by: Term | null;
-  /** The proposer's backoff after it was preempted. */
+  /** How long the proposer backed off after this ballot was preempted. */
   pauseMs: number;
-  /** Null until enough acceptors have promised. */
+  /** The value proposed in this ballot. Null until enough acceptors have promised. */
   value: ProposedValue | null;
-  /** The reason why the ballot ended or, while it is in progress, why it started. */
+  /** The reason why the ballot ended. While the ballot is still in progress, the reason why it started. */
   reason: string;
-  /** The event that ended the ballot or, while it is in progress, started it. */
+  /** The event that ended the ballot. While the ballot is still in progress, the event that started it. */
   event: EventId;
 }
 
@@ -121,7 +121,8 @@ export class BallotTracker {
   #die(node: NodeId, event: TraceEvent): void {
     const row = this.#open.get(node);
     const last = this.#last.get(node);
-    // The backoff ends early when the process exits.
+    // If the process exits during the backoff after its last ballot, shorten the recorded backoff
+    // accordingly.
     if (last !== undefined && last.endedNs !== null)
       last.pauseMs = Math.min(last.pauseMs, (event.atNs - last.endedNs) / 1e6);
     if (row !== undefined) this.#end(row, 'died', event, "the proposer's process exited");

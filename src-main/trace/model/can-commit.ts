@@ -1,4 +1,7 @@
-/** Defines whether a leader can commit. The trace, the experiments and the UI all share this definition. */
+/**
+ * Defines when a leader is able to commit entries. Trace analysis, experiments and the UI all use this
+ * definition.
+ */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { formatLinkName } from './faults/links.ts';
 import { blocksLink, type RecordedFaultEffect } from './faults/blocking.ts';
@@ -19,7 +22,10 @@ export interface CommitConditions {
 const ENTRIES = ['AppendEntries', 'Accept'];
 const REPLIES = ['AppendEntriesReply', 'Accepted'];
 
-/** A leader can commit if it is running and exchanges entries and replies with a quorum of running voters whose terms are not above its own. */
+/**
+ * True if the leader can commit entries. It must be running, and be able to exchange messages in both
+ * directions with a quorum of running voters whose terms are not higher than its own.
+ */
 export function canCommit(leader: NodeId, conditions: CommitConditions): boolean {
   const { faults, configuration, nodes, quorum } = conditions;
   const term = conditions.termIfRunning(leader);

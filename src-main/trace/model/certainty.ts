@@ -1,6 +1,6 @@
 /**
- * Defines which aspects of a run a trace must record for each metric, and derives from that whether the
- * metric's value is exact, a lower bound or unknown. Pure.
+ * Defines which kinds of information (such as votes or faults) a trace must record for each metric. From
+ * that, it determines whether a metric's value is exact, a lower bound or unknown. This module does no I/O.
  */
 import type { CoverageAspect, Coverage } from './coverage.ts';
 import type { RunCosts } from './run-metrics.ts';
@@ -9,13 +9,22 @@ import type { ElectionRow } from './rows.ts';
 export type MeasureCertainty = 'exact' | 'at-least' | 'unknown';
 
 export interface MeasureRequirements {
-  /** The value is unknown if any of these aspects is not recorded at all. */
+  /**
+   * The metric is unknown if the trace records nothing about one of these aspects of the run (such as votes
+   * or faults).
+   */
   readonly some?: readonly CoverageAspect[];
-  /** The value is unknown unless all of these aspects are fully recorded. */
+  /**
+   * The metric is unknown unless the trace fully records all of these aspects of the run (such as votes or
+   * faults).
+   */
   readonly all?: readonly CoverageAspect[];
-  /** The value is a lower bound unless all of these aspects are fully recorded. */
+  /**
+   * The metric is only a lower bound unless the trace fully records all of these aspects of the run (such as
+   * votes or faults).
+   */
   readonly exact?: readonly CoverageAspect[];
-  /** The value is a duration or a rate, so it is unknown without timestamps. */
+  /** Set if the metric is a duration or a rate, and is therefore unknown in a trace without timestamps. */
   readonly timed?: true;
 }
 
@@ -77,7 +86,10 @@ export function getCertaintyForRequirements(
   return exact.every(isFull) ? 'exact' : 'at-least';
 }
 
-/** A lower bound below this value (a count of zero, or less than a millisecond) carries no information. */
+/**
+ * The smallest lower bound that is worth reporting. Anything less (a count of zero, or under a millisecond)
+ * carries no information.
+ */
 const BOUND_MIN = 1;
 
 /**
@@ -109,8 +121,8 @@ export function formatWithCertainty(text: string, certainty: MeasureCertainty): 
 }
 
 /**
- * Formats a metric with `format`. The result is prefixed with `at least` for a lower bound, and is `unknown`
- * if the trace lacks the data.
+ * Formats a metric's value with `format`. The result is prefixed with `at least` if the value is only a lower
+ * bound, and is `unknown` if the trace lacks the data.
  */
 export function formatMeasure(
   measure: RunMeasure,

@@ -1,6 +1,6 @@
 /**
  * Converts rows to a columnar layout for transfer between processes. This halves the size and is faster to
- * serialize and parse. Pure.
+ * serialize and parse. This module does no I/O.
  */
 
 /** Rows stored as one array per field. An empty list of rows has no fields. */

@@ -8,7 +8,10 @@ import type { EventId, FaultId, MessageId, Nanoseconds } from './events.ts';
 import type { Fault } from './faults/fault.ts';
 import type { WorkloadRequest } from './workload.ts';
 
-/** Like the replica's `MembershipChange`, but without the storage id, which the supervisor fills in. */
+/**
+ * A membership change as a user requests it. Unlike the replica's `MembershipChange`, it has no storage id
+ * (the id of the node's disk), which the supervisor fills in.
+ */
 export interface RequestedMembershipChange {
   kind: 'add-voter' | 'add-learner' | 'remove';
   node: NodeId;
@@ -42,8 +45,8 @@ export type Command =
   /** Makes the node start an election immediately. */
   | { kind: 'campaign'; node: NodeId }
   /**
-   * Transfers leadership to the node. Like all commands that need the replicas' agreement, it returns once it
-   * has completed or been rejected.
+   * Transfers leadership to the node. Like every command that depends on the replicas' cooperation, it
+   * returns only after it has completed or been rejected.
    */
   | { kind: 'transfer'; node: NodeId }
   /** Makes the node save a snapshot and compact its log. */
@@ -51,7 +54,10 @@ export type Command =
   | {
       kind: 'change-membership';
       changes: RequestedMembershipChange[];
-      /** Defaults to `auto`. See `OperatorInput` in the replica contract. */
+      /**
+       * How the cluster moves to the new configuration: directly or through a joint configuration. Defaults
+       * to `auto`. See `OperatorInput` in the replica contract.
+       */
       transition?: 'auto' | 'simple' | 'joint' | 'joint-explicit';
       /** If false, the request is sent to the leader once and the command does not wait for the result. */
       awaited?: false;
@@ -79,15 +85,15 @@ export type Command =
    */
   | { kind: 'release'; node: NodeId; which: MessageId[] | 'next' | 'all'; how: 'deliver' | 'drop' | 'twice' }
   /**
-   * Turns step-by-step mode on or off. The mode uses ordinary faults to freeze every clock and hold every
-   * message.
+   * Turns step-by-step mode on or off. In this mode, injected faults freeze every clock and hold every
+   * message, so that messages can be delivered one at a time.
    */
   | { kind: 'stepping'; on: boolean }
   /** Delivers the oldest held message in the whole cluster. */
   | { kind: 'step' }
   /**
-   * Pauses the cluster in step-by-step mode as soon as a check reports a new violation. Turning `stepping`
-   * off resumes it.
+   * If on, the cluster is paused (put into step-by-step mode) as soon as a check reports a new violation.
+   * Turn `stepping` off to resume it.
    */
   | { kind: 'stop-at-finding'; on: boolean }
   /**
@@ -99,7 +105,8 @@ export type Command =
   | ({ kind: 'workload' } & WorkloadRequest)
   | ({ kind: 'put'; key: string; value: string } & OperationTarget)
   /**
-   * `read` selects the read mode and defaults to the cluster's option. `stale: true` means `read: 'stale'`.
+   * Reads a key. `read` selects the read mode and defaults to the mode in the cluster's options.
+   * `stale: true` is equivalent to `read: 'stale'`.
    */
   | ({ kind: 'get'; key: string; read?: ClientReadMode; stale?: boolean } & OperationTarget)
   | ({ kind: 'delete'; key: string } & OperationTarget)
@@ -107,13 +114,16 @@ export type Command =
 
 /** An annotation that is recorded as an `operator` event but does not affect the cluster. */
 export type RunAnnotation =
-  /** A scenario starts waiting for a condition. Only later events can satisfy it. */
+  /**
+   * Marks the time at which a scenario starts waiting for a condition. Only later events can satisfy the
+   * condition.
+   */
   | { kind: 'wait'; until: string }
   /** The run starts shutting down. Later events are excluded from all metrics. */
   | { kind: 'end' }
   /** From now on the `healthy` nodes stay up and connected, and must commit a new entry within `boundMs`. */
   | { kind: 'stable-phase'; healthy: NodeId[]; rest?: NodeId[]; boundMs?: number; calmMs?: number }
-  /** This run was forked from another run and diverges from it here. */
+  /** Marks the time at which this run diverges from the run that it was forked from. */
   | ({ kind: 'fork'; from: ForkPoint } & ForkDetails)
   /**
    * Confirms that the nodes listed in `same` started the fork with exactly the entries that were committed in
@@ -125,11 +135,11 @@ export type RunAnnotation =
   /** The student answered a question. `choice` is the 1-based index of the selected option. */
   | { kind: 'answer'; question: string; choice: number }
   /**
-   * The student submitted `event` as the one that breaks a rule; `of` is the input that its node was
-   * processing. If both are absent, the student asked for the solution.
+   * The student submitted `event` as the event that breaks a rule. `of` is the input, such as a message, that
+   * the node was processing at the time. If both are absent, the student asked for the solution instead.
    */
   | { kind: 'point'; event?: EventId; of?: EventId }
-  /** The student has read this number of hints. */
+  /** The student read a hint. `hint` is the number of hints read so far. */
   | { kind: 'hint'; hint: number }
   /** The student asked for help, or withdrew the request. */
   | { kind: 'stuck'; on: boolean }
@@ -142,7 +152,7 @@ export type RunAnnotation =
 
 export type RecordedCommand = Command | RunAnnotation;
 
-/** The run and time that a fork started from. */
+/** Identifies the run from which a fork was made, and the time in that run at which it was forked. */
 export interface ForkPoint {
   readonly runId: string;
   readonly title: string;

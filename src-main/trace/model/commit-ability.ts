@@ -1,4 +1,7 @@
-/** Tracks which leader can commit, event by event, by the definition in `can-commit.ts`. Pure. */
+/**
+ * Tracks, event by event, which leader is able to commit entries, as defined in `can-commit.ts`. This module
+ * does no I/O.
+ */
 import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import { canCommit } from './can-commit.ts';
 import type { EventKind, FaultId, TraceEvent } from './events.ts';
@@ -28,20 +31,23 @@ interface Member {
   isLeader: boolean;
   term: Term;
   configuration: Configuration | null;
-  /** The last log index that is known to include the `configuration` entry. */
+  /** A log index up to which the node's log is known to contain its current configuration. */
   configuredAt: LogIndex;
 }
 
 /** A fault that blocks messages. */
 interface Cut extends RecordedFaultEffect {
   readonly links: readonly string[];
-  /** The links on which the fault is active now. Each receiver applies and lifts it separately. */
+  /**
+   * The links on which the fault is currently in effect. The receiving node of each link starts and stops
+   * enforcing the fault independently.
+   */
   targets: readonly string[];
 }
 
 /**
- * Fault types that kill the node as soon as they start. Failpoint kills and power losses are not listed,
- * because they take effect later.
+ * Fault types that kill the node as soon as they start. Power losses and kills at a failpoint are not
+ * included, because they take effect later.
  */
 const KILLING: ReadonlySet<string> = new Set(['kill', 'bit-rot', 'stale-disk', 'wiped-disk']);
 
@@ -55,7 +61,10 @@ export class CommitAbilityTracker {
   readonly #stopping = new Set<NodeId>();
   /** The nodes that count as voters if no configuration was recorded. */
   #nodes: readonly NodeId[] = [];
-  /** The highest term in which a leader was elected. A quorum has moved past all earlier terms. */
+  /**
+   * The highest term in which a leader has been elected. Leaders of earlier terms can no longer commit,
+   * because a quorum has moved on.
+   */
   #termWon: Term = 0;
   #leader: NodeId | null = null;
   readonly #quorum: number;

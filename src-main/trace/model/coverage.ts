@@ -1,6 +1,7 @@
 /**
  * Coverage describes which aspects of a run (such as votes, messages or commits) a trace records. It is
- * stored in the run header, so that checks, metrics and views know what data they can rely on. Pure.
+ * stored in the run header, so that checks, metrics and views know what data they can rely on. This module
+ * does no I/O.
  */
 
 /** The aspects of a run that a trace can record, each with its display name. */
@@ -45,12 +46,15 @@ export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & {
   readonly times: TimestampAccuracy;
 };
 
-/** Returns a coverage with the given entries. All other aspects are marked as not recorded. */
+/**
+ * Returns a `Coverage` in which the given aspects of a run (such as votes or messages) are recorded. All
+ * other aspects are marked as not recorded.
+ */
 export function createPartialCoverage(observed: Partial<Coverage>): Coverage {
   return { ...everyAspect('none'), times: 'none', ...observed };
 }
 
-/** The coverage of traces recorded by the lab's own nodes, real or simulated. */
+/** The coverage of traces from Quorum Lab's own nodes, real or simulated, which record everything. */
 export const FULL_COVERAGE: Coverage = { ...everyAspect('full'), times: 'exact' };
 
 function everyAspect(extent: CoverageLevel): Record<CoverageAspect, CoverageLevel> {
@@ -61,8 +65,8 @@ function everyAspect(extent: CoverageLevel): Record<CoverageAspect, CoverageLeve
 }
 
 /**
- * Parses a stored coverage, which may come from an untrusted trace. A missing or invalid entry counts as not
- * recorded.
+ * Parses the stored description of what a trace records, which may come from an untrusted file. An aspect
+ * whose value is missing or invalid counts as not recorded.
  */
 export function readCoverage(stored: Readonly<Record<string, unknown>>): Coverage {
   const extents = COVERAGE_ASPECTS.map((aspect) => [
@@ -83,7 +87,7 @@ export function isProtocolTrace({ clients, roles, terms, votes, messages, commit
   return clients === 'none' && [roles, terms, votes, messages, commits].every((extent) => extent === 'full');
 }
 
-/** Lists aspects in a sentence: `roles, terms or votes`. */
+/** Joins the display names of recorded aspects of a run into a phrase, such as `roles, terms or votes`. */
 export function formatAspectList(aspects: readonly CoverageAspect[], conjunction: 'and' | 'or'): string {
   const names: string[] = aspects.map((aspect) => COVERAGE_ASPECT_NAMES[aspect]);
   const last = names.pop() ?? '';
@@ -96,7 +100,10 @@ const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {
   none: ['The source has no timestamps, so durations are unknown.'],
 };
 
-/** Returns sentences that describe what the trace is missing. The list is empty if coverage is full. */
+/**
+ * Returns sentences that describe which information the trace does not record. The list is empty if the trace
+ * records everything.
+ */
 export function describeMissingCoverage(coverage: Coverage): string[] {
   const note = (label: string, extent: CoverageLevel): string[] => {
     const aspects = COVERAGE_ASPECTS.filter((aspect) => coverage[aspect] === extent);

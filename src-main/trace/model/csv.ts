@@ -4,8 +4,8 @@ import { replaceUnprintable } from './text-decoding.ts';
 export type CsvCell = string | number | bigint | null;
 
 /**
- * Spreadsheets treat a cell that starts like this as a formula. Cell text is untrusted, so it must be
- * escaped.
+ * Matches the leading characters that make a spreadsheet treat a cell as a formula. Such cells must be
+ * escaped, because their text is untrusted.
  */
 const FORMULA = /^[=+@\t\r-](?!$)/;
 

@@ -1,4 +1,4 @@
-/** Describes operator commands and annotations as sentences. Pure. */
+/** Describes operator commands and annotations as sentences. This module does no I/O. */
 import type { TraceEvent } from './events.ts';
 import { describeRecordedFault } from './faults/describe-fault.ts';
 import { capitalize, type ProtocolVocabulary } from './protocol-vocabulary.ts';
@@ -68,7 +68,7 @@ export function describeOperatorEvent(
   words: ProtocolVocabulary,
 ): string {
   const subject = SUBJECTS.get(origin) ?? origin;
-  // A command that a node recorded has no `node` field, so use the event's source.
+  // If a node recorded the command, the command has no `node` field, so use the event's source as the node.
   const [verb, rest] = toAction(source === 'lab' ? command : { node: source, ...command }, words);
   if (refused !== undefined) return `${subject} could not ${verb} ${rest}: ${refused}`;
   return `${subject} ${PAST_TENSE[verb]} ${rest}`;

@@ -1,4 +1,7 @@
-/** Describes events about configurations, leases, reads, leadership transfers and snapshots. Pure. */
+/**
+ * Describes events about configurations, leases, reads, leadership transfers and snapshots. This module does
+ * no I/O.
+ */
 import { isJointConfiguration } from '../../consensus/members.ts';
 import type { TraceEvent } from './events.ts';
 import { describeMembers } from './members.ts';
@@ -36,7 +39,8 @@ function describeConfiguration(
 ): string {
   const members = describeMembers(configuration);
   const kind = isJointConfiguration(configuration) ? 'joint configuration' : 'configuration';
-  // Server logs do not record which entry holds a configuration.
+  // Events imported from server logs do not say which log entry holds a configuration, so no index is shown
+  // for them.
   const numbered = index === 0 ? `the initial ${kind}` : `the ${kind} in ${entry} ${index}`;
   const which = via === undefined ? numbered : `a ${kind}`;
   switch (stage) {

@@ -1,4 +1,4 @@
-/** Describes the Paxos events for which Raft's terminology would be misleading. Pure. */
+/** Describes the Paxos events for which Raft's terminology would be misleading. This module does no I/O. */
 import type { TraceEvent } from './events.ts';
 import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
 import { formatMilliseconds } from './time-format.ts';
@@ -64,7 +64,8 @@ function describeRole(
     return from === 'candidate'
       ? `${source} retries with ${ballot}: ${why}`
       : `${source} prepares ${ballot}: ${why}`;
-  // In basic Paxos, a node has no ballot when it starts.
+  // In basic Paxos, a node has no ballot when it takes its role at startup, so the sentence does not mention
+  // one.
   return `${source} becomes ${words.roles[to]}${words.isLed ? ` in ${ballot}` : ''}: ${why}`;
 }
 

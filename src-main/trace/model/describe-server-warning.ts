@@ -1,4 +1,4 @@
-/** Describes the warnings found in the logs of external servers. Pure. */
+/** Describes the warnings found in the logs of external servers. This module does no I/O. */
 import type { ServerWarningKind, TraceEvent } from './events.ts';
 import { formatDuration } from './time-format.ts';
 

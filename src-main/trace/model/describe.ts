@@ -1,4 +1,4 @@
-/** Turns events into one-sentence descriptions for users. Pure. */
+/** Turns events into one-sentence descriptions for users. This module does no I/O. */
 import { describeOperatorEvent } from './describe-command.ts';
 import { describeServerWarning } from './describe-server-warning.ts';
 import { describeMembershipEvent, addThousandsSeparators } from './describe-membership.ts';
@@ -178,7 +178,10 @@ function describeSkipped(skipped: readonly number[] | undefined, words: Protocol
   return `; ${which} from a client retry, with no effect`;
 }
 
-/** Returns a suffix that names the mode of a read that bypasses the log. */
+/**
+ * Returns a suffix such as ` (ReadIndex read)` that names the read mode, for reads that do not go through the
+ * log.
+ */
 function describeReadMode(read: 'read-index' | 'lease' | 'stale' | undefined): string {
   switch (read) {
     case 'read-index':

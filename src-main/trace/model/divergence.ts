@@ -1,10 +1,10 @@
 /**
- * Finds where two runs diverge. For each event source, such as a node, it compares the sequence of
- * significant events (the outline) in both runs. Only the order within a source matters, because concurrent
- * events on different nodes have no defined order.
+ * Finds where two runs diverge. For each event source, such as a node, it compares the sequences of
+ * significant events in the two runs. Only the order within a source matters, because concurrent events on
+ * different nodes have no defined order.
  *
  * The search compares digests of long ranges and bisects where they differ, so it needs only a few queries
- * per trace and transfers very little data. Pure.
+ * per trace and transfers very little data. This module does no I/O.
  */
 import type { RunComparisonScope, ComparedEvent } from './run-outline.ts';
 import type { EventId, Nanoseconds, SourceId } from './events.ts';
@@ -16,44 +16,52 @@ export type RunOutlineQuery = (params: QueryParams<'course'>) => Promise<QueryRe
 /** One of the two runs being compared. */
 export interface ComparedRun {
   ask: RunOutlineQuery;
-  /** The time in this run at which the two runs are aligned. */
+  /** The time in this run that is lined up with the other run's `alignNs` when the two are compared. */
   alignNs: Nanoseconds;
   /** Events before this time are not compared. Use 0 to compare the whole run. */
   fromNs: Nanoseconds;
 }
 
-/** The first step at which one source behaves differently in the two runs. */
+/**
+ * The first compared event at which one event source, such as a node, behaves differently in the two runs.
+ */
 export interface EventSourceDivergence {
   source: SourceId;
-  /** The number of identical steps before the difference. */
+  /** The number of compared events that are identical in both runs before the difference. */
   same: number;
-  /** The step in the first run, or null if the source has no more steps there. */
+  /** The differing event in the first run, or null if the source has no more events in that run. */
   a: ComparedEvent | null;
   b: ComparedEvent | null;
 }
 
 export interface RunDivergence {
   /**
-   * The earliest difference. Each difference is timed by the earlier of its two events, relative to the time
-   * at which the runs are aligned.
+   * The earliest difference across all event sources. The time of a difference is that of the earlier of its
+   * two events, each measured from its run's `alignNs`.
    */
   first: EventSourceDivergence;
-  /** For each source that behaves differently, its first difference, earliest first. */
+  /**
+   * The first difference of each event source (such as a node) that behaves differently in the two runs,
+   * earliest first.
+   */
   partings: EventSourceDivergence[];
 }
 
 export interface DivergenceSearchOptions {
   sources: readonly SourceId[];
   scope: RunComparisonScope;
-  /** Called after each range with the number of steps known to be identical. */
+  /**
+   * Called after each range of events has been compared, with the number of events known to be identical so
+   * far.
+   */
   onProgress?: (same: number) => void;
-  /** Polled before each range. Return true to cancel the search. */
+  /** Polled before each range of events is compared. Return true to cancel the search. */
   isCancelled?: () => boolean;
 }
 
 type OutlineRange = QueryResult<'course'>;
 
-/** Ranges of at most this many steps are compared step by step. */
+/** Ranges of at most this many events are compared event by event instead of by digest. */
 const STEPWISE_MAX = 64;
 const FIRST_RANGE = 1_024;
 const RANGE_MAX = 65_536;
@@ -88,7 +96,8 @@ export async function findDivergence(
 }
 
 /**
- * Finds the first difference of one source. Both steps are null if there is none. Returns null if cancelled.
+ * Finds the first event at which one source, such as a node, differs between the two runs. If there is no
+ * difference, both events in the result are null. Returns null if the search is cancelled.
  */
 async function findSourceDifference(
   source: SourceId,

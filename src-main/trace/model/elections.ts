@@ -1,6 +1,6 @@
 /**
  * Finds the elections of a run and the duration of each phase. The phases are defined in `ElectionRow` and,
- * with equivalent SQL, in the documentation of the trace format. Pure.
+ * with equivalent SQL, in the documentation of the trace format. This module does no I/O.
  */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { AcknowledgementTracker } from './acknowledgements.ts';
@@ -39,7 +39,7 @@ interface Leadership {
   leader: NodeId;
   electedNs: Nanoseconds;
   event: EventId;
-  /** The last time before this leadership at which a leader could commit. */
+  /** The last time at which an earlier leader was able to commit, before this leader was elected. */
   lostNs: Nanoseconds | null;
   /** True if a client was waiting for a write when the leader was elected. */
   isAwaited: boolean;
@@ -62,13 +62,16 @@ interface Leadership {
 export interface StoredElectionRows {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
-  /** Everything that started before this time is described only by these rows. */
+  /**
+   * The time up to which the stored rows are complete. Elections and leaderless periods that started earlier
+   * are taken from these rows instead of being recomputed.
+   */
   readonly beforeNs: Nanoseconds;
 }
 
 /**
- * Returns the terms with two or more candidates. A lone candidate that loses has an outdated log or is
- * unreachable, which is not a split vote.
+ * Returns the terms with two or more candidates, which are the only ones that can have a split vote. A lone
+ * candidate loses only because it has an outdated log or is unreachable.
  */
 function termsWithRivals(candidacies: readonly Candidacy[]): Set<Term> {
   const first = new Map<Term, NodeId>();
@@ -105,8 +108,8 @@ export class ElectionDetector {
   /** Finalized elections, which are not recomputed. */
   readonly #finalized: Map<Term, ElectionRow>;
   /**
-   * When each node last exited. This is needed because a node's own events with the same timestamp may sort
-   * after its exit.
+   * The time at which each node last exited. It is needed because a node's own events can have the same
+   * timestamp as its exit and be sorted after it.
    */
   readonly #endedNs = new Map<NodeId, Nanoseconds>();
   /** The nodes that have started, used to find when a quorum was first up. */
@@ -139,8 +142,8 @@ export class ElectionDetector {
         if (event.entries !== undefined) this.#propose(event);
         return;
       case 'accept':
-        // Accepting a value in the leader's own ballot counts as a proposal, even if the value comes from an
-        // earlier ballot.
+        // In Paxos, a leader that accepts a value in its own ballot has proposed that value, even if the
+        // value comes from an earlier ballot.
         if (event.ballot === this.#leadershipOf(event.source)?.term) this.#propose(event);
         return;
       case 'invoke':
@@ -361,8 +364,9 @@ export class ElectionDetector {
   }
 
   /**
-   * Returns the time of the first candidacy after the leader was lost. If there was none, or no leader was
-   * lost, returns the first candidacy for a term later than the previous leader's.
+   * Returns the time of the first candidacy after the previous leader was lost. If there is no such
+   * candidacy, or no leader was lost, returns the time of the first candidacy in a term later than the
+   * previous leader's.
    */
   #firstCandidacyNs(
     { term, electedNs }: Leadership,
@@ -381,10 +385,10 @@ export class ElectionDetector {
   }
 
   /**
-   * Returns the start of the earliest pre-vote that was still running at the first candidacy (`candidacyNs`).
-   * Pre-votes that started before the leader was lost do not belong to this election. If no leader was lost,
-   * only the pre-votes of nodes that became candidates count, because an isolated node repeats its pre-vote
-   * forever.
+   * Returns the start time of the earliest pre-vote that was still in progress at the first candidacy
+   * (`candidacyNs`). Pre-votes that started before the previous leader was lost do not belong to this
+   * election. If no leader was lost, only the pre-votes of nodes that later became candidates count, because
+   * an isolated node repeats its pre-vote forever.
    */
   #firstPreVoteNs(
     previousTerm: Term,

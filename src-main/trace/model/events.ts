@@ -1,10 +1,10 @@
 /**
- * Defines every event that a process can record in a trace. Pure; shared by the recorder, the reader, the
- * checks and the UI.
+ * Defines every event that a process can record in a trace. The recorder, the reader, the checks and the UI
+ * all share these definitions. This module does no I/O.
  *
- * An event is identified by `source/incarnation/seq`, where `seq` counts from 1 without gaps in each
- * incarnation. The sources are the nodes (`n1`…), `lab` (the supervisor) and `load` (the process that hosts
- * the clients).
+ * An event is identified by `source/incarnation/seq`. The source is a node (`n1`…), `lab` (the supervisor) or
+ * `load` (the process that hosts the clients). The incarnation counts the starts of that process, and `seq`
+ * counts from 1 without gaps in each incarnation.
  */
 import type { ReasonCode } from '../../consensus/reasons.ts';
 import type { SameTermEntryRange } from '../../consensus/status.ts';
@@ -38,7 +38,10 @@ export interface EventHeader {
   readonly incarnation: number;
   readonly seq: number;
   readonly atNs: Nanoseconds;
-  /** The replica step that produced this event, counted per incarnation, or 0 outside any step. */
+  /**
+   * The number of the replica step (the handling of one input) that produced this event, counted from the
+   * start of the process. It is 0 for events outside any step.
+   */
   readonly step: number;
   /**
    * The event that caused this one, such as a `send`, a timer firing, a client operation or an operator
@@ -47,7 +50,10 @@ export interface EventHeader {
   readonly cause?: EventId;
 }
 
-/** A replica transition as recorded. Timer deadlines use the run's clock instead of the node's clock. */
+/**
+ * A state change of a replica, in the form in which it is recorded. Timer deadlines are converted from the
+ * node's clock to the run's clock.
+ */
 type RecordedTransition =
   | Exclude<ReplicaTransition, { kind: 'timer' }>
   | {
@@ -89,7 +95,10 @@ type ProcessEvent =
       readonly of: number;
     }
   | { readonly kind: 'process-ready'; readonly node: SourceId; readonly of: number }
-  /** A process exited. `of` is its incarnation number, and `error` is its last error message, if any. */
+  /**
+   * A process exited. `of` is its incarnation number (1 for its first start, 2 after a restart and so on),
+   * and `error` is its last error message, if any.
+   */
   | {
       readonly kind: 'process-exited';
       readonly node: SourceId;
@@ -121,8 +130,9 @@ type OperatorEvent =
       readonly targets: readonly string[];
       readonly parameters: object;
       /**
-       * The nodes that confirm the fault with a `fault-applied` event. The fault takes effect on each of them
-       * at that event, and on all other nodes immediately. Absent in the simulation.
+       * The nodes that will confirm the fault with a `fault-applied` event. On each of these nodes, the fault
+       * takes effect at the time of that event. On all other nodes, it takes effect immediately. Absent in
+       * simulated runs.
        */
       readonly confirmedBy?: readonly NodeId[];
     }
@@ -132,7 +142,10 @@ type OperatorEvent =
   | { readonly kind: 'fault-lifted'; readonly fault: FaultId };
 
 type NodeEvent =
-  /** The first event of an incarnation, with the state that the node loaded from disk. */
+  /**
+   * The first event that a node records after it starts or restarts. It contains the state that the node
+   * loaded from disk.
+   */
   | {
       readonly kind: 'node-started';
       readonly pid: number;
@@ -140,7 +153,7 @@ type NodeEvent =
       readonly votedFor: NodeId | null;
       readonly lastIndex: LogIndex;
       readonly applied: LogIndex;
-      /** Chain hash of the log at `applied`. */
+      /** The hash of the whole log up to the `applied` index. */
       readonly hash?: ChainHash;
       /** The loaded log as ranges of entries with the same term, in index order. */
       readonly log: readonly SameTermEntryRange[];
@@ -151,8 +164,9 @@ type NodeEvent =
       /** The id stored on the node's disk. */
       readonly storageId?: StorageId;
       /**
-       * Fields that an external trace does not record; their value of 0 is meaningless. `disk` means that
-       * nothing about the loaded state is known. `log` means that later appends and commits are not recorded.
+       * Lists the information that an imported trace does not record. The corresponding fields hold 0 as a
+       * placeholder. `disk` means that nothing about the loaded state is known. `log` means that later
+       * appends and commits are not recorded.
        */
       readonly untold?: readonly ('pid' | 'applied' | 'disk' | 'log')[];
     }
@@ -202,14 +216,15 @@ type NodeEvent =
       readonly term: Term;
       readonly votedFor: NodeId | null;
       /**
-       * The fields that an external trace does not record, because the disk write was inferred from its
-       * effects.
+       * Lists the fields that are unknown, because the trace was imported and the disk write was only
+       * inferred from its effects.
        */
       readonly untold?: readonly 'tookNs'[];
     }
   /**
-   * `hash` is the chain hash of the log at `to`. `skipped` lists the entries that had no effect because their
-   * session had already applied the same operation (dissertation §6.3).
+   * The node applied the log entries `from` to `to`. `hash` is the hash of the whole log up to `to`.
+   * `skipped` lists the entries that had no effect because their client session had already applied the same
+   * operation (Ongaro's dissertation §6.3).
    */
   | {
       readonly kind: 'apply';
@@ -290,7 +305,10 @@ type OperationEvent =
       readonly index?: LogIndex;
       /** The read mode. Absent if the operation went through the log. */
       readonly read?: ReadMode | 'stale';
-      /** Marks an acknowledged `get` of the lab's own clients. Absent in trace version 5 and earlier. */
+      /**
+       * Set if the operation is an acknowledged `get` by one of Quorum Lab's own clients. Absent in trace
+       * version 5 and earlier.
+       */
       readonly isRead?: true;
       readonly node?: NodeId;
       readonly attempts: number;
@@ -317,9 +335,9 @@ type RunEvent =
     }
   | { readonly kind: 'run-stopped'; readonly reason: string }
   /**
-   * Entries of one term that a forked run inherits from the original run, including compacted ones. `hash` is
-   * the chain hash at `last`. Without it, the entries are Paxos values that were accepted but not known to be
-   * chosen.
+   * Log entries with the same term that a forked run inherits from the original run, including compacted
+   * ones. `hash` is the hash of the whole log up to `last`. If `hash` is absent, the entries are Paxos values
+   * that were accepted but not known to be chosen.
    */
   | {
       readonly kind: 'inherited';
@@ -330,8 +348,8 @@ type RunEvent =
       readonly entries: readonly { readonly id?: OperationId; readonly data: string }[];
     }
   /**
-   * Marks missing events. The recorder writes it when a source assigned sequence numbers to events but never
-   * fully wrote them to its spool file.
+   * Marks missing events. The recorder writes this event when a process assigned sequence numbers to events
+   * but never fully wrote them to its spool (per-process event file).
    */
   | {
       readonly kind: 'gap';
@@ -341,13 +359,13 @@ type RunEvent =
       readonly toSeq: number;
     }
   /**
-   * Marks a time range whose detailed events were discarded, in a long run that keeps only the events around
-   * findings.
+   * Marks a time range whose individual events were discarded. This happens in long runs that keep only the
+   * events around findings (rule violations).
    */
   | { readonly kind: 'forgotten'; readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds }
   /**
-   * The final results of the checks that ran during the run. Recorded if the trace is too incomplete to be
-   * checked again.
+   * The final results of the checks that ran while the cluster was live. They are recorded if the trace lacks
+   * too many events for the checks to be repeated later.
    */
   | {
       readonly kind: 'verdict';

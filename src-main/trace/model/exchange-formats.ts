@@ -1,4 +1,4 @@
-/** The export and import formats of traces, shared by the UI and the CLI. Pure. */
+/** The export and import formats of traces, shared by the UI and the CLI. This module does no I/O. */
 import { hasBallots } from './protocols.ts';
 
 /** The export formats. `qlab` is the native trace file. */

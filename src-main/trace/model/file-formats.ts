@@ -1,4 +1,4 @@
-/** Detects the type of one of the lab's YAML or JSON files from the `format` field at its start. */
+/** Detects the type of a Quorum Lab YAML or JSON file from the `format` field at the start of the file. */
 
 const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
 

@@ -1,14 +1,15 @@
 /**
- * Defines which aspects of a run each import format records (its coverage), and derives the coverage of older
- * traces and exports that do not store it. Pure.
+ * Defines the coverage of each import format, that is, which aspects of a run (such as votes or messages) it
+ * records. Also infers the coverage of older traces and exports that do not store it. This module does no
+ * I/O.
  */
 import { FULL_COVERAGE, createPartialCoverage, type Coverage } from './coverage.ts';
 import type { ImportFormat } from './exchange-formats.ts';
 import { getImportFormat } from './imported.ts';
 
 /**
- * An import format that another tool produces. The native format is excluded, because it stores its own
- * coverage.
+ * An import format that is produced by another tool, that is, any format except Quorum Lab's own NDJSON. That
+ * one is excluded because its files state which aspects of the run they record.
  */
 export type ExternalFormat = Exclude<ImportFormat, 'ndjson'>;
 
@@ -48,17 +49,18 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
 };
 
 /**
- * Returns the coverage of an import format.
+ * Returns which aspects of a run (such as votes or messages) an import format records.
  *
- * @param hasTimestamps Whether the lines of the imported file have timestamps.
+ * @param hasTimestamps Whether the lines of the imported file have timestamps. If not, the result marks times
+ *   as not recorded.
  */
 export function getImportFormatCoverage(format: ExternalFormat, hasTimestamps: boolean): Coverage {
   return hasTimestamps ? FORMAT_COVERAGE[format] : { ...FORMAT_COVERAGE[format], times: 'none' };
 }
 
 /**
- * Derives the coverage from the run header, for a trace or export that predates version 6 and so does not
- * store it.
+ * Infers from the run header which aspects of the run a trace records. This is needed for traces and exports
+ * from before trace version 6, which do not store that information.
  */
 export function deriveCoverage({ options, versions }: { options: object; versions: object }): Coverage {
   const inOptions = getImportFormat(options);
@@ -69,8 +71,8 @@ export function deriveCoverage({ options, versions }: { options: object; version
   if (format === undefined) return createPartialCoverage({});
   const { times } = (options as { imported: { times?: unknown } }).imported;
   const coverage = getImportFormatCoverage(format, !String(times).startsWith('none'));
-  // In a redacted trace, the note about timestamps is hashed too, so the timestamps cannot be assumed to be
-  // exact.
+  // In a redacted trace, the import note that says whether the source had timestamps is hashed too, so the
+  // timestamps cannot be assumed to be exact.
   return format === inOptions ? coverage : { ...coverage, times: 'approximate' };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Tracks the messages that a fault is holding back from a node. The node's state lists the oldest
- * individually and only counts the rest. Pure.
+ * Tracks the messages that a fault is holding back from a node. The node's state lists the oldest held
+ * messages individually and keeps only counts of the newer ones. This module does no I/O.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
@@ -25,8 +25,8 @@ export function countHeldMessages({ held, heldBehind }: Held, from?: NodeId): nu
 
 export function applyMessageHoldEvent(node: Held, event: Extract<TraceEvent, { kind: 'hold' }>): void {
   const { message: id, from, type, term, atNs: sinceNs } = event;
-  // Once older messages have overflowed into the counts, new ones must go there too. Otherwise the list would
-  // be out of order.
+  // Once the list has overflowed into the per-sender counts (`heldBehind`), new messages must be counted
+  // there too. Otherwise they would be listed ahead of older messages.
   if (node.held.length < LISTED_HELD_MESSAGES_MAX && Object.keys(node.heldBehind).length === 0)
     node.held.push({ id, from, type, term, sinceNs });
   else node.heldBehind[from] = (node.heldBehind[from] ?? 0) + 1;

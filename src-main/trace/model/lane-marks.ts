@@ -1,4 +1,4 @@
-/** Decides which events get a marker in a node's row (lane) of the timeline. Pure. */
+/** Decides which events get a marker in a node's row (lane) of the timeline. This module does no I/O. */
 import type { EventKind, TraceEvent } from './events.ts';
 import type { TimelineMarkerKind } from './timeline-rows.ts';
 
@@ -22,8 +22,8 @@ const MARKS: Readonly<Record<string, TimelineMarkerKind>> = {
 };
 
 /**
- * The markers for ballot outcomes. They are counted per time slot like other timeline markers, but are drawn
- * as part of the ballot.
+ * The timeline markers for the outcomes of Paxos ballots. They are counted per time bucket like other
+ * markers, but are drawn as part of the ballot instead of separately.
  */
 export const BALLOT_OUTCOME_MARKERS = ['ballot-chosen', 'ballot-outbid'] as const;
 export type BallotOutcomeMarker = (typeof BALLOT_OUTCOME_MARKERS)[number];

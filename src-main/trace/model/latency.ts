@@ -1,4 +1,4 @@
-/** Computes latency percentiles and histograms. Pure. */
+/** Computes latency percentiles and histograms. This module does no I/O. */
 import type { Nanoseconds } from './events.ts';
 import type { OperationBucket } from './timeline-rows.ts';
 
@@ -61,8 +61,8 @@ const tally = new Float64Array(CLASS_END);
  * Like `summarizeOperations`, but computed from histograms. Percentiles are within 2.2% of the exact values,
  * and the maximum is exact.
  *
- * @param slots One flat array of (histogram bucket, count) pairs per time slot. A histogram bucket may occur
- *   more than once.
+ * @param slots The histograms to combine, one per precomputed time bucket. Each is a flat array of (histogram
+ *   bucket, count) pairs, in which a histogram bucket may occur more than once.
  */
 export function summarizeHistograms(
   span: { fromNs: Nanoseconds; toNs: Nanoseconds },

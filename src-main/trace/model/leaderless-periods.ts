@@ -1,4 +1,7 @@
-/** Lists the periods in which no leader could commit, whether or not an election ended them. Pure. */
+/**
+ * Lists the periods in which no leader could commit, whether or not an election ended them. This module does
+ * no I/O.
+ */
 import type { Nanoseconds } from './events.ts';
 import type { LeaderlessTracker } from './leaderless.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
@@ -24,10 +27,10 @@ export class LeaderlessPeriods {
   #rows: LeaderlessRow[] = [];
 
   /**
-   * Starts from the periods that were already computed.
+   * Creates the list, starting with the leaderless periods that were already computed.
    *
-   * @param stored The stored periods that started before `beforeNs`, in order. Their events may have been
-   *   discarded.
+   * @param stored The periods that started before `beforeNs`, in order. They cannot be recomputed, because
+   *   their events may have been discarded.
    */
   constructor(stored: readonly LeaderlessRow[], beforeNs: Nanoseconds) {
     this.#stored = stored.filter(

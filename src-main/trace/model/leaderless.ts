@@ -1,7 +1,8 @@
 /**
- * Measures leaderless time, from the last time a leader could commit to the next commit by any leader.
- * Elections use it to find when the previous leader was lost. If the same leader commits again without an
- * election, the period is recorded here. Pure.
+ * Measures leaderless time, which runs from the last time a leader was able to commit until the next commit
+ * by any leader. The election detector uses this module to find out when the previous leader was lost. The
+ * module also records the periods that end without an election, because the same leader commits again. This
+ * module does no I/O.
  */
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
 import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-ability.ts';
@@ -43,16 +44,22 @@ export class LeaderlessTracker {
   readonly #ability: CommitAbilityTracker;
   /** The last time a leader could commit. Null while one can, and before the first leader. */
   #sinceNs: Nanoseconds | null = null;
-  /** The leader that could commit at `#sinceNs`, or null if a leader has been elected since. */
+  /**
+   * The leader that was lost at the start of the current leaderless period (`#sinceNs`), or null if a leader
+   * has been elected since.
+   */
   #lost: NodeId | null = null;
-  /** When the previous leader regained its quorum, if it had something to commit at that time. */
+  /**
+   * The time at which the previous leader regained its quorum. Set only if the leader had something to commit
+   * at that time.
+   */
   #regainedNs: Nanoseconds | null = null;
   /**
    * Whether a node was resumed, a fault ended or a held message was released since the leader lost its
    * quorum.
    */
   #isReleased = false;
-  /** The last entry that the leader created. `#committed` is its commit index. */
+  /** The index of the last entry that the leader created. `#committed` is the leader's commit index. */
   #created: LogIndex = 0;
   #committed: LogIndex = 0;
   /** The writes that clients are waiting for. */
@@ -101,7 +108,8 @@ export class LeaderlessTracker {
         this.#waiting.delete(event.operation);
         return;
       case 'forgotten':
-        // Events were discarded here, so the writes and entries in flight may have completed unseen.
+        // A `forgotten` event marks a time range whose events were discarded. The writes and entries in
+        // flight may have completed in that range, so stop tracking them.
         this.#waiting.clear();
         this.#created = 0;
         this.#committed = 0;
@@ -162,8 +170,9 @@ export class LeaderlessTracker {
     this.#committed = Math.max(this.#committed, to);
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
-    // Replies that were already in flight let a leader commit briefly after it loses its quorum, so move the
-    // start of the leaderless period forward. Do not do so for replies that were held and released later.
+    // After a leader loses its quorum, replies that were already in flight can still let it commit, so move
+    // the start of the leaderless period forward to this commit. Do not move it if the replies may have been
+    // held back by a fault and released later.
     else if (this.#ability.leader === null && !this.#isReleased) this.#sinceNs = atNs;
   }
 

@@ -44,8 +44,8 @@ export interface LifecycleStep {
   atNs: Nanoseconds;
   event: EventId;
   /**
-   * The message that caused this stage, or that announces it to other nodes. An announcing message has the
-   * same id as `event`.
+   * The message that caused this stage or that announces it to other nodes. In the latter case, the message
+   * id equals `event`.
    */
   message: MessageId | null;
   /** The outcome of a reply or completion, such as `ok`, `refused` or `unknown`. Null for other stages. */

@@ -36,7 +36,7 @@ export interface LiveCheckResults {
 /** The state of a live run as sent to the UI, at most 30 times per second. */
 export interface LiveSnapshot {
   runId: string;
-  /** The live position: the time of the latest recorded event. */
+  /** The time of the latest recorded event, which the UI treats as the present. */
   atNs: Nanoseconds;
   state: ClusterState;
   /** The number of messages delivered on each directed link during the last second. */
@@ -47,7 +47,10 @@ export interface LiveSnapshot {
   votes: MessageRow[];
   /** Up to 50 of the latest notable events, excluding messages, newest last. */
   notable: EventDetail[];
-  /** For the latest few `wait` events of a scenario, the number of operations acknowledged since each one. */
+  /**
+   * For each of the scenario's last few `wait` events, the number of operations that have been acknowledged
+   * since that event.
+   */
   waits: { event: EventId; acknowledged: number }[];
   /** Operation statistics for the last 30 s, in 250 ms buckets. */
   operations: OperationBucket[];
@@ -59,10 +62,13 @@ export interface LiveSnapshot {
   messages: number;
   /** All events up to this time have been written to the trace. */
   reachedNs: Nanoseconds;
-  /** The number of bytes in the spool files that the recorder has not yet written to the trace. */
+  /**
+   * The number of bytes in the spools (per-process event files) that the recorder has not yet copied to the
+   * trace.
+   */
   backlogBytes: number;
   fileBytes: number;
-  /** The largest timer delay in the last 5 s. */
+  /** The longest time by which a timer fired late during the last 5 s. */
   timerLatenessMsMax: number | null;
   /** Null if the run has no live checks. */
   checks: LiveCheckResults | null;

@@ -23,7 +23,9 @@ export interface NodeLogsSlice {
     compacted: LogIndex;
     /** The index of the node's latest snapshot. */
     snapshot: LogIndex | null;
-    /** The term at each position, or null if the node has no entry there. */
+    /**
+     * The term of the node's entry at each log index from `firstIndex`, or null where the node has no entry.
+     */
     cells: (Term | null)[];
     /** The last entry that was removed from each position. Absent if none was removed. */
     removed?: (RemovedEntry | null)[];
@@ -37,9 +39,9 @@ export interface NodeLogsSlice {
     known?: boolean[];
   }[];
   /**
-   * For each position, the ballot in which the chosen value was first proposed: 0 if unknown, null if no
-   * value is chosen yet. A value is chosen once an accept quorum holds it, even if no node knows that. Paxos
-   * only.
+   * For each log slot, the ballot in which the chosen value was first proposed: 0 if unknown, or null if no
+   * value is chosen yet. A value is chosen once a quorum of acceptors has accepted it, even if no node knows
+   * that yet. Paxos only.
    */
   chosen?: (Term | null)[];
   /** The command at each position from `firstIndex`, such as `put lamp on`, or null if unknown. */

@@ -2,8 +2,8 @@
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 
 /**
- * A node's status in a configuration. `joining` and `leaving` nodes vote in only one half of a joint
- * configuration. An `outsider` has not been added yet or has been removed.
+ * A node's status in a configuration. In a joint configuration, a `joining` node is only among the new voters
+ * and a `leaving` node is only among the old ones. An `outsider` has not been added yet or has been removed.
  */
 export type MembershipStatus = 'voter' | 'joining' | 'leaving' | 'learner' | 'outsider';
 

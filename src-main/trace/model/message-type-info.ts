@@ -1,6 +1,6 @@
 /** Describes how a message type is classified, filtered and drawn. */
 export interface MessageTypeInfo {
-  /** True for election messages, which are drawn first when there are too many messages to draw. */
+  /** True for election messages, which take priority when there are too many messages to draw. */
   readonly isElection?: true;
   /** The symbol that the message is drawn with. */
   readonly mark: MessageSymbol;
@@ -26,7 +26,10 @@ export type MessageSymbol =
   | 'snapshot-reply'
   | 'read';
 
-/** Returns the number of log entries in a message. A recorded body holds only their count and indexes. */
+/**
+ * Returns the number of log entries in a recorded message. The trace stores only the count and indexes of the
+ * entries, not their contents.
+ */
 export function countEntriesInMessage(body: object): number {
   const { entries } = body as { readonly entries?: unknown };
   if (Array.isArray(entries)) return entries.length;

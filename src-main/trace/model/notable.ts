@@ -1,5 +1,6 @@
 /**
- * Selects the events that are worth showing in a summary, leaving out routine messages and counters. Pure.
+ * Selects the events that are worth showing in a summary, leaving out routine messages and counters. This
+ * module does no I/O.
  */
 import type { OperatorInput } from '../../consensus/replica.ts';
 import type { EventKind, TraceEvent } from './events.ts';

@@ -1,6 +1,6 @@
 /**
- * Parses the few recorded commands whose contents are needed to analyse a trace. The trace may be old or
- * external, so a malformed command is treated as unknown.
+ * Parses the few kinds of recorded commands whose contents are needed to analyse a trace. The trace may be
+ * old or external, so a malformed command is treated as unknown.
  */
 import type { ChainHash, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { ForkPoint } from './commands.ts';
@@ -80,7 +80,10 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
   }
 }
 
-/** Parses the run and time that a fork started from. Returns undefined if the value is malformed. */
+/**
+ * Parses the origin of a forked run: the original run and the time at which it was forked. Returns undefined
+ * if the value is malformed.
+ */
 export function parseForkPoint(value: unknown): ForkPoint | undefined {
   const { runId, title, atNs } = fieldsOf(value);
   return typeof runId === 'string' && typeof title === 'string' && typeof atNs === 'number'

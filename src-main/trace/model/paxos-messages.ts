@@ -44,7 +44,10 @@ export const PAXOS_MESSAGE_GROUPS = [
 ] as const satisfies readonly { title: string; types: readonly (keyof typeof PAXOS_MESSAGES)[] }[];
 
 const { ReadIndex: _, ReadIndexReply: __, HeartbeatReply: ___, ...WITHOUT_LEADER } = PAXOS_MESSAGES;
-/** The message types of basic Paxos, which has no leader to confirm reads. */
+/**
+ * The message types of basic Paxos. They exclude the messages with which a leader confirms reads, because
+ * basic Paxos has no leader.
+ */
 export const BASIC_PAXOS_MESSAGES = WITHOUT_LEADER;
 
 export const BASIC_PAXOS_MESSAGE_GROUPS = [
