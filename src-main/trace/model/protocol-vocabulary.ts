@@ -1,6 +1,7 @@
 /**
  * The terminology of each protocol. Traces use the same field names for all protocols (`term`, `votedFor`,
- * `commit`), so that they can be processed alike, but users see the terms of the protocol that ran. Pure.
+ * `commit`), so that the same code can process them, but users see the vocabulary of the protocol that ran.
+ * This module does no I/O.
  */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
@@ -23,8 +24,8 @@ export interface ProtocolVocabulary {
   /** Examples of valid input for `numbers`, shown in error messages. */
   readonly numberExamples: readonly [one: string, several: string, range: string];
   /**
-   * Returns the 1-based colour index of a term, or 0 for none. Callers take it modulo the size of their
-   * palette.
+   * Returns the 1-based colour index for a term or ballot, or 0 for no colour. Callers take the index modulo
+   * the size of their palette.
    */
   hue(term: Term): number;
   /** True if the protocol has a leader. Otherwise every node proposes in its own ballots. */
@@ -42,12 +43,15 @@ export interface ProtocolVocabulary {
   readonly voters: string;
   /** The past-tense phrase for a node that tried to become leader. */
   readonly stood: string;
-  /** Describes what the leader of the given term does when a forked run restarts it from its disk. */
+  /**
+   * Returns a phrase that describes what the leader of the given term does in a forked run, after it has been
+   * restarted from its disk.
+   */
   standsAgain(term: Term): string;
   readonly splitVotes: string;
-  /** The adjective in a count of failed terms, as in `2 split`. */
+  /** The adjective for terms that ended without a winner, as in `2 split`. */
   readonly split: string;
-  /** How a term without a winner ended, completing "The term ended …". */
+  /** The words that complete the sentence "The term ended …" for a term without a winner. */
   readonly tie: string;
   readonly roles: Readonly<Record<Role, string>>;
   /** Formats a role with its term: `leader of term 5`. */
@@ -69,7 +73,7 @@ export interface ProtocolVocabulary {
   readonly toCommit: string;
   /** The name of the last phase of an election. */
   readonly firstCommit: string;
-  /** The name of the event that ends a leaderless period. */
+  /** The name of the event that ends a leaderless period, that is, the next commit. */
   readonly nextCommit: string;
   /** A short label for a commit, for use where space is tight. */
   readonly commitShort: string;
@@ -88,15 +92,15 @@ export interface ProtocolVocabulary {
   readonly appended: string;
   /** The past-tense verb for the node that created an entry. */
   readonly created: string;
-  /** The title of the paper that explains the protocol. */
+  /** The title of the paper that describes the protocol. */
   readonly paper: string;
-  /** The sections of that paper on leader election. */
+  /** The sections of the protocol's paper that cover leader election. */
   readonly electionSections: readonly string[];
-  /** The sections of that paper on message loss. */
+  /** The sections of the protocol's paper that cover message loss. */
   readonly lossSections: readonly string[];
   /**
-   * Display names for event kinds that differ from the names in the trace. `fields` does the same for event
-   * fields.
+   * The display names of event kinds, where they differ from the names stored in the trace. `fields` does the
+   * same for event fields.
    */
   readonly kinds: Readonly<Partial<Record<EventKind, string>>>;
   readonly fields: Readonly<Record<string, string>>;
@@ -235,8 +239,8 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
 };
 
 /**
- * The terminology of basic Paxos, where every node proposes. A ballot does not make a node leader, and a node
- * has no ballot until it first proposes.
+ * The terminology of basic Paxos, in which every node is a proposer. Winning a ballot does not make a node
+ * the leader, and a node has no ballot until it first proposes.
  */
 export const BASIC_PAXOS_VOCABULARY: ProtocolVocabulary = {
   ...PAXOS_VOCABULARY,
@@ -244,7 +248,8 @@ export const BASIC_PAXOS_VOCABULARY: ProtocolVocabulary = {
   named: (ballot) => (ballot === 0 ? 'no ballot yet' : PAXOS_VOCABULARY.named(ballot)),
   isLed: false,
   contest: 'ballot',
-  // A node is briefly recorded as a follower between its start and its first role event.
+  // Show followers as proposers. Basic Paxos has no followers, but a node is briefly recorded as one between
+  // its start and its first role event.
   roles: { ...PAXOS_ROLES, follower: PAXOS_ROLES.proposer },
   roleIn: (role) => PAXOS_ROLES[role],
   electionSections: ['2.2', '2.4'],

@@ -23,7 +23,10 @@ export interface ProtocolInfo {
   readonly name: string;
   /** A summary of what distinguishes the protocol, shown when the user picks one. */
   readonly about: string;
-  /** Set if values are accepted in ballots, into slots that may be filled out of order. */
+  /**
+   * Set for Paxos-style protocols, in which values are accepted in ballots and log slots may be filled out of
+   * order.
+   */
   readonly hasBallots?: true;
   /** Set if every node proposes for its own clients, so there are no elections and no leader. */
   readonly nobodyLeads?: true;

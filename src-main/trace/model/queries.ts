@@ -79,11 +79,14 @@ export interface TraceInfo {
   scenario: string | null;
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
-  /** What the trace records. Counts of aspects that it does not record are 0 and meaningless. */
+  /**
+   * Which aspects of the run (such as messages or faults) the trace records. For an aspect that is not
+   * recorded, the corresponding count is 0 and has no meaning.
+   */
   coverage: Coverage;
   /**
-   * The time ranges whose detailed events were discarded, in a long run that keeps only the events around
-   * findings.
+   * The time ranges whose individual events were discarded. This happens in long runs that keep only the
+   * events around findings (rule violations).
    */
   forgotten: TimeInterval[];
   /** The run and time that this run was forked from, or null if it is not a fork. */
@@ -99,15 +102,20 @@ export interface ForkSourceRun {
 }
 
 /**
- * Filters messages and events. Every field that is set must match, and within a field any listed value
- * matches. When filtering by type, delivery outcome or text, heartbeats are treated like any other message.
+ * Filters messages and events. An item must match every field that is set, and matches a field if it has any
+ * of the listed values. When filtering by type, delivery outcome or text, heartbeats are treated like any
+ * other message.
  */
 export interface TimelineFilter {
   /**
-   * Matches messages from or to these nodes, and events that they recorded or that concern their processes.
+   * Matches messages from or to these nodes, and events that these nodes recorded or that concern their
+   * processes.
    */
   nodes?: NodeId[];
-  /** Matches message types (`RequestVote`) and event kinds (`commit`). A message's events match its type. */
+  /**
+   * Matches message types (such as `RequestVote`) and event kinds (such as `commit`). An event that belongs
+   * to a message also matches that message's type.
+   */
   types?: string[];
   terms?: Term[];
   /**
@@ -131,7 +139,7 @@ export interface EventFilter extends TimelineFilter {
 
 export type TimelineStepKind = 'event' | 'message' | 'election' | 'fault' | 'finding' | 'term';
 
-/** The item that a `step` query found, with its description. */
+/** The next or previous timeline item that a `step` query found, with its description. */
 export interface TimelineStepResult {
   atNs: Nanoseconds;
   id: string;
@@ -142,7 +150,10 @@ export interface TimelineStepResult {
 
 /** Counts over the whole trace. */
 export interface TraceTotals {
-  /** Counts of message copies. `dropped` includes every copy that was never delivered, for any reason. */
+  /**
+   * Message counts, in which each copy of a duplicated message counts separately. `dropped` includes every
+   * copy that was never delivered, for any reason.
+   */
   messages: { sent: number; delivered: number; dropped: number };
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
   findings: { rule: string; text: string }[];
@@ -192,12 +203,13 @@ export interface TraceQueries {
     answer: { segments: LaneSegment[]; leases: LeasePeriod[] };
   };
   /**
-   * Returns up to `limit` messages that overlap the time range: election messages first, then those with
-   * entries, then the rest. With a filter, excess rows are sampled evenly. `heartbeats: false` omits empty
-   * AppendEntries and their replies.
+   * Returns up to `limit` messages that overlap the time range: election messages first, then those with log
+   * entries, then all others. With a filter, the rows are sampled evenly if there are too many.
+   * `heartbeats: false` omits empty AppendEntries and their replies.
    *
    * `total` lets a view report how many messages it omits. It is exact up to a few thousand messages. Beyond
-   * that, it counts the messages sent in the range, whose boundaries may be off by 1/40 of its length.
+   * that, it counts the messages sent in a slightly different range, whose boundaries may be off by 1/40 of
+   * the requested range's length.
    */
   messages: {
     params: {
@@ -208,15 +220,16 @@ export interface TraceQueries {
       filter?: TimelineFilter;
     };
     /**
-     * `all` is the count without the filter, and is present only if there is a filter. `goOnNs` is set if the
-     * search ran out of time; messages sent from then on were not searched.
+     * `all` is the number of messages before filtering, and is present only if there is a filter. `goOnNs` is
+     * set if the search timed out: messages sent at or after that time were not searched.
      */
     answer: { rows: MessageRow[]; total: number; all?: number; goOnNs?: Nanoseconds };
   };
   /**
-   * Returns the messages that overlap the time range, for a chart with `buckets` columns. Each class of
-   * messages (elections, entries, heartbeats, in that order) is returned in full as long as it fits within
-   * `limit`. The remaining classes are listed in `crowded` and returned as counts per link and bucket.
+   * Returns the messages that overlap the time range, for a chart with `buckets` columns. The message classes
+   * (elections, entries and heartbeats, in that order) are returned as individual rows as long as they fit
+   * within `limit`. The classes that do not fit are listed in `crowded`, and are returned only as counts per
+   * link and time bucket.
    */
   traffic: {
     params: {
@@ -244,8 +257,8 @@ export interface TraceQueries {
     answer: { events: EventDetail[]; total: number; goOnNs?: Nanoseconds };
   };
   /**
-   * Returns up to `limit` state-changing events and gaps, in order, starting after the cursor (`after`).
-   * `next` is the cursor for the next page, or null at the end.
+   * Returns up to `limit` events that change the cluster state, together with `gap` events, in order,
+   * starting after the cursor `after`. `next` is the cursor for the next page, or null at the end.
    */
   changes: {
     params: { after?: { id: EventId; atNs: Nanoseconds }; toNs: Nanoseconds; limit: number };
@@ -261,9 +274,9 @@ export interface TraceQueries {
     answer: { causes: EventDetail[]; effects: EventDetail[]; messages: MessageRow[] };
   };
   /**
-   * Finds the nearest item of a kind before or after `atNs`; `id` breaks ties between events with the same
-   * time. The filter applies when stepping by event or message. If the search runs out of time, it returns
-   * `goOnNs`, from which the caller can continue.
+   * Finds the nearest timeline item of the given kind before or after `atNs`. `id` breaks ties between events
+   * with the same timestamp. The filter is used only when the kind is `event` or `message`. If the search
+   * times out, it returns `goOnNs`, the time from which the caller can continue it.
    */
   step: {
     params: {
@@ -280,8 +293,9 @@ export interface TraceQueries {
   /** Returns every period in which no leader could commit, in order. */
   leaderless: { params: object; answer: { leaderless: LeaderlessRow[] } };
   /**
-   * Returns the basic Paxos ballots that overlap the time range. If there are more than `limit`, it returns
-   * the first ones or, if `buckets` is set, only counts per bucket in `crowds`. `total` is approximate.
+   * Returns the basic Paxos ballots that overlap the time range. If there are more than `limit`, the query
+   * returns the first ones or, if `buckets` is set, only the counts per time bucket (in `crowds`). `total` is
+   * approximate.
    */
   ballots: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; buckets?: number };
@@ -299,29 +313,30 @@ export interface TraceQueries {
     answer: { operations: OperationRow[]; total: number };
   };
   /**
-   * Returns operation statistics per bucket, exact for up to a few thousand operations. Beyond that they come
-   * from precomputed time slots, and percentiles are within 2.2%. Counts then stay exact if the bucket width
-   * is a round number (1, 2 or 5 times a power of ten, at least 10 ms) and buckets start at a multiple of it.
-   * Otherwise each slot counts towards the bucket that contains its midpoint.
+   * Returns operation statistics per time bucket. They are exact for up to a few thousand operations. Beyond
+   * that, they are computed from stored aggregates over fixed time intervals, and percentiles are within
+   * 2.2%. Counts remain exact if the bucket width is a round number (1, 2 or 5 times a power of ten, at least
+   * 10 ms) and buckets start at a multiple of it. Otherwise, each stored interval is assigned to the bucket
+   * that contains its midpoint.
    */
   operationBuckets: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
     answer: { buckets: OperationBucket[] };
   };
   /**
-   * Returns the latency histogram of all acknowledged operations, in ascending order. Each bucket starts
-   * where the previous one ends, and ends 4.4% higher.
+   * Returns the latency histogram of all acknowledged operations, in ascending order. The buckets are
+   * contiguous, and each upper bound is 4.4% higher than the previous one.
    */
   latencies: { params: object; answer: { classes: { toMs: number; count: number }[] } };
-  /** The slowest acknowledged operation that took longer than `fromNs` and at most `toNs`. */
+  /** Returns the slowest acknowledged operation whose latency is above `fromNs` and at most `toNs`. */
   operationTaking: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds };
     answer: { operation: OperationRow | null };
   };
   /**
-   * Returns each node's commit index at the end of each bucket, or null if it did not advance. Large ranges
-   * use precomputed time slots. `appended` lists the buckets in which a node appended entries, as flat pairs
-   * of first bucket and length.
+   * Returns each node's commit index at the end of each time bucket, or null if it did not advance in that
+   * bucket. Long time ranges are served from precomputed aggregates. `appended` lists the runs of consecutive
+   * buckets in which a node appended entries, as a flat array of (first bucket, length) pairs.
    */
   commits: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
@@ -331,8 +346,9 @@ export interface TraceQueries {
     };
   };
   /**
-   * Returns timeline markers for membership changes, snapshots, leadership transfers and lost leases, at most
-   * one per kind, node and bucket. Large ranges use precomputed time slots.
+   * Returns timeline markers for membership changes, snapshots, leadership transfers and lost leases. There
+   * is at most one marker per kind, node and time bucket. Long time ranges are served from precomputed
+   * aggregates.
    */
   marks: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
@@ -343,13 +359,15 @@ export interface TraceQueries {
     answer: { buckets: EventDensityBucket[]; endNs: Nanoseconds };
   };
   /**
-   * Returns the history of a log entry, or null if no node ever held one at that index. Without `term`, it
-   * selects the committed entry, or else the latest.
+   * Returns the history of the log entry at `index`, or null if no node ever held an entry there. If `term`
+   * is omitted, the query selects the entry that was committed at that index or, failing that, the latest
+   * one.
    */
   entryStory: { params: { index: LogIndex; term?: Term }; answer: EntryLifecycle | null };
   /**
-   * Returns the progress of a Paxos ballot at a point in time, or null if no node started it. Acceptances
-   * refer to `slot` if the ballot proposed that slot, and otherwise to the last slot that it proposed.
+   * Returns the progress of a Paxos ballot at a point in time, or null if no node started that ballot. The
+   * acceptances in the result are for `slot` if a value was proposed for that slot in this ballot, and
+   * otherwise for the last slot proposed in it.
    */
   ballot: {
     params: { ballot: Term; atNs: Nanoseconds; slot?: LogIndex | 'first' };
@@ -359,10 +377,10 @@ export interface TraceQueries {
   /** Returns the bookmarks in time order. */
   bookmarks: { params: object; answer: { bookmarks: BookmarkRow[] } };
   /**
-   * Returns a digest of up to `limit` of a source's significant events, for comparing two runs (see
-   * `run-outline.ts`). The range starts after the cursor event (`after`) and no earlier than `fromNs`. If
-   * `steps` is true, the events themselves are also returned. `last` is the cursor for the next range, or
-   * null if the range was empty.
+   * Returns a digest of up to `limit` significant events of one source (such as a node), for comparing two
+   * runs (see `run-outline.ts`). The events start after the cursor `after` and no earlier than `fromNs`. If
+   * `steps` is true, the events themselves are also returned. `last` is the cursor for the next query, or
+   * null if there were no events.
    */
   course: {
     params: {

@@ -1,4 +1,4 @@
-/** Quorum sizes from a run's options. Paxos quorums do not have to be majorities. Pure. */
+/** Quorum sizes from a run's options. Paxos quorums do not have to be majorities. This module does no I/O. */
 import { isQuorum, majoritySize } from '../../consensus/members.ts';
 import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';

@@ -1,4 +1,6 @@
-/** Applies log, disk and state machine events to a node's state. Pure. */
+/**
+ * Updates a node's state with events about its log, its disk and its state machine. This module does no I/O.
+ */
 import type { TraceEvent } from './events.ts';
 import { truncateLog, extendLog, compactLogRanges, overwriteLogRange } from './log-runs.ts';
 import type { NodeState } from './state.ts';

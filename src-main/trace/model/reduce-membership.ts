@@ -1,4 +1,4 @@
-/** Applies configuration, lease, transfer and snapshot events to a node's state. Pure. */
+/** Applies configuration, lease, transfer and snapshot events to a node's state. This module does no I/O. */
 import { isMember } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
@@ -13,8 +13,8 @@ export function applyConfigurationEvent(node: NodeState, event: EventOfKind<'con
     // An older configuration can be committed while a newer one is already active.
     const active = node.configuration;
     if ((active?.index ?? 0) > index) return;
-    // After a restart, the node commits older configurations again and the index of its active one is
-    // unknown, so compare the contents instead.
+    // After a restart, the node commits older configurations again, and the log index of its active
+    // configuration is unknown. So compare the configurations by content instead of by index.
     if (active?.index === null && !isSame(active.configuration, configuration)) return;
     node.configuration = { configuration, index, committed: true };
     dropRemovedPeers(node, configuration);
@@ -65,8 +65,8 @@ export function applySnapshotEvent(node: NodeState, event: EventOfKind<'snapshot
       node.incoming = { from: peer ?? '', index, bytes: event.bytes ?? 0, total: event.total ?? 0 };
       break;
     case 'abandoned':
-      // If `peer` is set, this node is the leader and will resend the snapshot. Otherwise it is the follower,
-      // which discards the chunks that it received.
+      // The snapshot transfer was abandoned. If `peer` is set, this node is the leader and will resend the
+      // snapshot. Otherwise it is the follower, which discards the chunks that it received.
       if (peer === undefined) node.incoming = null;
       break;
     case 'installed':
@@ -76,8 +76,8 @@ export function applySnapshotEvent(node: NodeState, event: EventOfKind<'snapshot
 }
 
 /**
- * Replaces the log (in Paxos, only the slots up to `index`) with another node's snapshot. The state machine
- * follows with a `restore` event.
+ * Replaces the log (in Paxos, only the slots up to `index`) with a snapshot received from another node. The
+ * state machine is updated later, by a `restore` event.
  */
 function install(node: NodeState, { index, term, hash, keepsBehind }: EventOfKind<'snapshot'>): void {
   node.incoming = null;

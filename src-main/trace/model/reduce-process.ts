@@ -68,7 +68,8 @@ export function setNodeStatus(node: NodeState, status: NodeStatus, atNs: number)
 const UNRECORDED_LOG = { lastIndex: 0, applied: 0, log: [] };
 
 /**
- * Loads the state that a new incarnation found on disk, and resets all volatile state (Raft paper, Figure 2).
+ * Sets the node's state to what it loaded from disk when it started, and resets all volatile state (Raft
+ * paper, Figure 2).
  */
 export function applyNodeStartEvent(
   node: NodeState,
@@ -104,7 +105,7 @@ export function applyNodeStartEvent(
   if (oldest?.ballot !== undefined) node.compacted = Math.min(node.compacted, event.applied);
   node.snapshot =
     event.snapshot === undefined ? null : { index: event.snapshot.index, term: event.snapshot.term };
-  // With an empty log, this must be the initial configuration.
+  // If the log is empty, the node's configuration must be the initial one.
   const first = event.lastIndex === 0;
   node.configuration =
     configuration === undefined
@@ -134,7 +135,10 @@ function mayVote(
   return isOwnDisk && isVoter(configuration, source);
 }
 
-/** Sets the node's last error or rejection. `refusedLogs` always belongs to the current `error`. */
+/**
+ * Sets the node's last error or rejection. Also sets or clears `refusedLogs` (the log comparison behind a
+ * denied vote), so that it always describes the current error.
+ */
 export function setNodeError(node: NodeState, error: string | null, refusedLogs?: VoteLogComparison): void {
   node.error = error;
   if (refusedLogs !== undefined) node.refusedLogs = refusedLogs;

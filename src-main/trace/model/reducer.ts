@@ -1,6 +1,7 @@
 /**
- * Reduces events to the cluster state. The live view, replay, CLI and grader all use this reducer, so they
- * cannot disagree. Pass the events ordered by (atNs, source, incarnation, seq). Pure.
+ * Computes the cluster state by replaying events. The live view, playback, the CLI and the exercise grader
+ * all use this reducer, so they cannot disagree. Pass the events ordered by (atNs, source, incarnation, seq).
+ * This module does no I/O.
  */
 import { parseRecordedCommand } from './parse-recorded-command.ts';
 import { isVoter } from '../../consensus/members.ts';
@@ -70,7 +71,7 @@ export function isStateChange(kind: EventKind): boolean {
   return STATE_CHANGING_EVENT_KINDS.has(kind) || kind === 'gap';
 }
 
-/** Returns the state before the first event, in which every node is absent. */
+/** Returns the cluster state before the first event, in which no node has started yet. */
 export function createInitialClusterState(nodes: readonly NodeId[]): ClusterState {
   return {
     atNs: 0,
@@ -314,7 +315,8 @@ function enterRole(node: NodeState, role: Role, term: Term, atNs: number): void 
 }
 
 /**
- * Counts a candidate's own vote immediately, although it records the tally only after the vote is on disk.
+ * Counts a candidate's vote for itself immediately. The node itself records a `tally` event only later, once
+ * the vote is on disk.
  */
 function countOwnVote(node: NodeState): void {
   if (node.role !== 'candidate' && node.role !== 'pre-candidate') return;

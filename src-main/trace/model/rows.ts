@@ -12,7 +12,7 @@ export interface EventDetail {
   text: string;
 }
 
-/** The outcome of one copy of a message. */
+/** What happened to a message. If the message was duplicated, each copy has its own outcome. */
 export type MessageDeliveryOutcome = 'delivered' | 'arrived' | 'dropped' | 'lost' | 'under-way';
 
 export interface MessageRow {
@@ -62,13 +62,15 @@ export interface ElectionRow {
   /** The last time a leader could commit. Null if no leader was lost or the time is unknown. */
   lostNs: Nanoseconds | null;
   /**
-   * The start of the election: `lostNs` if known, and otherwise the first candidacy. For the run's first
-   * election, it is the time at which a majority of the voters had started, if that is earlier.
+   * The start of the election: the time at which the previous leader was lost (`lostNs`) if known, and
+   * otherwise the time of the first candidacy. The run's first election starts when a majority of the voters
+   * has started, if that is earlier.
    */
   startedNs: Nanoseconds;
   /**
-   * The end of the detection phase: the first candidacy, or the start of the pre-vote that led to it. It is
-   * earlier than `startedNs` if that candidacy itself cost the leader its quorum.
+   * The time at which the loss of the leader was detected: the first candidacy, or the start of the pre-vote
+   * that led to it. This is earlier than `startedNs` if that candidacy is what made the leader lose its
+   * quorum.
    */
   firstCandidacyNs: Nanoseconds;
   electedNs: Nanoseconds;
@@ -80,7 +82,10 @@ export interface ElectionRow {
    */
   detectionMs: number;
   campaignMs: number;
-  /** Null if the leader never committed or had nothing to commit. */
+  /**
+   * The time from the election to the new leader's first commit. Null if the leader never committed or had
+   * nothing to commit.
+   */
   firstCommitMs: number | null;
   /**
    * The longest interval without an acknowledged client operation that overlaps the election. Null unless
@@ -96,7 +101,10 @@ export interface ElectionRow {
   event: EventId;
 }
 
-/** A period from the last time a leader could commit to the next commit by any leader. */
+/**
+ * A leaderless period, which runs from the last time a leader was able to commit until the next commit by any
+ * leader.
+ */
 export interface LeaderlessRow {
   /** The leader that was lost, or null if unknown. */
   leader: NodeId | null;
@@ -122,8 +130,8 @@ export interface FaultRow {
   parameters: object;
   event: EventId;
   /**
-   * When the first node applied the fault, and (`liftedNs`) when the first node lifted it. If these are not
-   * recorded, the fault was active from `fromNs` to `toNs`.
+   * The time at which the fault first took effect on a node. `liftedNs` is the time at which it first stopped
+   * affecting a node. If these times are not recorded, the fault was active from `fromNs` to `toNs`.
    */
   appliedNs?: Nanoseconds | null;
   liftedNs?: Nanoseconds | null;
@@ -144,8 +152,8 @@ export interface FindingRow {
 export type NewFinding = FindingRow;
 
 /**
- * A point in time that a user marked, with an optional note. Bookmarks are stored in the trace file, so they
- * are shared with it.
+ * A point in time that a user marked, with an optional note. Bookmarks are stored in the trace file, so
+ * anyone who receives the file also gets them.
  */
 export interface BookmarkRow {
   /** UUIDv7. */

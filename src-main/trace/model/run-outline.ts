@@ -1,13 +1,13 @@
 /**
- * The outline of a run is, for each event source (such as a node), the sequence of events that matter when
- * two runs are compared. It keeps what each node did, in which order and on which entries, and omits times,
- * process ids, causes and reason texts. Pure.
+ * Defines the outline of a run, which is used to compare two runs. For each event source, such as a node, the
+ * outline is the sequence of its significant events. It keeps what each node did, in which order and on which
+ * log entries, and omits times, process ids, causes and reason texts. This module does no I/O.
  */
 import type { EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
 
 /**
- * Which events an outline includes. `elections` covers roles, terms, votes, membership and faults;
- * `everything` adds log events.
+ * Which events are compared between two runs. `elections` covers roles, terms, votes, membership and faults.
+ * `everything` also covers changes to the log.
  */
 export type RunComparisonScope = 'elections' | 'everything';
 

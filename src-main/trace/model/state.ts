@@ -1,6 +1,6 @@
 /**
- * The state of a cluster at one point in time, as computed by the reducer. It is plain JSON, so it can be
- * stored in a trace directly, as a keyframe.
+ * The state of a cluster at one point in time, as computed by the reducer. It is plain JSON, so a trace can
+ * store it directly as a keyframe (a saved state from which replay can start).
  */
 import type { VoteLogComparison } from '../../consensus/reasons.ts';
 import type {
@@ -65,7 +65,7 @@ export interface HeldMessage {
   sinceNs: Nanoseconds;
 }
 
-/** A node's latest own ballot in basic Paxos. */
+/** In basic Paxos, the latest ballot that a node started as a proposer. */
 export interface NodeBallot {
   ballot: Term;
   slot: LogIndex;
@@ -124,13 +124,19 @@ export interface NodeState {
   electionDeadlineNs: Nanoseconds | null;
   /** The duration of the node's last disk write. */
   lastSyncNs: Nanoseconds | null;
-  /** The oldest messages held for this node, oldest first. The rest are counted in `heldBehind`. */
+  /**
+   * The oldest messages that a fault is holding back from this node, oldest first. Newer held messages are
+   * only counted, in `heldBehind`.
+   */
   held: HeldMessage[];
-  /** The number of further held messages, by sender. */
+  /** For each sender, the number of held messages that do not fit in the `held` list. */
   heldBehind: Record<NodeId, number>;
   /** The reason for the node's last failure or rejection. */
   error: string | null;
-  /** Set while `error` is about a vote that this node denied because the candidate's log was behind. */
+  /**
+   * The log comparison that made this node deny a vote. Set only while `error` describes a vote that was
+   * denied because the candidate's log was behind.
+   */
   refusedLogs?: VoteLogComparison;
   /** Set if the trace is external and does not record the applied index. */
   appliedUntold?: true;
@@ -143,7 +149,10 @@ export interface NodeState {
   ownBallot?: NodeBallot;
 }
 
-/** Formats a term as `term 3`. In an external trace, 0 means that an entry's term is unknown. */
+/**
+ * Formats a log entry's term, such as `term 3`. Term 0 is shown as unknown, because imported traces use it
+ * for entries whose term they do not record.
+ */
 export function formatEntryTerm(term: Term): string {
   return term === 0 ? 'an unknown term' : `term ${term}`;
 }
@@ -179,8 +188,8 @@ export interface ClusterState {
   /** The current number of workload clients. */
   clients: number;
   /**
-   * The target rate in operations per second. Absent for a closed-loop workload, and in keyframes from
-   * earlier versions.
+   * The workload's target rate in operations per second. Absent if the workload has no target rate (closed
+   * loop), and in states stored by earlier versions.
    */
   perSecond?: number;
 }

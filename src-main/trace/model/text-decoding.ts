@@ -16,7 +16,9 @@ export class TextDecodingError extends Error {
   }
 }
 
-/** The signatures of files that users often mistake for readable text, each with its error message. */
+/**
+ * The magic numbers of binary file types that users often try to import as text, each with its error message.
+ */
 const OTHER_FILES = [
   [
     'SQLite format 3\0',
@@ -68,7 +70,8 @@ export function decodeTextFile(bytes: Uint8Array): string {
 }
 
 /**
- * Decodes complete lines that have no byte order mark. `firstLine` is the number of the first one.
+ * Decodes bytes that contain only complete lines and no byte order mark. `firstLine` is the line number of
+ * the first line, for error messages.
  *
  * @throws TextDecodingError with the line number and a suggested fix.
  */

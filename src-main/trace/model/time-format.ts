@@ -2,8 +2,8 @@
 import { formatInteger } from './amounts.ts';
 
 /**
- * Formats a time since the start of the run: `2.478 s`, then `1:04.500` from one minute and `1:04:09.500`
- * from one hour.
+ * Formats a time since the start of the run: `2.478 s`, `1:04.500` from one minute onwards, or `1:04:09.500`
+ * from one hour onwards.
  *
  * @param decimals The number of decimal places. Keep the default unless the precision depends on a zoom level
  *   or playback speed.
@@ -48,8 +48,8 @@ export function formatEstimate(ns: number): string {
 }
 
 /**
- * Formats a duration in milliseconds however long it is, so that values shown together share a unit:
- * `0.16 ms`, `59,296 ms`.
+ * Formats a duration in milliseconds regardless of its length, so that values shown together have the same
+ * unit: `0.16 ms`, `59,296 ms`.
  */
 export function formatMilliseconds(ms: number): string {
   return `${formatMillisecondsValue(ms)} ms`;

@@ -1,4 +1,4 @@
-/** Operations on sorted lists of disjoint, half-open time ranges. Pure. */
+/** Operations on sorted lists of disjoint, half-open time ranges. This module does no I/O. */
 import type { Nanoseconds } from './events.ts';
 
 export interface TimeInterval {

@@ -34,9 +34,9 @@ export interface LinkTrafficCounts {
   to: NodeId;
   class: MessageClass;
   /**
-   * The number of messages sent in each bucket. A negative number -N encodes N empty buckets. The counts are
-   * estimated from a sample if there are very many messages and the buckets are finer than the recorder's
-   * time slots.
+   * The number of messages sent in each time bucket. A negative number -N stands for N consecutive empty
+   * buckets. The counts are estimated from a sample if there are very many messages and the buckets are
+   * narrower than those of the trace's precomputed counts.
    */
   counts: number[];
   /** The indexes of the buckets that contain undelivered messages, in ascending order. */
@@ -84,6 +84,9 @@ export interface TimelineMarker {
   id: EventId;
   /** The description of the event. */
   text: string;
-  /** The number of events of this kind on this node in the bucket. */
+  /**
+   * The number of events that the marker represents, that is, the events of this kind on this node in the
+   * same time bucket.
+   */
   count: number;
 }

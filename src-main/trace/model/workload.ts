@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { createRangeErrorOptions } from './limit-errors.ts';
 
-// This must run before any schema is created. Zod's probe for `eval` would violate the content security
-// policy of the UI, which also imports this module.
+// Disable zod's JIT before any schema is created. Otherwise zod tests whether `eval` is available, which
+// violates the content security policy of the UI, where this module is also loaded.
 z.config({ jitless: true });
 
 export const WORKLOAD_FIELDS = {

@@ -16,7 +16,10 @@ const VALUE_BYTES_MAX = 4 * 2 ** 20;
  * value.
  */
 const RUN_VALUE_BYTES_MAX = 2 ** 20;
-/** Files up to this size are scanned when they are opened. Larger files are scanned during verification. */
+/**
+ * Files up to this size are scanned for oversized values when they are opened. Larger files are scanned
+ * later, during verification.
+ */
 const SCAN_ON_OPEN_BYTES_MAX = 32 * 2 ** 20;
 const CACHE_KIB = 16 * 1024;
 

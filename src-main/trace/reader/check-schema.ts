@@ -8,8 +8,8 @@ import { TraceOpenError } from './trace-open-error.ts';
 const RUN_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /**
- * The statistics tables that `ANALYZE` creates, which are allowed in a trace. `sqlite_stat4` is created only
- * by some SQLite builds, but many tools use those.
+ * The statistics tables that `ANALYZE` creates, which are allowed in a trace. Only some SQLite builds create
+ * `sqlite_stat4`, but many tools use such builds.
  */
 const STATISTICS: ReadonlyMap<string, string> = new Map([
   ['sqlite_stat1', 'CREATE TABLE sqlite_stat1(tbl,idx,stat)'],

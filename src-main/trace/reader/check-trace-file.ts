@@ -36,7 +36,8 @@ export function checkTraceHeader(file: string): void {
       `${file}-journal refers to other files, which a trace's journal never does. Remove it and open the trace again.`,
     );
   }
-  // A short file is fine if the missing pages are in the write-ahead log or a write was interrupted.
+  // The file may be shorter than its header says if the missing pages are in the write-ahead log, or if a
+  // write was interrupted.
   const walBytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
   if (walBytes === 0 && !isInterrupted && size < pages * pageBytes) {
     throw new TraceOpenError(
@@ -61,8 +62,8 @@ function namesOtherFiles(journal: string): boolean {
   try {
     fd = openSync(journal, 'r');
   } catch {
-    // Either the write has just finished and removed the journal, or SQLite cannot read it either and will
-    // report that.
+    // The journal cannot be opened. Either the write has just finished and removed it, or SQLite will also
+    // fail to read it and report the error.
     return false;
   }
   try {
@@ -79,7 +80,7 @@ function namesOtherFiles(journal: string): boolean {
  */
 export function fileNeedsMigration(file: string): boolean {
   try {
-    // Reading from a pipe would block.
+    // Check for a regular file first, because reading from a pipe would block.
     if (!statSync(file).isFile()) return false;
     const head = readHead(file);
     const version = head.readUInt32BE(60);

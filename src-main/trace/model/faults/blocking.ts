@@ -26,7 +26,10 @@ export function blocksMessages({ type, parameters }: RecordedFaultEffect): boole
   return type === 'partition' || isMessageHoldingFault(type);
 }
 
-/** True if the fault blocks one of the given message types or, if none are given, all messages. */
+/**
+ * True if the fault blocks all messages of at least one of the given types. If no types are given, true if it
+ * blocks all messages.
+ */
 export function blocksLink(fault: RecordedFaultEffect, types: readonly string[] = []): boolean {
   const { messages } = fault.parameters as { messages?: unknown };
   return blocksMessages(fault) && (!Array.isArray(messages) || types.some((type) => messages.includes(type)));

@@ -1,9 +1,10 @@
 /** The failpoints at which a node can be made to crash. */
 
 /**
- * Describes each failpoint: what is durable there and what other nodes have seen. They are listed in the
- * order in which a disk write passes them. At a `before` or `in` failpoint, nothing of the write is durable.
- * At an `after` failpoint, all of it is, but the replica has not been notified.
+ * For each failpoint (a place where a node can be made to crash), describes what is durable at that point and
+ * what other nodes have seen. The failpoints are listed in the order in which a disk write passes them. At a
+ * `before` or `in` failpoint, no part of the write is durable. At an `after` failpoint, the whole write is
+ * durable, but the replica has not been notified yet.
  */
 export const FAILPOINT_DESCRIPTIONS = {
   receive: 'A message was delivered but had no effect yet. The sender knows only that it was sent.',

@@ -4,8 +4,8 @@ import { createRangeErrorOptions } from '../limit-errors.ts';
 import { FAILPOINT_NAMES } from './failpoint-names.ts';
 import { REGIONS } from './regions.ts';
 
-// This must run before any schema is created. Zod's probe for `eval` would violate the content security
-// policy of the UI, which also imports this module.
+// Disable zod's JIT before any schema is created. Otherwise zod tests whether `eval` is available, which
+// violates the content security policy of the UI, where this module is also loaded.
 z.config({ jitless: true });
 
 const HOUR_MS = 3_600_000;
@@ -44,7 +44,10 @@ export const delayDistributionSchema = z.discriminatedUnion('kind', [
     meanMs: milliseconds('the mean'),
     deviationMs: milliseconds('the standard deviation'),
   }),
-  /** A heavy-tailed distribution, `minMs / U^(1/shape)`, capped at 100 times `minMs`. */
+  /**
+   * A Pareto (heavy-tailed) distribution: `minMs / U^(1/shape)` for a uniform random `U` between 0 and 1,
+   * capped at 100 times `minMs`.
+   */
   z.strictObject({
     kind: z.literal('pareto'),
     minMs: positiveMs('the minimum delay'),
@@ -144,7 +147,7 @@ const transportFaults = [
     bytes: z.int().min(1, 'a slice must have at least one byte').max(65_536),
     gapMs: milliseconds('the gap'),
   }),
-  /** Delays noticing that the peer has closed the connection. */
+  /** Delays the time at which a node notices that its peer has closed the connection. */
   z.strictObject({ type: z.literal('slow-close'), ...links, ms: positiveMs('the delay') }),
 ] as const;
 
@@ -213,8 +216,8 @@ const diskFaults = [
   /** The disk reports unsynced data as synced, so a later power loss destroys it. */
   z.strictObject({ type: z.literal('lying-disk'), ...node }),
   /**
-   * The node dies right after a disk commit, before it sends anything. `kept` is the fraction of its unsynced
-   * bytes that survives.
+   * The node loses power right after a disk transaction commits, before it sends any message. `kept` is the
+   * fraction of its unsynced bytes that survives.
    */
   z.strictObject({
     type: z.literal('power-loss'),

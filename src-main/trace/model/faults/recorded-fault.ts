@@ -1,19 +1,23 @@
 /** Reconstructs an injected fault from its record in a trace. */
 import { faultSchema, type Fault } from './fault-schema.ts';
 
-/** The origin that is recorded when a node exits for an external reason, not because of an injected fault. */
+/**
+ * The origin that is recorded for a fault if a node exits for an external reason, and not because Quorum Lab
+ * injected a fault.
+ */
 export const EXTERNAL_FAULT_ORIGIN = 'outside the lab';
 
 /**
- * Parses a recorded fault. Returns undefined for external causes (`crash`) and for unknown faults in external
- * or newer traces.
+ * Parses a fault that is recorded in a trace. Returns undefined for a `crash`, which has an external cause
+ * and was not injected, and for unknown fault types in external or newer traces.
  */
 export function parseRecordedFault(
   type: string,
   targets: readonly string[],
   parameters: object,
 ): Fault | undefined {
-  // The duration is part of the command, not of the fault.
+  // Remove the duration (`forMs`). It is recorded with the fault's parameters, but belongs to the `inject`
+  // command, not to the fault.
   const { forMs: _, ...own } = parameters as { forMs?: unknown };
   const onLinks = targets[0]?.includes('>') === true;
   const target = onLinks ? { links: [...targets] } : { node: targets[0] };
