@@ -102,8 +102,8 @@ function generateAcceptorOptions(dice: RandomChoices, voters: number) {
 }
 
 /**
- * Generates Paxos prepare and accept quorum sizes such that any two such quorums share at least one or two
- * nodes.
+ * Generates Paxos quorum sizes such that every prepare quorum overlaps every accept quorum. The minimum
+ * overlap is one or two nodes.
  */
 function generateQuorums(dice: RandomChoices, voters: number): QuorumSizes {
   const accept = dice.integer(1, voters);
