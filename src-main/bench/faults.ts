@@ -98,7 +98,7 @@ export async function benchmarkFaults(
 ): Promise<FaultBenchResult> {
   const delay = await measureDelay(folder);
   onProgress(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
-  const loss = await measureLoss(folder);
+  const loss = await measurePacketLoss(folder);
   onProgress(`loss: ${(loss.share * 100).toFixed(2)}%`);
   const oneWay = await measureOneWayPartition(folder);
   onProgress(
@@ -133,7 +133,10 @@ export async function measureDelay(folder: string, messages = 3_000): Promise<Fa
   return { messages: took.length, ...spreadOf(took), inOrder, timersLate: spreadOf(timersLateMs) };
 }
 
-export async function measureLoss(folder: string, messages = 12_000): Promise<FaultBenchResult['loss']> {
+export async function measurePacketLoss(
+  folder: string,
+  messages = 12_000,
+): Promise<FaultBenchResult['loss']> {
   const { copies, fault } = await runWithFault(folder, {
     // Lost messages are resent with the next heartbeat. A short heartbeat interval therefore lets the
     // benchmark collect enough messages in seconds.

@@ -18,7 +18,7 @@ import {
   createWorkloadOnlyScenario,
   prepareFork,
   readReplaySource,
-  replayOrRestore,
+  forkByReplayOrRestore,
   type ForkPoint,
   type PreparedFork,
   type ReplaySource,
@@ -178,7 +178,7 @@ function engineOf(engine: string | undefined, { info, traceFile }: ForkPoint): R
 function ofSimulated(moment: ForkPoint, replay: ReplaySource, asked: Asked): Promise<Report> {
   const { scenario: file } = asked.flags;
   const actions = replay.kind === 'schedule' && file !== undefined ? actionsOf(file) : undefined;
-  return replayOrRestore(
+  return forkByReplayOrRestore(
     () =>
       replay.kind === 'schedule'
         ? inSimulation(moment, replay.schedule, asked, actions)

@@ -18,7 +18,7 @@ import {
   type ScheduleRequest,
 } from '../simulation/schedule/generate.ts';
 import { parseSchedule } from '../simulation/schedule/read.ts';
-import { countScheduledEvents, type Schedule } from '../simulation/schedule/schedule.ts';
+import { countActionsAndClientCalls, type Schedule } from '../simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
 import { formatDuration, formatEstimate } from '../trace/model/time-format.ts';
@@ -171,7 +171,7 @@ async function shrinkAndRecord(
 ): Promise<Violation> {
   const shrunk = shrinkSchedule(schedule, finding);
   printProgress(
-    `seed ${schedule.seed}: shrunk from ${countScheduledEvents(schedule)} to ${pluralize(countScheduledEvents(shrunk.schedule), 'scheduled event')} in ${pluralize(shrunk.runs, 'run')}`,
+    `seed ${schedule.seed}: shrunk from ${countActionsAndClientCalls(schedule)} to ${pluralize(countActionsAndClientCalls(shrunk.schedule), 'scheduled event')} in ${pluralize(shrunk.runs, 'run')}`,
   );
   return record(shrunk.schedule, shrunk.finding, place);
 }
@@ -199,7 +199,7 @@ async function record(
   return {
     seed,
     rule: finding.rule,
-    shrunkEvents: countScheduledEvents(schedule),
+    shrunkEvents: countActionsAndClientCalls(schedule),
     trace,
     text: finding.text,
   };

@@ -1,5 +1,5 @@
 /** The configuration of a run, and the start messages that are derived from it for its nodes and clients. */
-import { withLeaderDefaults } from '../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../consensus/log-options.ts';
 import { parseProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { LoadGeneratorStartMessage, PeerAddress } from '../node/node-messages.ts';
@@ -77,7 +77,7 @@ export function createLoadGeneratorStartMessage(
     incarnation: 0,
     members,
     timeoutMs: config.operationTimeoutMs,
-    reads: withLeaderDefaults(config.options).reads,
+    reads: withDefaultReplicationOptions(config.options).reads,
     asksAny: isLeaderlessProtocol(config.header.protocol),
     retries: config.options.clientSessions,
     ...(config.fork === undefined ? {} : { operationsFrom: config.fork.restoration.operationsFrom }),

@@ -3,7 +3,7 @@
  * verifies the committed entries.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { withLeaderDefaults } from '../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../consensus/log-options.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';
@@ -46,7 +46,7 @@ export function withElectionsDelayed(protocol: string, options: ProtocolOptions)
  * elections, and lease reads must be off, because with leases the timeout cannot change at runtime.
  */
 function canWait(protocol: string, options: ProtocolOptions): boolean {
-  return !isLeaderlessProtocol(protocol) && withLeaderDefaults(options).reads !== 'lease';
+  return !isLeaderlessProtocol(protocol) && withDefaultReplicationOptions(options).reads !== 'lease';
 }
 
 /**

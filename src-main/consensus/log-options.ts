@@ -127,7 +127,9 @@ export const REPLICATION_OPTION_SCHEMAS = {
  * Fills in defaults for the leader-related options, such as leases, which a leaderless protocol does not
  * define.
  */
-export function withLeaderDefaults(options: TimerSettings & Partial<ReplicationOptions>): ReplicationOptions {
+export function withDefaultReplicationOptions(
+  options: TimerSettings & Partial<ReplicationOptions>,
+): ReplicationOptions {
   return { ...DEFAULT_REPLICATION_OPTIONS, ...options };
 }
 

@@ -36,7 +36,7 @@ type ReplicaCommand = Exclude<
  * Command parameters that are left out of the trace. Adding them would change the recorded events, and
  * replays of older runs must produce exactly the same events.
  */
-export interface UnrecordedParameters {
+export interface CommandParametersOmittedFromTrace {
   /**
    * For a membership change, the new nodes whose processes must be started. If set, the processes of removed
    * nodes are also stopped. If absent, no process is started or stopped.
@@ -55,7 +55,7 @@ export interface UnrecordedParameters {
 export interface CommandCaller extends Omit<CommandContext, 'cause'> {
   /** The source of the command, as recorded in the trace: for example `window` (the UI) or `scenario`. */
   readonly origin: string;
-  readonly unrecorded?: UnrecordedParameters;
+  readonly unrecorded?: CommandParametersOmittedFromTrace;
 }
 
 /**
@@ -64,7 +64,7 @@ export interface CommandCaller extends Omit<CommandContext, 'cause'> {
  */
 export type ExecuteCommand = (
   command: Command,
-  unrecorded?: UnrecordedParameters,
+  unrecorded?: CommandParametersOmittedFromTrace,
   msMax?: number,
 ) => Promise<CommandResult>;
 
@@ -109,7 +109,7 @@ export class CommandExecutor {
 
   async #perform(
     command: Command,
-    unrecorded: UnrecordedParameters,
+    unrecorded: CommandParametersOmittedFromTrace,
     order: CommandContext,
   ): Promise<CommandResult> {
     const { cause } = order;
@@ -220,7 +220,7 @@ export class CommandExecutor {
 
   async #toReplicas(
     command: ReplicaCommand,
-    { starts }: UnrecordedParameters,
+    { starts }: CommandParametersOmittedFromTrace,
     order: CommandContext,
   ): Promise<string> {
     const operator = this.#operator;
@@ -314,7 +314,7 @@ function toMembershipRequest(
  */
 function toHealCommandResult(
   done: HealResult,
-  but: UnrecordedParameters['requireHealedExcept'],
+  but: CommandParametersOmittedFromTrace['requireHealedExcept'],
 ): CommandResult {
   const out = but === undefined ? [] : done.refused.filter(({ node }) => node !== but);
   if (out.length > 0)

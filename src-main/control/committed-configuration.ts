@@ -1,13 +1,13 @@
 /** Finds the committed membership configuration in the recorded state of a running cluster. */
 import { isJointConfiguration } from '../consensus/members.ts';
 import type { Configuration, MembershipChange, OperatorInput } from '../consensus/replica.ts';
-import type { ObservedSnapshot } from './live-state.ts';
+import type { ObservedClusterState } from './live-state.ts';
 
 export type MembershipTransition = Extract<OperatorInput, { kind: 'change-membership' }>['transition'];
 
 /** Returns the latest configuration that any node knows to be committed. */
 export function findCommittedConfiguration(
-  snapshot: Pick<ObservedSnapshot, 'state'> | undefined,
+  snapshot: Pick<ObservedClusterState, 'state'> | undefined,
 ): Configuration | undefined {
   let newest: { index: number; configuration: Configuration } | undefined;
   for (const { configuration: known } of snapshot?.state.nodes ?? []) {
@@ -23,7 +23,7 @@ export function findCommittedConfiguration(
 }
 
 /** True if the configuration reflects all of the given changes. */
-export function includesChanges(
+export function includesMembershipChanges(
   configuration: Configuration,
   changes: readonly MembershipChange[],
   transition: MembershipTransition,

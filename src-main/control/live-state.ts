@@ -15,7 +15,7 @@ export interface CommandReceipt {
  * The fields that scenarios use from a `LiveSnapshot` (the recorded state of a running cluster at one point
  * in time).
  */
-export type ObservedSnapshot = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> &
+export type ObservedClusterState = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> &
   Partial<Pick<LiveSnapshot, 'waits'>>;
 
 /** The number of recent commands for which the nodes' acknowledgements are kept. */
@@ -29,7 +29,7 @@ const EVENTS_KEPT = 2_000;
 /** The view of a cluster that scenario steps and commands use. */
 export interface ClusterObserver {
   readonly clock: ControlClock;
-  readonly latest: ObservedSnapshot | undefined;
+  readonly latest: ObservedClusterState | undefined;
   /**
    * The number of significant ("notable") events received so far. Pass this value to `eventsSince` later to
    * get the events that arrived in the meantime.
@@ -50,7 +50,7 @@ export interface ClusterObserver {
    * undefined. Resolves with undefined if `msMax` elapses first.
    */
   until<T>(
-    look: (snapshot: ObservedSnapshot) => T | undefined,
+    look: (snapshot: ObservedClusterState) => T | undefined,
     msMax: number,
     signal?: AbortSignal,
   ): Promise<T | undefined>;
@@ -60,7 +60,7 @@ export interface ClusterObserver {
  * Holds the latest recorded state of a running cluster, and lets callers wait until that state meets a
  * condition.
  */
-export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements ClusterObserver {
+export class LiveState<S extends ObservedClusterState = ObservedClusterState> implements ClusterObserver {
   readonly clock: ControlClock;
   #snapshot: S | undefined;
   readonly #waiting = new Set<(snapshot: S) => boolean>();
@@ -144,7 +144,7 @@ export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements
     });
   }
 
-  #noteEvents({ notable }: ObservedSnapshot): void {
+  #noteEvents({ notable }: ObservedClusterState): void {
     for (const { id, event } of notable) this.#events.set(id, event);
     for (const id of this.#events.keys()) {
       if (this.#events.size <= EVENTS_KEPT) break;
@@ -157,7 +157,7 @@ export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements
    * Collects the nodes' acknowledgements of commands. A node records a command and any rejection of it in the
    * same step.
    */
-  #collectReceipts({ notable }: ObservedSnapshot): void {
+  #collectReceipts({ notable }: ObservedClusterState): void {
     for (const { id, event } of notable) {
       if (event.kind !== 'operator' || event.cause === undefined || event.source === 'lab') continue;
       const answers = this.#receipts.get(event.cause) ?? new Map<EventId, CommandReceipt>();
@@ -187,7 +187,7 @@ function isRefusalIn(event: TraceEvent, command: TraceEvent): boolean {
  * Returns the leader's commit index or, in a leaderless protocol, the highest commit index of any proposer.
  * Returns undefined if the protocol uses a leader but there is currently none.
  */
-export function findCommitIndex({ state }: Pick<ObservedSnapshot, 'state'>): LogIndex | undefined {
+export function findCommitIndex({ state }: Pick<ObservedClusterState, 'state'>): LogIndex | undefined {
   const leader = findLeader({ state });
   const knowing = state.nodes.filter(({ id, role, status }) =>
     leader === undefined ? role === 'proposer' && status === 'running' : id === leader,
@@ -196,7 +196,7 @@ export function findCommitIndex({ state }: Pick<ObservedSnapshot, 'state'>): Log
 }
 
 /** Returns the running leader with the highest term. */
-export function findLeader(snapshot: Pick<ObservedSnapshot, 'state'> | undefined): NodeId | undefined {
+export function findLeader(snapshot: Pick<ObservedClusterState, 'state'> | undefined): NodeId | undefined {
   const leaders =
     snapshot?.state.nodes.filter((node) => node.role === 'leader' && node.status === 'running') ?? [];
   return leaders.sort((a, b) => b.term - a.term)[0]?.id;

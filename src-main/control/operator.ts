@@ -13,7 +13,7 @@ import type { NodeState } from '../trace/model/state.ts';
 import { CommandDeadline, CommandTimeoutError, type CommandContext } from './command-deadline.ts';
 import {
   findCommittedConfiguration,
-  includesChanges,
+  includesMembershipChanges,
   type MembershipTransition,
 } from './committed-configuration.ts';
 import {
@@ -21,7 +21,7 @@ import {
   findLeader,
   type CommandReceipt,
   type ClusterObserver,
-  type ObservedSnapshot,
+  type ObservedClusterState,
 } from './live-state.ts';
 import type { ControllableCluster } from '../cluster/running-cluster.ts';
 
@@ -98,7 +98,7 @@ export class ClusterOperator {
       const leader = await this.#leader(deadline);
       const { latest } = this.#live;
       const committed = findCommittedConfiguration(latest);
-      if (asked && committed !== undefined && includesChanges(committed, changes, transition))
+      if (asked && committed !== undefined && includesMembershipChanges(committed, changes, transition))
         return committed;
       const inForce = this.#live.node(leader)?.configuration;
       if (inForce === undefined || inForce === null) {
@@ -111,7 +111,7 @@ export class ClusterOperator {
         // The requested membership change is not valid for the current configuration. Wait instead of failing
         // if the cause is temporary: another change is still in progress, or the requested change has been
         // made but is not yet reported as committed.
-        const isThere = asked && includesChanges(configuration, changes, transition);
+        const isThere = asked && includesMembershipChanges(configuration, changes, transition);
         const settling =
           isThere ||
           inForce.committed === false ||
@@ -125,7 +125,7 @@ export class ClusterOperator {
       if (!(await this.#ask(leader, command, deadline))) continue;
       await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
         const now = findCommittedConfiguration(snapshot);
-        if (now !== undefined && includesChanges(now, changes, transition)) return true;
+        if (now !== undefined && includesMembershipChanges(now, changes, transition)) return true;
         return findLeader(snapshot) === leader ? undefined : true;
       });
     }
@@ -361,7 +361,7 @@ export class ClusterOperator {
   async #until<T>(
     deadline: CommandDeadline,
     missing: string,
-    look: (snapshot: ObservedSnapshot) => T | undefined,
+    look: (snapshot: ObservedClusterState) => T | undefined,
   ): Promise<T> {
     const found = await this.#live.until(look, deadline.leftMs, deadline.order.signal);
     if (found === undefined) throw deadline.createError(missing);
@@ -373,7 +373,7 @@ function hasSnapshot(state: NodeState | undefined, upTo: number): boolean {
   return (state?.snapshot?.index ?? -1) >= upTo;
 }
 
-function nodeIn(snapshot: ObservedSnapshot, id: NodeId): NodeState | undefined {
+function nodeIn(snapshot: ObservedClusterState, id: NodeId): NodeState | undefined {
   return snapshot.state.nodes.find((node) => node.id === id);
 }
 

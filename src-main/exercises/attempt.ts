@@ -4,7 +4,7 @@
  */
 import { majoritySize } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
-import { findLeader, type ObservedSnapshot } from '../control/live-state.ts';
+import { findLeader, type ObservedClusterState } from '../control/live-state.ts';
 import { CLIENT_CALL_SCHEMAS } from '../scenarios/language/calls.ts';
 import {
   ConditionEvaluator,
@@ -73,12 +73,12 @@ export class AttemptState {
    * client operations can be attributed to that button.
    */
   readonly #pressed = new Map<EventId, string>();
-  #seen: ObservedSnapshot = { atNs: 0, state: this.state, notable: [] };
+  #seen: ObservedClusterState = { atNs: 0, state: this.state, notable: [] };
   #isAcknowledged = false;
 
   constructor({ offers }: Pick<Exercise, 'offers'>) {
     this.#offers = offers;
-    const latest = (): ObservedSnapshot => this.#seen;
+    const latest = (): ObservedClusterState => this.#seen;
     const happened = this.#happened;
     const recording: ConditionSource = {
       get latest() {

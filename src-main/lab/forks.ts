@@ -11,7 +11,7 @@ import {
   createWorkloadOnlyScenario,
   prepareFork,
   readReplaySource,
-  replayOrRestore,
+  forkByReplayOrRestore,
   type ForkPoint,
   type ReplaySource,
 } from '../scenarios/fork.ts';
@@ -38,7 +38,7 @@ export async function forkRun(
   const moment: ForkPoint = { traceFile, info: { ...info, title }, atNs };
   const replay = readReplaySource(info);
   if (replay === undefined) return onProcesses(runs, reaper, moment, asked);
-  return replayOrRestore(
+  return forkByReplayOrRestore(
     () => inSimulation(runs, reaper, moment, replay, asked),
     async (replayMismatch) => {
       const answer = await onProcesses(runs, reaper, moment, asked).catch((error: unknown) => {

@@ -79,7 +79,7 @@ export function readReplaySource({
  *
  * @param restore Receives a user-facing explanation of why the run was not replayed.
  */
-export async function replayOrRestore<T>(
+export async function forkByReplayOrRestore<T>(
   replay: () => Promise<T>,
   restore: (replayMismatch: string) => Promise<T>,
 ): Promise<T> {

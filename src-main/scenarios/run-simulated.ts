@@ -6,7 +6,7 @@ import path from 'node:path';
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
-import { readWriteAndElectionHistory } from '../node/audit/run-activity.ts';
+import { readAckTimesAndElectionTerms } from '../node/audit/run-activity.ts';
 import { SimulatedSpools } from '../simulation/spools.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
@@ -98,7 +98,7 @@ export function evaluateSimulatedRun(
     { scenario, traceFile, engine: 'simulation', named, onChecking, ...performed },
     () => ({
       ...auditDisks(traceFile, cluster.disks),
-      ...readWriteAndElectionHistory(traceFile),
+      ...readAckTimesAndElectionTerms(traceFile),
     }),
   );
 }

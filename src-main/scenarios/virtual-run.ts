@@ -12,7 +12,7 @@ import {
   reduceClusterState,
   STATE_CHANGING_EVENT_KINDS,
 } from '../trace/model/reducer.ts';
-import { LiveState, type ObservedSnapshot } from '../control/live-state.ts';
+import { LiveState, type ObservedClusterState } from '../control/live-state.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
 import { ABORT_REASON_REPLACED_BY_FORK } from './performing/step-run-config.ts';
@@ -80,7 +80,7 @@ export class VirtualRun {
   readonly #plan: VirtualRunPlan;
   readonly #onEvent: (event: TraceEvent) => void;
   readonly #live: LiveState;
-  readonly #seen: ObservedSnapshot & { notable: ObservedSnapshot['notable'] };
+  readonly #seen: ObservedClusterState & { notable: ObservedClusterState['notable'] };
   /**
    * True if an event that could unblock a waiting step has occurred since the cluster state was last
    * published.

@@ -3,7 +3,7 @@
  * and wall-clock time.
  */
 import { formatTimestamp } from '../../src-main/api/index.ts';
-import { getDecimalsForStep } from '../wording/time.ts';
+import { getDecimalsForTimeStep } from '../wording/time.ts';
 import type { Viewport } from './viewport.ts';
 
 export type RulerMode = 'absolute' | 'relative' | 'wall';
@@ -113,5 +113,5 @@ export function createTimeScale(
  * precision.
  */
 export function formatTimeAtZoom(scale: TimeScale, atNs: number, nsPerPx: number): string {
-  return scale.write(atNs, Math.max(3, getDecimalsForStep(nsPerPx)));
+  return scale.write(atNs, Math.max(3, getDecimalsForTimeStep(nsPerPx)));
 }

@@ -1,5 +1,5 @@
 /** Chooses the ticks and labels of a time axis, at scales from nanoseconds to days. */
-import { getDecimalsForStep } from '../wording/time.ts';
+import { getDecimalsForTimeStep } from '../wording/time.ts';
 import type { TimeScale } from './ruler.ts';
 import { RUN_TIME_SCALE } from './ruler.ts';
 import type { Viewport } from './viewport.ts';
@@ -32,7 +32,7 @@ export function chooseTickInterval(
 ): number {
   const pxPerNs = widthPx / getViewportDurationNs(view);
   for (const step of TICK_INTERVALS_NS) {
-    const decimals = getDecimalsForStep(step);
+    const decimals = getDecimalsForTimeStep(step);
     const characters = Math.max(
       scale.write(Math.max(view.toNs, 0), decimals).length,
       scale.write(Math.max(view.fromNs, 0), decimals).length,
@@ -49,7 +49,7 @@ export function chooseTickInterval(
 export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = RUN_TIME_SCALE): Tick[] {
   if (widthPx <= 0) return [];
   const step = chooseTickInterval(view, widthPx, scale);
-  const decimals = getDecimalsForStep(step);
+  const decimals = getDecimalsForTimeStep(step);
   const ticks: Tick[] = [];
   const { zeroNs } = scale;
   for (let n = Math.ceil((Math.max(view.fromNs, 0) - zeroNs) / step); zeroNs + n * step < view.toNs; n++) {

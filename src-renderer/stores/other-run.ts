@@ -8,7 +8,7 @@ import { makeStoreAppWide } from './scope.ts';
  * Identifies the event that each of two compared runs is aligned on. `a` is the open run. Null selects the
  * default alignment.
  */
-export type AlignmentKeys = Record<'a' | 'b', string | null>;
+export type AlignmentEventKeys = Record<'a' | 'b', string | null>;
 
 /**
  * The state of the Compare view that appears in the URL: which run is compared with the open run, and how the
@@ -18,12 +18,12 @@ export const useComparisonRunStore = makeStoreAppWide(
   defineStore('other-run', () => {
     const run = useRunStore();
     const runId = ref<RunId | null>(null);
-    const wanted = ref<AlignmentKeys>({ a: null, b: null });
+    const wanted = ref<AlignmentEventKeys>({ a: null, b: null });
     /** True once the initial viewport has been set, so that it is not reset while the user navigates. */
     const placed = ref(false);
 
     /** Applies the comparison state from a URL. `isPlaced` is true if the URL also specifies the viewport. */
-    function take(other: RunId, moments: AlignmentKeys, isPlaced: boolean): void {
+    function take(other: RunId, moments: AlignmentEventKeys, isPlaced: boolean): void {
       runId.value = other;
       wanted.value = moments;
       placed.value = isPlaced;

@@ -122,7 +122,7 @@ export function describeBallotStage({ stage, by }: NodeBallot, { number }: Proto
  * Like {@link describeBallotStage}, but includes the slot number once a value is chosen, because the node's
  * box in the Cluster view does not show the slot otherwise.
  */
-export function describeOwnBallot(own: NodeBallot, words: ProtocolVocabulary): string {
+export function describeNodeBallot(own: NodeBallot, words: ProtocolVocabulary): string {
   return own.stage === 'chosen' ? `slot ${own.slot} chosen` : describeBallotStage(own, words);
 }
 

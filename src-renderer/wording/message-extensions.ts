@@ -12,7 +12,7 @@ import type { MessageExplanation, LabelledValue, MessageBodyFields } from './mes
  * Returns the labelled fields of a message that belongs to a Raft extension, such as PreVote. Returns
  * undefined for any other type.
  */
-export function listExtensionMessageFields({ type, body }: MessageDetail): LabelledValue[] | undefined {
+export function listRaftExtensionMessageFields({ type, body }: MessageDetail): LabelledValue[] | undefined {
   switch (type) {
     case 'PreVote':
       return listVoteRequestFields(body);
@@ -95,7 +95,7 @@ function formatCountField(body: object, field: string): string {
  * Explains a message that belongs to a Raft extension, such as PreVote, and its reply. Returns undefined for
  * any other type.
  */
-export function explainExtensionMessage(
+export function explainRaftExtensionMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],
 ): MessageExplanation | undefined {

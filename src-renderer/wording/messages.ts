@@ -5,8 +5,8 @@
 import { hasBallots, getProtocolName, formatFieldValue, getVocabulary } from '../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail } from '../../src-main/api/index.ts';
 import {
-  explainExtensionMessage,
-  listExtensionMessageFields,
+  explainRaftExtensionMessage,
+  listRaftExtensionMessageFields,
   listVoteRequestFields,
 } from './message-extensions.ts';
 import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
@@ -51,7 +51,7 @@ export function listMessageFields(message: MessageDetail, protocol = 'raft'): La
       return facts;
     }
     default:
-      return listExtensionMessageFields(message) ?? otherFacts(body);
+      return listRaftExtensionMessageFields(message) ?? otherFacts(body);
   }
 }
 
@@ -116,7 +116,7 @@ export function explainMessage(
       return explainAppendReply(message);
     default:
       return (
-        explainExtensionMessage(message, effects) ?? {
+        explainRaftExtensionMessage(message, effects) ?? {
           title: 'What it says',
           text: `A message of type ${message.type}.`,
           sections: [],

@@ -1,6 +1,6 @@
 import { formatDuration, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
-import { describeOwnBallot } from './ballots.ts';
+import { describeNodeBallot } from './ballots.ts';
 import { formatCount, pluralize } from './format.ts';
 
 const DOWN = new Set(['killed', 'stopped', 'failed']);
@@ -79,7 +79,7 @@ export function getNodeDetailLine(
   if (node.role === 'candidate') return pluralize(node.votes.length, words.vote);
   if (node.role === 'pre-candidate') return pluralize(node.votes.length, 'pre-vote');
   if (node.role === 'learner' && words.isLed) return node.leader ? `follows ${node.leader}` : 'no leader';
-  if (!words.isLed) return node.ownBallot ? describeOwnBallot(node.ownBallot, words) : '';
+  if (!words.isLed) return node.ownBallot ? describeNodeBallot(node.ownBallot, words) : '';
   return node.votedFor ? `${words.vote} ${node.votedFor}` : words.noVote;
 }
 

@@ -7,12 +7,12 @@ const SECOND = 1_000_000_000;
  * Returns the number of decimal places, in seconds, needed to distinguish two timestamps that are `stepNs`
  * apart.
  */
-export function getDecimalsForStep(stepNs: number): number {
+export function getDecimalsForTimeStep(stepNs: number): number {
   if (stepNs >= SECOND) return 0;
   return Math.min(9, Math.max(0, 9 - Math.floor(Math.log10(Math.max(stepNs, 1)) + 1e-9)));
 }
 
 /** Formats the cursor's time to the precision of one pixel, between a millisecond and a nanosecond. */
 export function formatCursorTime(atNs: number, nsPerPx: number): string {
-  return formatTimestamp(atNs, Math.max(3, getDecimalsForStep(nsPerPx)));
+  return formatTimestamp(atNs, Math.max(3, getDecimalsForTimeStep(nsPerPx)));
 }

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import {
   measureDelay,
-  measureLoss,
+  measurePacketLoss,
   measureOneWayPartition,
   measureRateLimit,
 } from '../../src-main/bench/faults.ts';
@@ -34,7 +34,7 @@ describe('the measured effect of faults', () => {
   });
 
   it('a loss rate of 10% drops 9% to 11% of more than 10,000 messages, and attributes each drop to the fault', async () => {
-    const { messages, share, otherwise } = await measureLoss(folder);
+    const { messages, share, otherwise } = await measurePacketLoss(folder);
     expect(messages).toBeGreaterThan(10_000);
     expect(otherwise).toBe(0);
     expect(Math.abs(share - 0.1)).toBeLessThan(0.01);

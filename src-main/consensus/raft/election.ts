@@ -10,7 +10,7 @@ import { becomeLeader } from './replication.ts';
 import { becomeFollower, changeLeader, changeRole, enterTerm } from './roles.ts';
 import {
   getActiveConfiguration,
-  mayCampaign,
+  mayStartElection,
   mayVote,
   recordRejection,
   resetElectionTimer,
@@ -23,7 +23,7 @@ import {
  * be a candidate.
  */
 export function campaign(raft: RaftState, reason: string | TransitionReason): boolean {
-  if (!mayCampaign(raft)) {
+  if (!mayStartElection(raft)) {
     recordRejection(raft, 'campaign', raft.id, explainCannotCampaign(raft));
     raft.deadline = undefined;
     return false;

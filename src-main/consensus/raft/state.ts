@@ -183,7 +183,7 @@ export function mayVote(raft: RaftState): boolean {
  * True if the node may start an election. That includes a voter whose removal is not known to be committed,
  * because it may be the only node whose log can win (dissertation §4.2.2, Figure 4.6).
  */
-export function mayCampaign(raft: RaftState): boolean {
+export function mayStartElection(raft: RaftState): boolean {
   for (let at = raft.configurations.length - 1; at >= 0; at--) {
     const { index, configuration } = raft.configurations[at]!;
     if (hasVoteIn(raft, configuration)) return true;
@@ -237,7 +237,7 @@ export function sendReply(raft: RaftState, message: RaftMessage): void {
  * frequent resets, such as on heartbeats, which would flood the trace.
  */
 export function resetElectionTimer(raft: RaftState, silent = false): void {
-  if (!mayCampaign(raft)) {
+  if (!mayStartElection(raft)) {
     raft.deadline = undefined;
     return;
   }

@@ -2,7 +2,7 @@
  * A simulated cluster that scenarios can control. It applies operator actions to simulated nodes in virtual
  * time.
  */
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
 import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { HealResult } from '../../cluster/fault-manager.ts';
@@ -100,7 +100,7 @@ export class SimulatedCluster implements ControllableCluster {
       },
     };
     const { operationTimeoutMs: timeoutMs, options } = plan;
-    const { reads, clientSessions: retries } = withLeaderDefaults(options);
+    const { reads, clientSessions: retries } = withDefaultReplicationOptions(options);
     this.#load = new SimulatedLoadGenerator(
       this.#simulation,
       { timeoutMs, reads, asksAny: isLeaderlessProtocol(plan.protocol), retries },

@@ -53,7 +53,7 @@ const exists = (file: string) =>
     () => false,
   );
 
-export async function isBuilt(root: string): Promise<boolean> {
+export async function isBuildUpToDate(root: string): Promise<boolean> {
   const stamp = await readFile(path.join(root, STAMP), 'utf8').catch(() => undefined);
   if (stamp !== (await fingerprint(root))) return false;
   const products = await Promise.all(PRODUCTS.map((file) => exists(path.join(root, file))));
@@ -62,7 +62,7 @@ export async function isBuilt(root: string): Promise<boolean> {
 
 /** Builds `out/` unless it is up to date. Rejects with the bundler's output if the build fails. */
 export async function ensureBuilt(root: string, say: (line: string) => void): Promise<void> {
-  if (await isBuilt(root)) return;
+  if (await isBuildUpToDate(root)) return;
   say('building the window (this takes a few seconds)');
   const warnings = await build(root);
   if (warnings) say(warnings);
@@ -94,7 +94,7 @@ export async function build(root: string): Promise<string> {
 if (process.argv[1] === import.meta.filename) {
   try {
     const root = path.resolve(import.meta.dirname, '../../..');
-    const isFresh = process.argv.includes('--if-stale') && (await isBuilt(root));
+    const isFresh = process.argv.includes('--if-stale') && (await isBuildUpToDate(root));
     const warnings = isFresh ? '' : await build(root);
     if (warnings) console.error(warnings);
   } catch (error) {

@@ -187,7 +187,7 @@ function checkFigures(claimed: ClaimFile, context: z.RefinementCtx): void {
     )
       report('exponentOver', `the experiment ${part.name} has no parameter "${exponentOver.parameter}"`);
     for (const field of ['is', 'shareWithin'] as const) {
-      const bounds = all.map(({ values }) => resolveRequiredBounds({ is: figure[field] }, values));
+      const bounds = all.map(({ values }) => getRequiredMetricRange({ is: figure[field] }, values));
       const wrong = bounds.find((one) => typeof one === 'string');
       if (wrong !== undefined) report(field, wrong);
     }
@@ -210,7 +210,7 @@ export interface RequiredMetricRange {
  * Returns the range that a claim requires of a metric, after substituting the given parameter values into its
  * bounds. Returns null if the claim requires no range, or an error message if a parameter is invalid.
  */
-export function resolveRequiredBounds(
+export function getRequiredMetricRange(
   { is }: Pick<MetricDefinition, 'is'>,
   values: Readonly<Record<string, unknown>>,
 ): RequiredMetricRange | null | string {

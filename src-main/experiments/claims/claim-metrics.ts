@@ -8,7 +8,7 @@ import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { getSortedLowerBounds, getSortedMeasureValues } from '../trials/values.ts';
 import {
-  resolveRequiredBounds,
+  getRequiredMetricRange,
   matchesParameterLabels,
   getMetricUnit,
   type RequiredMetricRange,
@@ -77,7 +77,7 @@ function figureOf(
   trials: readonly TrialResult[],
   { labels, values }: Pick<ExperimentGridPoint, 'labels' | 'values'>,
 ): ClaimMetric {
-  const demand = resolveRequiredBounds(form, values);
+  const demand = getRequiredMetricRange(form, values);
   const demanded = typeof demand === 'object' ? demand : null;
   const noise = summarizeNoise(trials);
   return {
@@ -118,7 +118,7 @@ function estimateOf(
   point: Pick<ExperimentGridPoint, 'values'>,
 ): Estimate {
   const values = getSortedMeasureValues(trials, measure);
-  const bounds = resolveRequiredBounds({ is: shareWithin }, point.values);
+  const bounds = getRequiredMetricRange({ is: shareWithin }, point.values);
   if (typeof bounds === 'object' && bounds !== null) {
     // A trial that timed out never counts as within the bounds.
     const isWithin = (value: number): boolean =>

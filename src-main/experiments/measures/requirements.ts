@@ -3,7 +3,7 @@
  * failover time needs a step that disrupts the leader. Each function returns the reason if the scenario is
  * unsuitable, and undefined otherwise.
  */
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { listNodesInFault, type FaultFieldName } from '../../scenarios/language/faults.ts';
 import {
@@ -39,7 +39,7 @@ export function checkScenarioDisruptsLeader({ steps, cluster }: Scenario): strin
   const faults = all.map(getStepFault).filter((fault) => fault !== undefined);
   const followers = ['follower', ...all.flatMap(namesOfFollowers)];
   const options = optionsOf(cluster);
-  const { checkQuorum } = withLeaderDefaults(options);
+  const { checkQuorum } = withDefaultReplicationOptions(options);
   // With PreVote and CheckQuorum, nodes that still hear from the leader reject a disruptive follower.
   const isSticky = 'preVote' in options && options.preVote && checkQuorum;
   const harmless = faults.filter(({ field, draft }) => {

@@ -52,12 +52,12 @@ export interface AuditResult {
 }
 
 /** When writes were acknowledged and which terms had elections, as read from a run's trace. */
-export interface WriteAndElectionHistory {
+export interface AckTimesAndElectionTerms {
   /** The acknowledgement time of each write, in order. Empty unless requested. */
   acknowledgedNs: Nanoseconds[];
   /** The terms in which a node started an election. */
   contestedTerms: Term[];
 }
-export type AuditReport = AuditResult & WriteAndElectionHistory;
+export type AuditReport = AuditResult & AckTimesAndElectionTerms;
 
 export type AuditResponse = { kind: 'audited'; result: AuditReport } | { kind: 'failed'; error: string };

@@ -2,12 +2,12 @@
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { auditDiskFolders } from './audit.ts';
 import type { AuditRequest, AuditResponse } from './audit-messages.ts';
-import { readWriteAndElectionHistory } from './run-activity.ts';
+import { readAckTimesAndElectionTerms } from './run-activity.ts';
 
 handleSingleRequest<AuditRequest, AuditResponse>(
   ({ traceFile, disks, times }) => ({
     kind: 'audited',
-    result: { ...auditDiskFolders(traceFile, disks), ...readWriteAndElectionHistory(traceFile, times) },
+    result: { ...auditDiskFolders(traceFile, disks), ...readAckTimesAndElectionTerms(traceFile, times) },
   }),
   (reason) => ({
     kind: 'failed',

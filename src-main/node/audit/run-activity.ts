@@ -2,13 +2,13 @@
 import type { Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
-import type { WriteAndElectionHistory } from './audit-messages.ts';
+import type { AckTimesAndElectionTerms } from './audit-messages.ts';
 
 /**
  * Reads a run's activity from its trace. If `times` is true, it includes the acknowledgement time of each
  * write. Throws if the file cannot be read.
  */
-export function readWriteAndElectionHistory(traceFile: string, times = true): WriteAndElectionHistory {
+export function readAckTimesAndElectionTerms(traceFile: string, times = true): AckTimesAndElectionTerms {
   const trace = openDatabase(traceFile, { readonly: true });
   try {
     return { acknowledgedNs: times ? acknowledgedNs(trace) : [], contestedTerms: contestedTerms(trace) };

@@ -46,7 +46,7 @@ function snapshotIndexOf({ value }: StorageRow): unknown {
   return (value as { readonly index?: unknown }).index;
 }
 
-export function isOwnSnapshotRow(row: StorageRow, { kept }: CrashPointContext): boolean {
+export function isLocallyCreatedSnapshotRow(row: StorageRow, { kept }: CrashPointContext): boolean {
   return isSnapshotRow(row) && snapshotIndexOf(row) !== kept;
 }
 

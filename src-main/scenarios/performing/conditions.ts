@@ -11,7 +11,7 @@ import {
   findCommitIndex,
   findLeader,
   type ClusterObserver,
-  type ObservedSnapshot,
+  type ObservedClusterState,
 } from '../../control/live-state.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
 import { EventReductionCache } from './event-fold-cache.ts';
@@ -38,7 +38,7 @@ export function getCurrentBaseline(live: ClusterObserver): ConditionBaseline {
 export function alignBaselineWithWaitEvent(
   since: ConditionBaseline,
   wait: EventId,
-  { waits = [], state }: ObservedSnapshot,
+  { waits = [], state }: ObservedClusterState,
 ): ConditionBaseline {
   const acknowledged = waits.find(({ event }) => event === wait)?.acknowledged;
   return acknowledged === undefined
@@ -80,7 +80,7 @@ export class ConditionEvaluator {
     this.#names = names;
   }
 
-  holds(condition: Condition, since: ConditionBaseline, seen: ObservedSnapshot): boolean {
+  holds(condition: Condition, since: ConditionBaseline, seen: ObservedClusterState): boolean {
     const { nodes, operations } = seen.state;
     switch (condition.kind) {
       case 'elected':
@@ -197,7 +197,7 @@ export class ConditionEvaluator {
     return this.#all(nodes, who, ({ applied }) => applied >= upTo);
   }
 
-  get #state(): ObservedSnapshot['state'] {
+  get #state(): ObservedClusterState['state'] {
     const { latest } = this.#live;
     if (latest === undefined) throw new RejectedError('Nothing has been recorded yet.');
     return latest.state;

@@ -2,7 +2,7 @@
  * Generates random actions for the nemesis (the fault injector), limited to faults that the protocol is
  * supposed to tolerate.
  */
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
@@ -121,10 +121,10 @@ export class NemesisActionGenerator {
     const node = this.pick(nodes);
     if (node === undefined) return undefined;
     if (kind === 'clock-drift') {
-      const share = withLeaderDefaults(options).clockDriftBound * (2 * this.#random() - 1) * 0.9;
+      const share = withDefaultReplicationOptions(options).clockDriftBound * (2 * this.#random() - 1) * 0.9;
       return { type: 'clock-drift', node, rate: 1 + share };
     }
-    if (withLeaderDefaults(options).reads === 'lease') return undefined;
+    if (withDefaultReplicationOptions(options).reads === 'lease') return undefined;
     const { max } = options.electionTimeoutMs;
     switch (kind) {
       case 'clock-step': {

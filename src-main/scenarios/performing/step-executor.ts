@@ -39,7 +39,7 @@ import { ClusterOperator } from '../../control/operator.ts';
 import {
   CommandExecutor,
   type ExecuteCommand,
-  type UnrecordedParameters,
+  type CommandParametersOmittedFromTrace,
 } from '../../control/command-executor.ts';
 import { runStablePhase } from './stable-phase.ts';
 import { getScenarioRandomStream, type StepRunConfig } from './step-run-config.ts';
@@ -280,7 +280,11 @@ export class StepExecutor {
     return this.#performer.hasRecorded(refusal);
   }
 
-  async #do(command: Command, step: ScenarioStep, unrecorded?: UnrecordedParameters): Promise<void> {
+  async #do(
+    command: Command,
+    step: ScenarioStep,
+    unrecorded?: CommandParametersOmittedFromTrace,
+  ): Promise<void> {
     await this.#ask(command, unrecorded, step.within);
   }
 

@@ -15,7 +15,7 @@ import type { Expectation } from '../language/expectation.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
 import { getCurrentBaseline, type ConditionEvaluator } from './conditions.ts';
-import { findLeader, type ClusterObserver, type ObservedSnapshot } from '../../control/live-state.ts';
+import { findLeader, type ClusterObserver, type ObservedClusterState } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
@@ -227,7 +227,7 @@ export class StepExpectationChecker {
         storage: {},
       });
     const wanted = described(voters, learners);
-    const found = (seen: Pick<ObservedSnapshot, 'state'> | undefined): string => {
+    const found = (seen: Pick<ObservedClusterState, 'state'> | undefined): string => {
       const known = findCommittedConfiguration(seen);
       if (known === undefined) return 'unknown';
       return known.outgoing.length > 0 ? describeMembers(known) : described(known.voters, known.learners);
@@ -270,12 +270,12 @@ export class StepExpectationChecker {
   async #findWithin<T>(
     forMs: number,
     text: string,
-    look: (seen: ObservedSnapshot, elected: readonly NodeId[]) => T | undefined,
+    look: (seen: ObservedClusterState, elected: readonly NodeId[]) => T | undefined,
   ): Promise<{ readonly found: T | undefined; readonly afterMs: number } | undefined> {
     const { position } = getCurrentBaseline(this.#live);
     const begunNs = this.#cluster.nowNs;
     const endNs = begunNs + forMs * 1e6;
-    const find = (seen: ObservedSnapshot) => {
+    const find = (seen: ObservedClusterState) => {
       if (seen.atNs < begunNs) return undefined;
       const elected = this.#electedSince(position, begunNs, endNs);
       // Ignore nodes that were elected after the interval ended.
@@ -304,7 +304,7 @@ export class StepExpectationChecker {
     fromNs: Nanoseconds,
     text: string,
   ): Promise<{ readonly atNs: Nanoseconds; readonly writes: number } | undefined> {
-    const counts = ({ atNs, state }: ObservedSnapshot) => ({
+    const counts = ({ atNs, state }: ObservedClusterState) => ({
       atNs,
       writes: state.operations.acknowledged - (state.acknowledgedReads ?? 0),
     });
@@ -319,13 +319,16 @@ export class StepExpectationChecker {
    * Calls `look` on each new update of the cluster state. Resolves to the first result that is not undefined,
    * or to undefined on timeout.
    */
-  #awaitRecording<T>(text: string, look: (seen: ObservedSnapshot) => T | undefined): Promise<T | undefined> {
+  #awaitRecording<T>(
+    text: string,
+    look: (seen: ObservedClusterState) => T | undefined,
+  ): Promise<T | undefined> {
     // Record an event so that the recording advances even if the cluster is idle.
     this.#cluster.recordOperator({ kind: 'wait', until: text }, 'scenario');
     return this.#live.until(look, BEHIND_MS_MAX, this.#signal);
   }
 
-  async #becomesTrue(is: (seen: ObservedSnapshot) => boolean, withinMs: number): Promise<boolean> {
+  async #becomesTrue(is: (seen: ObservedClusterState) => boolean, withinMs: number): Promise<boolean> {
     const seen = await this.#live.until((latest) => (is(latest) ? true : undefined), withinMs, this.#signal);
     return seen === true;
   }

@@ -38,7 +38,7 @@ import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
-export interface FaultEnvironment {
+export interface SimulatedFaultsContext {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
@@ -59,10 +59,10 @@ interface Acting extends InjectedFault {
 }
 
 export class SimulatedFaults {
-  readonly #world: FaultEnvironment;
+  readonly #world: SimulatedFaultsContext;
   readonly #acting = new Map<FaultId, Acting>();
 
-  constructor(world: FaultEnvironment) {
+  constructor(world: SimulatedFaultsContext) {
     this.#world = world;
   }
 

@@ -1,4 +1,4 @@
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../consensus/configuration.ts';
 import { findProtocolBug, mergeOptionChanges } from '../../consensus/protocol-definition.ts';
@@ -150,7 +150,7 @@ export class Simulation {
       plan.id,
       {
         timeoutMs: attemptMs * plan.attemptsMax,
-        reads: withLeaderDefaults(this.#options).reads,
+        reads: withDefaultReplicationOptions(this.#options).reads,
         asksAny: isLeaderlessProtocol(this.#schedule.protocol),
         retries: this.#options.clientSessions,
         patience: { min: attemptMs, max: attemptMs, first: attemptMs },

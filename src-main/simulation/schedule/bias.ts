@@ -14,7 +14,7 @@ import {
   generateDelayedLeaderFaults,
   generateIsolatedLeaderFaults,
   generateStaleLeaderReadFaults,
-  generateRivalCandidateFaults,
+  generateCompetingCandidateFaults,
   generateWipedVoterFaults,
 } from './patterns.ts';
 import type {
@@ -122,7 +122,7 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
     nodes: [4, 5, 6, 7],
     options: { ...BARE, electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     weights: { links: 6, kill: 3 },
-    pattern: generateRivalCandidateFaults,
+    pattern: generateCompetingCandidateFaults,
   },
   'append-truncates-match': {
     options: { maxEntriesPerMessage: 2, maxInflightMessages: 256, maxInflightBytes: 2 ** 26 },
@@ -207,7 +207,7 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, ScheduleBias>> = {
     nodes: [4, 5, 6, 7],
     options: { checkQuorum: false, reads: 'log', electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     weights: { links: 6, kill: 3 },
-    pattern: generateRivalCandidateFaults,
+    pattern: generateCompetingCandidateFaults,
   },
   'promise-omits-chosen': {},
   'compaction-forgets': {

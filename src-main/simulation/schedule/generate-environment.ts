@@ -1,4 +1,4 @@
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { ClientReadMode } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
@@ -31,7 +31,7 @@ export function generateEnvironment(dice: RandomChoices, options: ProtocolOption
     },
     writeNs: { min: Math.round(writeMax / 4), max: writeMax },
     turnNs: dice.pick([5_000, 50_000, 500_000]),
-    drift: Math.min(withLeaderDefaults(options).clockDriftBound, 0.05),
+    drift: Math.min(withDefaultReplicationOptions(options).clockDriftBound, 0.05),
   };
 }
 

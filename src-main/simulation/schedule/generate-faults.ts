@@ -1,5 +1,5 @@
 /** Generates individual random faults on links, processes, disks and clocks. */
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
@@ -155,7 +155,7 @@ export function generateSlowDiskFault(setting: FaultGenerationContext, atNs: Nan
  */
 export function generateClockFault(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, options } = setting;
-  const { clockDriftBound: bound, reads } = withLeaderDefaults(options);
+  const { clockDriftBound: bound, reads } = withDefaultReplicationOptions(options);
   const node = pickNode(setting, 0.5);
   const forNs = randomDuration(setting, 0.5, 6);
   if (reads === 'lease') {

@@ -1,4 +1,4 @@
-import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import {
   getProtocol,
   type AnyProtocol,
@@ -178,7 +178,7 @@ function generateStablePhase(
   bias: ScheduleBias,
 ): LivenessCheckPhase {
   const timeoutNs = options.electionTimeoutMs.max * MS;
-  const bridges = withLeaderDefaults(options).checkQuorum;
+  const bridges = withDefaultReplicationOptions(options).checkQuorum;
   const kinds: MinorityNodeFailureMode[] = bridges ? ['crash', 'cut', 'bridge', 'bridge'] : ['crash', 'cut'];
   return {
     atNs,

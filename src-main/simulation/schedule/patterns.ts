@@ -126,7 +126,7 @@ export function generateInterruptedVoteFaults(setting: FaultGenerationContext): 
 }
 
 /** Makes several nodes start elections at once, while their messages are delayed and reordered. */
-export function generateRivalCandidateFaults(setting: FaultGenerationContext): ScheduleAction[] {
+export function generateCompetingCandidateFaults(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
   const script = new ActionScript(setting).wait(1.2, 2);
   const links = listAllLinks(nodeRefs);

@@ -184,6 +184,6 @@ export interface Schedule {
 }
 
 /** Counts a schedule's actions and client calls. */
-export function countScheduledEvents({ actions, clients }: Schedule): number {
+export function countActionsAndClientCalls({ actions, clients }: Schedule): number {
   return actions.length + clients.reduce((calls, client) => calls + client.calls.length, 0);
 }

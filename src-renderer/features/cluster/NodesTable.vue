@@ -12,7 +12,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { describeOwnBallot } from '../../wording/ballots.ts';
+import { describeNodeBallot } from '../../wording/ballots.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
 import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
@@ -98,7 +98,7 @@ const links = computed(() => {
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>
           <td class="mono">{{ node.votedFor ?? '—' }}</td>
           <td v-if="run.words.isLed" class="mono">{{ node.leader ?? '—' }}</td>
-          <td v-else>{{ node.ownBallot ? describeOwnBallot(node.ownBallot, run.words) : '—' }}</td>
+          <td v-else>{{ node.ownBallot ? describeNodeBallot(node.ownBallot, run.words) : '—' }}</td>
           <td class="mono text-right">{{ node.snapshot ? formatCount(node.snapshot.index) : '—' }}</td>
           <td class="mono text-right">
             {{ node.lastIndex > node.compacted ? formatCount(node.compacted + 1) : '—' }}

@@ -8,7 +8,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { describeOwnBallot } from '../../wording/ballots.ts';
+import { describeNodeBallot } from '../../wording/ballots.ts';
 import { formatLogIndex } from '../../wording/node-facts.ts';
 import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
 
@@ -31,7 +31,7 @@ const TONES: Record<Role, string> = {
 };
 function word(node: NodeState): string {
   if (!run.words.isLed && node.status === 'running' && node.ownBallot)
-    return describeOwnBallot(node.ownBallot, run.words);
+    return describeNodeBallot(node.ownBallot, run.words);
   return getRoleOrStatusLabel(node, run.words);
 }
 function tone(node: NodeState): string {

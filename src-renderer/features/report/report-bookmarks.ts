@@ -4,7 +4,7 @@
  */
 import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary, TraceInfo } from '../../../src-main/api/index.ts';
-import { describeOwnBallot } from '../../wording/ballots.ts';
+import { describeNodeBallot } from '../../wording/ballots.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
 import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
 import { html } from './markup.ts';
@@ -74,7 +74,7 @@ function nodeRow(node: NodeState, words: ProtocolVocabulary): Markup {
     ${renderNumberCells(words.number(node.term))}
     <td>${node.votedFor ?? '–'}</td>
     <td>
-      ${words.isLed ? (node.leader ?? '–') : node.ownBallot ? describeOwnBallot(node.ownBallot, words) : '–'}
+      ${words.isLed ? (node.leader ?? '–') : node.ownBallot ? describeNodeBallot(node.ownBallot, words) : '–'}
     </td>
     ${renderNumberCells(formatLogIndex(node, 'lastIndex'), formatLogIndex(node, 'commit'), formatAppliedIndex(node))}
     <td>${node.pid === null ? node.status : `pid ${node.pid}, incarnation ${node.incarnation}`}</td>

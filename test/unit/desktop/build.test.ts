@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, utimes, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ensureBuilt, isBuilt } from '../../../src-main/desktop/launcher/build.ts';
+import { ensureBuilt, isBuildUpToDate } from '../../../src-main/desktop/launcher/build.ts';
 
 /** A fake electron-vite that writes the output files of a build. */
 const BUNDLER = `
@@ -32,9 +32,9 @@ describe('the build for npm start', () => {
 
   it('is created if it is missing, and then reused', async () => {
     const said: string[] = [];
-    expect(await isBuilt(root)).toBe(false);
+    expect(await isBuildUpToDate(root)).toBe(false);
     await ensureBuilt(root, (line) => said.push(line));
-    expect(await isBuilt(root)).toBe(true);
+    expect(await isBuildUpToDate(root)).toBe(true);
     await ensureBuilt(root, (line) => said.push(line));
     expect(said).toHaveLength(1);
   });
@@ -43,20 +43,20 @@ describe('the build for npm start', () => {
     const file = path.join(root, 'src-main/a.ts');
     await ensureBuilt(root, () => undefined);
     await utimes(file, new Date(), new Date(Date.now() + 5_000));
-    expect(await isBuilt(root)).toBe(false);
+    expect(await isBuildUpToDate(root)).toBe(false);
 
     await ensureBuilt(root, () => undefined);
     await writeFile(path.join(root, 'src-main/b.ts'), '');
-    expect(await isBuilt(root)).toBe(false);
+    expect(await isBuildUpToDate(root)).toBe(false);
 
     await ensureBuilt(root, () => undefined);
     await rm(path.join(root, 'out/renderer/index.html'));
-    expect(await isBuilt(root)).toBe(false);
+    expect(await isBuildUpToDate(root)).toBe(false);
   });
 
   it('fails with the bundler’s error message, and does not count as built', async () => {
     process.env['BUNDLER_FAILS'] = '1';
     await expect(ensureBuilt(root, () => undefined)).rejects.toThrow('src-main/x.ts: unexpected token');
-    expect(await isBuilt(root)).toBe(false);
+    expect(await isBuildUpToDate(root)).toBe(false);
   });
 });

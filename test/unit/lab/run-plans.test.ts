@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../../src-main/consensus/log-options.ts';
 import { parseCall } from '../../../src-main/api/schemas.ts';
 import { planRun, planScenario } from '../../../src-main/lab/run-plans.ts';
 import { listScenarioSummaries } from '../../../src-main/lab/bundled-resources.ts';
@@ -61,7 +61,7 @@ describe('a new cluster', () => {
       title: '3 Paxos nodes, etcd',
       options,
     });
-    const { electionTimeoutMs, heartbeatMs, checkQuorum } = withLeaderDefaults(profile.options);
+    const { electionTimeoutMs, heartbeatMs, checkQuorum } = withDefaultReplicationOptions(profile.options);
     expect(options).toMatchObject({ electionTimeoutMs, heartbeatMs, checkQuorum });
     expect(profile.options).toHaveProperty('preVote');
     expect(options).not.toHaveProperty('preVote');

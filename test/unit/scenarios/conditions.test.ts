@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ObservedSnapshot } from '../../../src-main/control/live-state.ts';
+import type { ObservedClusterState } from '../../../src-main/control/live-state.ts';
 import type { Condition } from '../../../src-main/scenarios/language/condition.ts';
 import { ConditionEvaluator } from '../../../src-main/scenarios/performing/conditions.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
@@ -7,7 +7,7 @@ import { createInitialClusterState } from '../../../src-main/trace/model/reducer
 
 /** A fake recording in which nodes start elections. It counts the events that it returns to queries. */
 class Campaigns {
-  readonly latest: ObservedSnapshot = {
+  readonly latest: ObservedClusterState = {
     atNs: 0,
     state: createInitialClusterState(['n1', 'n2']),
     notable: [],

@@ -3,7 +3,7 @@ import type { Expectation } from '../../../src-main/scenarios/language/expectati
 import type { TargetResolver } from '../../../src-main/scenarios/performing/target-resolver.ts';
 import type { ConditionEvaluator } from '../../../src-main/scenarios/performing/conditions.ts';
 import { StepExpectationChecker } from '../../../src-main/scenarios/performing/step-expectation-checker.ts';
-import { LiveState, type ObservedSnapshot } from '../../../src-main/control/live-state.ts';
+import { LiveState, type ObservedClusterState } from '../../../src-main/control/live-state.ts';
 import type { ExpectationResult } from '../../../src-main/scenarios/performing/expectation-result.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 
@@ -73,7 +73,7 @@ class LateRecording {
       atNs,
       notable,
       state: { nodes: [], operations: { acknowledged } },
-    } as unknown as ObservedSnapshot);
+    } as unknown as ObservedClusterState);
   }
 }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readWriteAndElectionHistory } from '../../../src-main/node/audit/run-activity.ts';
+import { readAckTimesAndElectionTerms } from '../../../src-main/node/audit/run-activity.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { evaluateExpectation, type RunOutcome } from '../../../src-main/scenarios/expectations.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
@@ -49,7 +49,7 @@ expect: [{ writesGoOn: { during: paused, atLeast: 5 } }, { writesStop: { during:
     faults,
     named: performed.faults,
     mending: new Map(),
-    audit: readWriteAndElectionHistory(traceFile),
+    audit: readAckTimesAndElectionTerms(traceFile),
   };
   const atEnd = scenario.expect.map((expectation) =>
     evaluateExpectation(expectation, outcome as unknown as RunOutcome),

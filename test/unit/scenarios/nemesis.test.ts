@@ -8,7 +8,7 @@ import {
 } from '../../../src-main/scenarios/performing/nemesis-action-generator.ts';
 import { Nemesis } from '../../../src-main/scenarios/performing/nemesis.ts';
 import { CommandExecutor, type ExecuteCommand } from '../../../src-main/control/command-executor.ts';
-import { LiveState, type ObservedSnapshot } from '../../../src-main/control/live-state.ts';
+import { LiveState, type ObservedClusterState } from '../../../src-main/control/live-state.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
@@ -121,7 +121,7 @@ describe('a nemesis', () => {
     const configuration = { voters: nodes, outgoing: [], learners: [], learnersNext: [] };
     const known = { configuration, index: 1, committed: true };
     const states = nodes.map((id) => ({ id, role: 'follower', status: 'running', configuration: known }));
-    live.take({ atNs: 1, notable: [], state: { nodes: states } } as unknown as ObservedSnapshot);
+    live.take({ atNs: 1, notable: [], state: { nodes: states } } as unknown as ObservedClusterState);
     const stage = cluster as ControllableCluster;
     const performer = new CommandExecutor(stage, live);
     const ask: ExecuteCommand = (command, unrecorded = {}, msMax = 1_000) =>

@@ -7,7 +7,7 @@ import { runSchedule } from '../../../src-main/simulation/run.ts';
 import type { SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
-import { countScheduledEvents } from '../../../src-main/simulation/schedule/schedule.ts';
+import { countActionsAndClientCalls } from '../../../src-main/simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../../../src-main/simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
@@ -48,7 +48,7 @@ describe('a planted bug', () => {
     expect(finding.rule).toBe(rule);
     const shrunk = shrinkSchedule(schedule, finding);
     expect(shrunk.finding.rule).toBe(rule);
-    expect(countScheduledEvents(shrunk.schedule)).toBeLessThan(countScheduledEvents(schedule));
+    expect(countActionsAndClientCalls(shrunk.schedule)).toBeLessThan(countActionsAndClientCalls(schedule));
     // The minimized schedule reproduces the finding on its own, and violates no rule without the bug.
     const read = parseSchedule(JSON.stringify(shrunk.schedule));
     expect(runSchedule(read).finding).toEqual(shrunk.finding);

@@ -1,6 +1,6 @@
 import type { RaftOptions } from '../../../src-main/consensus/raft/options.ts';
 import { describe, expect, it } from 'vitest';
-import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
+import { withDefaultReplicationOptions } from '../../../src-main/consensus/log-options.ts';
 import { SIMULATED_BUGS } from '../../../src-main/simulation/schedule/bias.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
@@ -42,7 +42,7 @@ describe('generated schedules', () => {
       expect(new Set(drawn.map(({ options }) => (options as RaftOptions)[name]))).toEqual(
         new Set([true, false]),
       );
-    expect(new Set(drawn.map(({ options }) => withLeaderDefaults(options).reads))).toEqual(
+    expect(new Set(drawn.map(({ options }) => withDefaultReplicationOptions(options).reads))).toEqual(
       new Set(['log', 'read-index', 'lease']),
     );
     expect(Math.min(...drawn.map(({ options }) => options.snapshotEveryEntries))).toBe(3);
@@ -50,9 +50,9 @@ describe('generated schedules', () => {
   });
 
   it('keep clock drift within the bound that leases depend on', () => {
-    const leases = drawn.filter(({ options }) => withLeaderDefaults(options).reads === 'lease');
+    const leases = drawn.filter(({ options }) => withDefaultReplicationOptions(options).reads === 'lease');
     for (const { options, actions, environment } of leases) {
-      const { clockDriftBound } = withLeaderDefaults(options);
+      const { clockDriftBound } = withDefaultReplicationOptions(options);
       expect(environment.drift).toBeLessThanOrEqual(clockDriftBound);
       for (const action of actions) {
         if (action.kind !== 'fault' || !action.fault.type.startsWith('clock')) continue;
@@ -70,7 +70,7 @@ describe('generated schedules', () => {
       });
       expect(schedule.voters).toHaveLength(4);
       expect(schedule.options).toMatchObject({ checkQuorum: false, maxEntriesPerMessage: 7 });
-      expect(withLeaderDefaults(schedule.options).reads).not.toBe('lease');
+      expect(withDefaultReplicationOptions(schedule.options).reads).not.toBe('lease');
     }
   });
 
