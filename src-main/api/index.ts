@@ -29,7 +29,7 @@ export { EVENT_KINDS } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';
 export * from '../trace/model/members.ts';
 export { MAJORITY_QUORUMS, resolveQuorumSize, readQuorums, formsQuorum } from '../trace/model/quorums.ts';
-export { formatInteger, formatSize } from '../trace/model/amounts.ts';
+export { appendUnit, formatInteger, formatSize } from '../trace/model/amounts.ts';
 export * from '../trace/model/time-format.ts';
 export { addBomIfNeeded, formatCsvRow } from '../trace/model/csv.ts';
 export { describeCommand } from '../trace/model/describe-command.ts';

@@ -2,6 +2,7 @@
  * `quorum-lab experiment claims`: runs experiments that test the statements made in an introductory article
  * on Paxos and Raft, and prints the verdicts.
  */
+import { appendUnit } from '../trace/model/amounts.ts';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { readBuiltInClaims, type ClaimFile } from '../experiments/claims/claim-file.ts';
@@ -120,7 +121,7 @@ function formatMeasurement({
   noise,
   warning,
 }: ClaimMetric): string {
-  const of = unit === '' ? '' : ` ${unit}`;
+  const of = appendUnit('', unit);
   const number = (some: number): string => String(Number(some.toPrecision(4)));
   const range = from === null || to === null || from === to ? '' : ` (${number(from)} to ${number(to)})`;
   const judged =

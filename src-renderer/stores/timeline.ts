@@ -79,6 +79,6 @@ export const useTimelineStore = defineStore('timeline', () => {
     showElection,
     replayElection: replay,
     replayBallot: replayOwn,
-    replayStretch: replayAll,
+    replayRange: replayAll,
   };
 });

@@ -1,5 +1,5 @@
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../../src-main/api/index.ts';
-import { formatMillisecondsValue, formatInteger } from '../../src-main/api/index.ts';
+import { appendUnit, formatMillisecondsValue, formatInteger } from '../../src-main/api/index.ts';
 
 /** The symbol and colour of each claim verdict. The symbol conveys the verdict without relying on colour. */
 export const CLAIM_VERDICT_STYLES: Readonly<Record<ClaimVerdict, { sign: string; tone: string }>> = {
@@ -63,8 +63,7 @@ export function getVerdictWarning({ measured }: ClaimReport): string | null {
 export function formatMetricWithUnit({ value, unit }: Pick<ClaimMetric, 'value' | 'unit'>): string {
   if (value === null) return '–';
   const number = unit === 'ms' ? formatMillisecondsValue(value) : formatQuantity(value);
-  if (unit === '') return number;
-  return unit === 'times' ? `${number}×` : `${number} ${unit}`;
+  return unit === 'times' ? `${number}×` : appendUnit(number, unit);
 }
 
 /** Formats the range that a metric must be in for a claim to hold: `should be at most 1,500 ms`. */

@@ -78,7 +78,7 @@ it('grades a folder of traces and results files into one table that contains no 
   expect(stderr).toMatch(/other\.json is not a results file/);
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
-  // The grade computed from the trace takes precedence over the grade in the student's results file.
+  // The trace and the results file describe the same attempt, so they give one row.
   expect(row).toBe(`K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},`);
   expect(end).toBe('');
 }, 60_000);

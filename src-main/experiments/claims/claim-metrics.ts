@@ -1,4 +1,5 @@
 /** Computes a claim's metrics from the trials of its experiments. */
+import { appendUnit } from '../../trace/model/amounts.ts';
 import type { ClaimMetric } from '../model/claim.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import { estimateGrowthExponent } from '../statistics/growth.ts';
@@ -158,9 +159,8 @@ function known(value: number): number | null {
 }
 
 function describeBounds({ atLeast, atMost }: { atLeast: number; atMost: number }, unit: string): string {
-  const of = unit === '' ? '' : ` ${unit}`;
-  if (atLeast === atMost) return `${atLeast}${of}`;
-  if (atLeast === -Infinity) return `at most ${atMost}${of}`;
-  if (atMost === Infinity) return `at least ${atLeast}${of}`;
-  return `${atLeast} to ${atMost}${of}`;
+  if (atLeast === atMost) return appendUnit(atLeast, unit);
+  if (atLeast === -Infinity) return `at most ${appendUnit(atMost, unit)}`;
+  if (atMost === Infinity) return `at least ${appendUnit(atLeast, unit)}`;
+  return `${atLeast} to ${appendUnit(atMost, unit)}`;
 }

@@ -2,6 +2,7 @@
  * Computes whether a claim (a testable statement about Raft or Paxos) holds, from the results of its
  * experiments.
  */
+import { appendUnit } from '../../trace/model/amounts.ts';
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../model/claim.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { findExperimentForMetric, type ClaimFile, type MetricDefinition } from './claim-file.ts';
@@ -62,7 +63,7 @@ function verdictOf(
 }
 
 function describeMiss({ text, at, value, unit, wanted }: ClaimMetric): string {
-  const measured = value === null ? 'the trials timed out' : `${shortened(value)} ${unit}`.trim();
+  const measured = value === null ? 'the trials timed out' : appendUnit(shortened(value), unit);
   return `${text}${at === '' ? '' : ` (${at})`}: ${measured}, expected ${wanted ?? ''}`;
 }
 

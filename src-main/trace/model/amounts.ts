@@ -29,3 +29,8 @@ export function formatShortSize(bytes: number): string {
 export function formatInteger(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
+
+/** Appends a unit to a formatted number: `12 messages`, `3.1%`. The unit may be empty. */
+export function appendUnit(number: string | number, unit: string): string {
+  return unit === '' || unit === '%' ? `${number}${unit}` : `${number} ${unit}`;
+}

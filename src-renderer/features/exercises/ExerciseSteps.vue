@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Check, Circle, X } from '@lucide/vue';
 import type { GradedObjective } from '../../../src-main/api/index.ts';
-import { formatDuration } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
@@ -54,7 +54,7 @@ function show({ event, atNs }: GradedObjective): void {
           title="Go to this event"
           @click="show(objective)"
         >
-          {{ formatDuration(objective.atNs) }}
+          {{ formatTimestamp(objective.atNs) }}
         </button>
         <span
           v-if="isNext(objective) || (tellsAll && objective.verdict === 'met')"

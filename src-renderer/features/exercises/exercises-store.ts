@@ -129,7 +129,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     const moments = decisive.flatMap(({ atNs }) => (atNs === null ? [] : [atNs]));
     const [first, last] = [moments[0], moments.at(-1)];
     if (first === undefined || last === undefined) return;
-    timeline.replayStretch(Math.max(0, first - LEAD_NS), Math.min(last + TAIL_NS, run.endNs));
+    timeline.replayRange(Math.max(0, first - LEAD_NS), Math.min(last + TAIL_NS, run.endNs));
   }
 
   let soon: ReturnType<typeof setTimeout> | undefined;

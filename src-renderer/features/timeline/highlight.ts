@@ -62,7 +62,7 @@ export function drawHighlight(
     const box = getTimeSpanBounds(axis, startedNs, getElectionEndNs(hit.election), layout.electionsPx);
     drawBoxHighlight(context, box, selected, palette);
   } else if (hit.kind === 'interruption') {
-    const { fromNs, toNs } = hit.stretch;
+    const { fromNs, toNs } = hit.period;
     drawBoxHighlight(
       context,
       getTimeSpanBounds(axis, fromNs, toNs ?? fromNs, layout.electionsPx),

@@ -113,7 +113,7 @@ function cursorTimeForHit(hit: TimelineHitTestResult, x: number, { axis }: Timel
     case 'election':
       return momentIn(hit.election.startedNs, getElectionEndNs(hit.election));
     case 'interruption':
-      return momentIn(hit.stretch.fromNs, hit.stretch.toNs);
+      return momentIn(hit.period.fromNs, hit.period.toNs);
     case 'contest':
       return momentIn(hit.contest.fromNs, hit.contest.toNs);
     case 'ballot':
@@ -140,7 +140,7 @@ function timeRangeOf(
     case 'election':
       return { fromNs: hit.election.startedNs, toNs: getElectionEndNs(hit.election), margin: 0.3 };
     case 'interruption':
-      return { fromNs: hit.stretch.fromNs, toNs: hit.stretch.toNs ?? endNs, margin: 0.3 };
+      return { fromNs: hit.period.fromNs, toNs: hit.period.toNs ?? endNs, margin: 0.3 };
     case 'fault':
       return { fromNs: hit.fault.fromNs, toNs: hit.fault.toNs ?? endNs, margin: 0.3 };
     case 'contest':

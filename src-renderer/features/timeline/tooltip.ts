@@ -60,8 +60,8 @@ export function buildTooltipText(
       };
     case 'interruption':
       return {
-        title: formatQuorumLossTitle(hit.stretch, words),
-        lines: [formatQuorumLossDuration(hit.stretch, words, coverage)],
+        title: formatQuorumLossTitle(hit.period, words),
+        lines: [formatQuorumLossDuration(hit.period, words, coverage)],
       };
     case 'contest':
       return {

@@ -58,15 +58,15 @@ export function drawQuorumLossPeriods(
   const bars = leaderlessBars(context, layout, axis, palette);
   const font = palette.sans(12);
   let drawn = 0;
-  for (const stretch of interruptions) {
-    const { fromNs, toNs } = stretch;
+  for (const period of interruptions) {
+    const { fromNs, toNs } = period;
     const bar = bars.draw(fromNs, toNs ?? fromNs, palette.down);
     if (bar === 'behind') break;
     if (bar === undefined) continue;
     drawn += 2;
     const limit = bars.limit(Math.min(nextElection(fromNs), nextInterruption(fromNs)));
-    const sum = formatQuorumLossDuration(stretch, palette.words, palette.coverage);
-    const texts = [`${formatQuorumLossTitle(stretch, palette.words)}  ${sum}`, sum];
+    const sum = formatQuorumLossDuration(period, palette.words, palette.coverage);
+    const texts = [`${formatQuorumLossTitle(period, palette.words)}  ${sum}`, sum];
     // Write the label next to the bar, which is usually too short to hold it.
     const start = Math.max(bar.right, bar.left + 2, 0) + LABEL_INSET_PX;
     let toPx = 0;
@@ -74,7 +74,7 @@ export function drawQuorumLossPeriods(
       toPx ||= drawSpanLabel(context, text, start, layout.electionsPx, limit, palette.t2, font);
     if (toPx === 0) continue;
     drawn++;
-    names.push({ hit: { kind: 'interruption', stretch }, fromPx: bar.left, toPx, topPx: layout.electionsPx });
+    names.push({ hit: { kind: 'interruption', period }, fromPx: bar.left, toPx, topPx: layout.electionsPx });
   }
   return drawn;
 }

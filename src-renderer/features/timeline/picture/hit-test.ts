@@ -27,7 +27,7 @@ import { findSegmentAtTime } from './segments.ts';
 export type TimelineHitTestResult =
   | { readonly kind: 'message'; readonly message: MessageRow; readonly arrow: MessageArrow }
   | { readonly kind: 'election'; readonly election: ElectionRow }
-  | { readonly kind: 'interruption'; readonly stretch: LeaderlessRow }
+  | { readonly kind: 'interruption'; readonly period: LeaderlessRow }
   | { readonly kind: 'contest'; readonly contest: SlotBallotSummary }
   | { readonly kind: 'ballot'; readonly ballot: BallotRow }
   | { readonly kind: 'ballots'; readonly run: MergedBallots }
@@ -69,8 +69,8 @@ export function hitTest(scene: HitTestInput, x: number, y: number): TimelineHitT
   if (y < layout.faultsPx) {
     const election = data?.elections.findLast((row) => within(row.startedNs, getElectionEndNs(row)));
     if (election) return { kind: 'election', election };
-    const stretch = data?.interruptions.findLast((row) => within(row.fromNs, row.toNs ?? row.fromNs));
-    if (stretch) return { kind: 'interruption', stretch };
+    const period = data?.interruptions.findLast((row) => within(row.fromNs, row.toNs ?? row.fromNs));
+    if (period) return { kind: 'interruption', period };
     const contest = data?.contests.findLast((row) => within(row.fromNs, row.toNs ?? Infinity));
     return contest ? { kind: 'contest', contest } : nameAt(scene, x, y);
   }
