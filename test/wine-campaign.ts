@@ -63,7 +63,7 @@ interface Ran {
   readonly stderr: string;
 }
 
-/** The built command line, installed in a folder with a space in its name, as is usual on Windows. */
+/** The built CLI program, installed in a folder with a space in its name, as is usual on Windows. */
 class WindowsLab {
   readonly #wine: Wine;
   readonly #node: string;

@@ -7,7 +7,7 @@ import type { StoreSnapshot } from './image.ts';
 import { parseOperationId, SessionTable } from './sessions.ts';
 import type { SessionRecord } from './sessions.ts';
 
-/** The result and the changes of applying one entry. */
+/** What applying one entry returned, and how it changed the store. */
 export interface AppliedEntry {
   readonly result: KeyValueResult;
   /** Set if the operation is a duplicate. Nothing changed, and `result` is the original result. */

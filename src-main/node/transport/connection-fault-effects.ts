@@ -47,7 +47,7 @@ export class ThrottledByteReader {
     this.#wait();
   }
 
-  /** Stops slicing and delivers any waiting data immediately. */
+  /** Stops splitting the stream into small pieces, and delivers any waiting data immediately. */
   end(): void {
     this.#over = true;
     const waiting = this.#waiting;

@@ -7,7 +7,7 @@ import type { LeaderlessTracker } from './leaderless.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 
 /**
- * Returns the failover time: until the new leader's first commit or, if it had nothing to commit, until its
+ * Returns the time from the loss of the leader until the new leader's first commit or, if it had nothing to commit, until its
  * election.
  */
 export function getLeaderlessTimeMs({

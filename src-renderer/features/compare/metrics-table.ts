@@ -197,7 +197,7 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricR
   ['fsyncs per command', 'syncs', 'mean'],
   ['client downtime after the fault', 'downtimeMs', 'ms'],
   ['messages to change the leader', 'changeMessages', 'count'],
-  ['bytes to change the leader', 'changeBytes', 'count'],
+  ['bytes sent per leader change', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
   ['no-ops', 'noOps', 'count'],
 ];

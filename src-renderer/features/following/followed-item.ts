@@ -222,7 +222,7 @@ export function buildFollowedCausalChain(
   return {
     kind: 'message',
     target,
-    title: followed === undefined ? 'Cause and effects' : followed.text,
+    title: followed === undefined ? 'Causes and effects' : followed.text,
     rows: chain.messages,
     messages: new Set(chain.messages.map((row) => row.id)),
     moments: [...details.values()]

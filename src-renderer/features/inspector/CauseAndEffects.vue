@@ -58,7 +58,7 @@ function go(detail: EventDetail): void {
 </script>
 
 <template>
-  <InspectorSection title="Cause and effects">
+  <InspectorSection title="Causes and effects">
     <template #aside>
       <button
         type="button"

@@ -53,7 +53,7 @@ function tone(node: NodeState): string {
           <th scope="col">{{ run.words.isLed ? 'role' : 'own ballot' }}</th>
           <th scope="col" class="text-right">{{ run.words.isLed ? run.words.term : run.words.vote }}</th>
           <th v-if="run.words.isLed" scope="col">{{ run.words.vote }}</th>
-          <th scope="col" class="text-right">last {{ run.words.index }}</th>
+          <th scope="col" class="text-right">last {{ run.words.entry }}</th>
           <th scope="col" class="text-right">{{ run.words.commit }}</th>
         </tr>
       </thead>

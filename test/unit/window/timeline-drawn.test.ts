@@ -186,7 +186,7 @@ describe('a label above the lanes', () => {
       ['fault', 'f7'],
     ]);
     expect(seek.mock.calls).toEqual([[1e8], [5e8]]);
-    expect(hitTest(picture, 650, layout.electionsPx + 5)).toEqual({ kind: 'interruption', stretch: period });
+    expect(hitTest(picture, 650, layout.electionsPx + 5)).toEqual({ kind: 'interruption', period });
     expect(hitTest(picture, 590, layout.electionsPx + 5)).toBeUndefined();
     expect(clear).not.toHaveBeenCalled();
   });

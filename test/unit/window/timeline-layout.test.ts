@@ -183,7 +183,7 @@ describe('hit testing', () => {
     expect(hitTest(scene, 500, layout.electionsPx + 5)).toBeUndefined();
     expect(hitTest(scene, 650, layout.electionsPx + 5)).toMatchObject({
       kind: 'interruption',
-      stretch: { leader: 'n4' },
+      period: { leader: 'n4' },
     });
     expect(hitTest(scene, 900, layout.faultsPx + 5)?.kind).toBe('fault');
     expect(hitTest(scene, 302, layout.faultsPx + 5)).toMatchObject({

@@ -2,7 +2,7 @@ import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 import type { AcceptorTracker, ChosenValue } from './acceptors.ts';
 
 /**
- * Checks that at most one value per slot is ever accepted by a quorum in one ballot, and that it came from a
+ * Checks that at most one value per slot is ever chosen (accepted by a quorum), and that it came from a
  * client or from a leader filling a gap (tlaplus/Examples, `Voting.tla`, VotesSafeImpliesConsistency; Paxos
  * Made Simple §2.1).
  */

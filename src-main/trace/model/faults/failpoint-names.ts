@@ -22,7 +22,8 @@ export const FAILPOINT_DESCRIPTIONS = {
   'append-before-write':
     'Entries were received or proposed, but none is durable. A leader may already have sent them to followers.',
   'append-in-write': 'The entries are in a transaction that never commits, so all of them are lost together.',
-  'append-after-write': 'The entries are durable, but they have not been acknowledged or counted.',
+  'append-after-write':
+    'The entries are durable, but have not been acknowledged or counted towards a quorum.',
   'append-before-reply':
     'The entries are durable and recorded as acknowledged, but the leader never receives the acknowledgement.',
   'append-after-reply': 'The entries are durable, and the leader may count them towards a majority.',
