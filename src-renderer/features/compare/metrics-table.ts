@@ -196,7 +196,7 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricR
   ['round trips per write', 'roundTrips', 'mean'],
   ['fsyncs per command', 'syncs', 'mean'],
   ['client downtime after the fault', 'downtimeMs', 'ms'],
-  ['messages to change the leader', 'changeMessages', 'count'],
+  ['messages sent per leader change', 'changeMessages', 'count'],
   ['bytes sent per leader change', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
   ['no-ops', 'noOps', 'count'],
