@@ -22,7 +22,7 @@ import FollowPrompt from './features/following/FollowPrompt.vue';
 import { createForkCommands } from './features/fork/fork-commands.ts';
 import ForkDialog from './features/fork/ForkDialog.vue';
 import { syncUrl } from './features/places/sync-url.ts';
-import { createLinkCommands } from './features/places/link-commands.ts';
+import { createDeepLinkCommands } from './features/places/link-commands.ts';
 import LinkPrompt from './features/places/LinkPrompt.vue';
 import { createPlaybackCommands } from './features/playback/playback-commands.ts';
 import { createReportCommands } from './features/report/report-commands.ts';
@@ -31,7 +31,7 @@ import { createRerunCommands } from './features/runs/rerun-commands.ts';
 import RerunDialog from './features/runs/RerunDialog.vue';
 import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
-import { useSampleStore } from './features/runs/sample-store.ts';
+import { useSampleRunStore } from './features/runs/sample-store.ts';
 import SampleGuide from './features/runs/SampleGuide.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import DropArea from './shell/DropArea.vue';
@@ -59,7 +59,7 @@ useSelectionStore();
 const run = useRunStore();
 const view = useViewStore();
 const connection = useConnectionStore();
-const sample = useSampleStore();
+const sample = useSampleRunStore();
 const exercises = useExercisesStore();
 useTitle(() => (exercises.isStuck ? 'STUCK · Quorum Lab' : 'Quorum Lab'));
 
@@ -73,7 +73,7 @@ const disposers = [
   defineCommands(createPlaybackCommands()),
   defineCommands(createFollowCommands()),
   defineCommands(createBookmarkCommands()),
-  defineCommands(createLinkCommands()),
+  defineCommands(createDeepLinkCommands()),
   defineCommands(createClusterCommands()),
   defineCommands(createMembershipCommands()),
   defineCommands(createFaultCommands()),

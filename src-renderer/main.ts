@@ -1,10 +1,10 @@
 import { createPinia } from 'pinia';
 import { createApp } from 'vue';
 import App from './App.vue';
-import { openBridge } from './bridge/index.ts';
+import { openBackendConnection } from './bridge/index.ts';
 import { provideBridge } from './stores/bridge.ts';
 import { registerAppPinia } from './stores/scope.ts';
 import './styles/main.css';
 
-provideBridge(openBridge());
+provideBridge(openBackendConnection());
 createApp(App).use(registerAppPinia(createPinia())).mount('#app');

@@ -8,10 +8,10 @@ import type {
   ExperimentSummary,
   ElectionTimeoutRange,
   GridPointTrials,
-  PublishedCurves,
+  PublishedLatencyCurves,
   ResultsId,
   ExperimentResults,
-  ResultsSummary,
+  ExperimentRunSummary,
   RunningExperiment,
   TrialEngine,
 } from '../experiments/model/results.ts';
@@ -103,7 +103,7 @@ export type TraceVerificationStatus =
   | { state: 'damaged'; text: string };
 
 /** An external trace that is being copied into the data folder. */
-export interface IncomingTrace {
+export interface TraceCopyInProgress {
   name: string;
   bytes: number;
   ofBytes: number;
@@ -114,7 +114,7 @@ export interface TimerOptions {
   heartbeatMs: number;
 }
 
-export interface ProfileSummary extends TimerOptions {
+export interface TimerProfileSummary extends TimerOptions {
   name: string;
   title: string;
   description: string;
@@ -236,7 +236,7 @@ export interface NewBookmark {
 }
 
 /** An export or import in progress. */
-export interface FileTransfer {
+export interface ImportExportInProgress {
   id: number;
   kind: 'export' | 'import';
   /** The file name. */
@@ -275,7 +275,7 @@ export interface HelpPageSummary {
 export interface ApiMethods {
   capabilities: { params: object; answer: Capabilities };
   listRuns: { params: object; answer: { runs: RunSummary[] } };
-  listProfiles: { params: object; answer: { profiles: ProfileSummary[] } };
+  listProfiles: { params: object; answer: { profiles: TimerProfileSummary[] } };
   listScenarios: { params: object; answer: { scenarios: ScenarioSummary[] } };
   startRun: { params: NewRunRequest; answer: StartedRun };
   /**
@@ -384,7 +384,7 @@ export interface ApiMethods {
   /** Removes a user's experiment but keeps its results. */
   removeExperiment: { params: { name: string }; answer: object };
   /** Lists the measurement curves from published papers that can be overlaid on experiment results. */
-  listPublished: { params: object; answer: { published: PublishedCurves[] } };
+  listPublished: { params: object; answer: { published: PublishedLatencyCurves[] } };
   /**
    * Runs an experiment in a separate process, with `trials` trials per configuration. Only one can run at a
    * time. An identical interrupted run is resumed.
@@ -445,16 +445,16 @@ export type MethodResult<M extends MethodName> = ApiMethods[M]['answer'];
 export interface ApiStreams {
   live: { params: { runId: RunId }; snapshot: LiveSnapshot };
   /** The list of runs, sent whenever it changes. */
-  runs: { params: object; snapshot: { runs: RunSummary[]; incoming?: IncomingTrace[] } };
+  runs: { params: object; snapshot: { runs: RunSummary[]; incoming?: TraceCopyInProgress[] } };
   /** The exports and imports in progress. */
-  transfers: { params: object; snapshot: { transfers: FileTransfer[] } };
+  transfers: { params: object; snapshot: { transfers: ImportExportInProgress[] } };
   /**
    * Experiment results, newest first, and the running experiment. `error` is the reason why the last
    * experiment ended early.
    */
   experiments: {
     params: object;
-    snapshot: { results: ResultsSummary[]; running: RunningExperiment | null; error: string | null };
+    snapshot: { results: ExperimentRunSummary[]; running: RunningExperiment | null; error: string | null };
   };
   /**
    * Checks all rules and linearizability on a saved trace, or on what a live run has recorded so far. The

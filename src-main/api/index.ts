@@ -14,7 +14,7 @@ export type * from '../trace/model/timeline-rows.ts';
 export type * from '../trace/model/rows.ts';
 export { getLeaderlessTimeMs } from '../trace/model/leaderless-periods.ts';
 export type * from '../trace/model/state.ts';
-export { getAppliedIndex, formatEntryTerm, getRecordedIndex } from '../trace/model/state.ts';
+export { getAppliedIndex, formatEntryTerm, getLogIndexIfRecorded } from '../trace/model/state.ts';
 export { parseRecordedCommand } from '../trace/model/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/columns.ts';
 export type { Columns } from '../trace/model/columns.ts';

@@ -4,8 +4,8 @@
  * fields are ignored, and the link still opens its run.
  */
 
-export const VIEWS = ['cluster', 'timeline', 'latency', 'checks', 'compare'] as const;
-export type RunView = (typeof VIEWS)[number];
+export const RUN_VIEW_NAMES = ['cluster', 'timeline', 'latency', 'checks', 'compare'] as const;
+export type RunView = (typeof RUN_VIEW_NAMES)[number];
 
 /**
  * The version of the link format. Later versions may add fields, but do not change the meaning of existing
@@ -63,7 +63,7 @@ export function parseLink(text: string): RunLink | undefined {
   const match = /^quorum-lab:\/\/run\/([^/?#]+)(?:\/([^/?#]*))?\/?(?:\?([^#]*))?$/.exec(text.trim());
   if (!match?.[1] || !RUN_ID.test(match[1])) return undefined;
   const query = new URLSearchParams(match[3] ?? '');
-  const view = VIEWS.find((name) => name === match[2]) ?? 'timeline';
+  const view = RUN_VIEW_NAMES.find((name) => name === match[2]) ?? 'timeline';
   const version = Number(query.get('v') ?? LINK_VERSION);
   return {
     runId: match[1],

@@ -13,7 +13,7 @@ import type { Fault } from '../trace/model/faults/fault.ts';
 import { listAllLinks } from '../trace/model/faults/links.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import { findLeader, LiveState } from '../control/live-state.ts';
+import { findLeader, AwaitableClusterState } from '../control/live-state.ts';
 import { readProfile } from '../scenarios/profile.ts';
 
 export interface MeanAndDeviation {
@@ -208,7 +208,7 @@ async function runWithFault(folder: string, trial: Trial): Promise<Outcome> {
   const here = path.join(folder, 'run');
   const traceFile = path.join(here, 'run.qlab');
   mkdirSync(here);
-  const live = new LiveState();
+  const live = new AwaitableClusterState();
   let sent = 0;
   const options = { ...readProfile('raft-paper').options, ...trial.options };
   const cluster = await Cluster.start(

@@ -11,11 +11,11 @@ import { Cluster } from '../cluster/cluster.ts';
 import type { WorkloadMetrics } from '../node/node-messages.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
-import { LiveState } from '../control/live-state.ts';
+import { AwaitableClusterState } from '../control/live-state.ts';
 import { readProfile } from '../scenarios/profile.ts';
 import { getOperationTimeoutMs } from '../scenarios/run-scenario.ts';
 
-export interface ThroughputPlan {
+export interface ThroughputBenchPlan {
   nodes: number;
   /** The numbers of closed-loop clients. Each is measured separately. */
   clients: readonly number[];
@@ -85,7 +85,7 @@ const SETTLE_MS = 500;
  * a cluster cannot start or acknowledges nothing, or if `signal` is aborted.
  */
 export async function measureThroughput(
-  plan: ThroughputPlan,
+  plan: ThroughputBenchPlan,
   onLevel: (mode: TracingMode, level: ThroughputMeasurement) => void,
   signal?: AbortSignal,
 ): Promise<ThroughputResult> {
@@ -108,7 +108,7 @@ export async function measureThroughput(
 }
 
 function headerOf(
-  { profile, protocol: asked, nodes }: ThroughputPlan,
+  { profile, protocol: asked, nodes }: ThroughputBenchPlan,
   title: string,
 ): ReturnType<typeof createRunHeader> {
   const { protocol, options } = readProfile(profile, asked);
@@ -116,7 +116,7 @@ function headerOf(
 }
 
 async function measureLevel(
-  plan: ThroughputPlan,
+  plan: ThroughputBenchPlan,
   clients: number,
   mode: TracingMode,
   signal: AbortSignal | undefined,
@@ -126,7 +126,7 @@ async function measureLevel(
   const folder = path.join(plan.folder, header.runId);
   mkdirSync(folder);
   let recordingError: string | undefined;
-  const live = new LiveState<LiveSnapshot>();
+  const live = new AwaitableClusterState<LiveSnapshot>();
   try {
     const cluster = await Cluster.start(
       {
@@ -162,9 +162,9 @@ async function measureLevel(
 /** Warms up the cluster, waits for the recorder to catch up, and measures. */
 async function load(
   cluster: RunningCluster,
-  live: LiveState<LiveSnapshot>,
+  live: AwaitableClusterState<LiveSnapshot>,
   clients: number,
-  { seconds, warmUpSeconds }: ThroughputPlan,
+  { seconds, warmUpSeconds }: ThroughputBenchPlan,
   signal: AbortSignal | undefined,
 ): Promise<WorkloadMetrics> {
   setClients(cluster, Math.max(clients, WARM_UP_CLIENTS));
@@ -201,7 +201,7 @@ async function firstAcknowledged(cluster: RunningCluster, signal: AbortSignal | 
 
 async function caughtUp(
   cluster: RunningCluster,
-  live: LiveState<LiveSnapshot>,
+  live: AwaitableClusterState<LiveSnapshot>,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const { atNs = 0 } = live.latest ?? {};

@@ -1,10 +1,10 @@
 /**
  * Generates time ranges at each zoom level, and runs the queries that the Timeline view makes for a range.
  */
-import type { ReaderProcess } from '../cluster/reader-process.ts';
+import type { TraceReaderProcess } from '../cluster/reader-process.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 
-export interface ZoomLevelResult {
+export interface ZoomLevelQueryLatency {
   /** The time span of the viewport. */
   spanNs: Nanoseconds;
   samples: number;
@@ -58,7 +58,7 @@ export function generateTimeRanges(
  * because the app makes them only once.
  */
 export async function queryTimelineTimeRange(
-  trace: ReaderProcess,
+  trace: TraceReaderProcess,
   { fromNs, toNs }: Window,
   endNs: Nanoseconds,
 ): Promise<void> {

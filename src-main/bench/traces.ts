@@ -5,15 +5,19 @@
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
 import { createSeededRandom } from '../node/random.ts';
 import { generateLongSchedule, runLongSchedule } from '../simulation/long-run.ts';
-import { SimulatedSpools } from '../simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import { queryTimelineTimeRange, generateTimeRanges, type ZoomLevelResult } from './timeline-queries.ts';
+import {
+  queryTimelineTimeRange,
+  generateTimeRanges,
+  type ZoomLevelQueryLatency,
+} from './timeline-queries.ts';
 
 export interface TraceBenchPlan {
   events: number;
@@ -54,7 +58,7 @@ export interface TraceBenchResult {
    * The time for all Timeline queries of one time range, at zoom levels from the whole run down to
    * microseconds.
    */
-  zooms: ZoomLevelResult[];
+  zooms: ZoomLevelQueryLatency[];
   /**
    * The rate at which an external trace is verified, in millions of bytes per second, including process
    * startup.
@@ -97,7 +101,7 @@ export async function benchmarkTrace(
 }
 
 function writeSpools({ seed, events }: TraceBenchPlan, folder: string): void {
-  const spools = new SimulatedSpools(folder, true);
+  const spools = new SimulatedEventSpoolWriter(folder, true);
   runLongSchedule(generateLongSchedule(seed, events), events, (event) => spools.take(event));
   spools.close();
 }
@@ -134,7 +138,7 @@ async function measureOpening(file: string, reaper: ChildProcessReaper): Promise
   let best = Infinity;
   for (let reader = 0; reader < READERS; reader++) {
     const startedMs = performance.now();
-    const trace = await ReaderProcess.open(file, reaper);
+    const trace = await TraceReaderProcess.open(file, reaper);
     await trace.query('info', {});
     best = Math.min(best, performance.now() - startedMs);
     await trace.close();
@@ -158,7 +162,7 @@ async function measureVerification(file: string, bytes: number, reaper: ChildPro
 
 async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: ChildProcessReaper): Promise<Answers> {
   const random = createSeededRandom(seed);
-  const trace = await ReaderProcess.open(file, reaper);
+  const trace = await TraceReaderProcess.open(file, reaper);
   try {
     const info: TraceInfo = await trace.query('info', {});
     const states: number[] = [];
@@ -168,7 +172,7 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: ChildProce
       await trace.query('stateAt', { atNs });
       states.push(performance.now() - startedMs);
     }
-    const zooms: ZoomLevelResult[] = [];
+    const zooms: ZoomLevelQueryLatency[] = [];
     for (const { spanNs, windows } of generateTimeRanges(info.durationNs, random)) {
       const took: number[] = [];
       for (const window of windows) {

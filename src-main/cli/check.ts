@@ -13,7 +13,7 @@ import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
 import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../cluster/check-trace-file.ts';
 import { migrateTrace } from '../cluster/migration.ts';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
@@ -68,7 +68,7 @@ async function saveFindings(
   found: TraceCheckResult,
   reaper: ChildProcessReaper,
 ): Promise<void> {
-  const reader = await ReaderProcess.open(file, reaper, { foreign: true });
+  const reader = await TraceReaderProcess.open(file, reaper, { foreign: true });
   try {
     const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
     // If the trace already has a linearizability finding, do not add another. Each search may cite different

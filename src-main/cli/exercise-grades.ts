@@ -4,7 +4,7 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { findExerciseId, gradeTrace, type TraceQueryFunction } from '../exercises/graded-trace.ts';
@@ -19,7 +19,7 @@ import { parseStudentResults } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
-import { addBomIfNeeded, toPrintableCsv } from '../trace/model/csv.ts';
+import { addBomIfNeeded, toTerminalSafeCsv } from '../trace/model/csv.ts';
 import { readDeclaredFormat } from '../trace/model/file-formats.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
@@ -65,7 +65,7 @@ export async function gradeFiles(
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );
   const table = csv === undefined ? '' : formatResultsAsCsv(buildStudentResultRows(students), each);
-  if (csv === '-') process.stdout.write(toPrintableCsv(table));
+  if (csv === '-') process.stdout.write(toTerminalSafeCsv(table));
   else if (csv !== undefined) {
     writeFileAtomically(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
@@ -165,7 +165,7 @@ export function formatGrade(title: string, { solved, objectives, bonus }: Attemp
 async function withTraceReader<T>(file: string, work: (ask: TraceQueryFunction) => Promise<T>): Promise<T> {
   const reaper = new ChildProcessReaper();
   try {
-    const reader = await ReaderProcess.open(file, reaper, { foreign: true });
+    const reader = await TraceReaderProcess.open(file, reaper, { foreign: true });
     try {
       return await work((query, params) => reader.query(query, params));
     } finally {

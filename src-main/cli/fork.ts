@@ -5,8 +5,8 @@
 import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { RejectedError } from '../cluster/cluster.ts';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { RequestRejectedError } from '../cluster/cluster.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { parseDuration } from '../scenarios/duration.ts';
 import {
@@ -33,12 +33,12 @@ import { readText } from '../scenarios/text-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { RecordingRegistry } from '../lab/recording-registry.ts';
 import { withRunFolder } from '../lab/run-folder.ts';
-import type { OptionChanges } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import { parseScheduleActions } from '../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runInterruptibly } from './interruptible.ts';
-import { addOptionFlag, readOptionFlags } from './option-flag.ts';
+import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
 import { assertPlatformSupportsScenario } from '../scenarios/cluster-setup.ts';
@@ -76,7 +76,7 @@ interface Report {
 const FOR_MS = 10_000;
 
 export function addForkCommand(program: Command, finish: (code: number) => void): void {
-  addOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
+  addProtocolOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
     .description('Continue a recorded run from a point in time with different faults, timers or seed.')
     .argument('<trace>', 'the trace of the run')
     .requiredOption(
@@ -115,7 +115,7 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
     else print(describe(report));
     return report.ok ? 0 : 1;
   } catch (error) {
-    if (error instanceof ForkRejectedError || error instanceof RejectedError)
+    if (error instanceof ForkRejectedError || error instanceof RequestRejectedError)
       throw new UsageError(error.message);
     throw error;
   } finally {
@@ -151,7 +151,7 @@ async function momentOf(
   // If the run ended abruptly, first add the events that are still in its spools (per-process event files) to
   // the trace.
   await new RecordingRegistry(openDataRoot().recordings).finish(traceFile, reaper);
-  const reader = await ReaderProcess.open(traceFile, reaper, { foreign: true });
+  const reader = await TraceReaderProcess.open(traceFile, reaper, { foreign: true });
   try {
     return { traceFile, info: await reader.query('info', {}), atNs };
   } finally {
@@ -198,7 +198,7 @@ async function inSimulation(
 ): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
   const continuation = {
-    ...(options === undefined ? {} : { options: options as OptionChanges }),
+    ...(options === undefined ? {} : { options: options as AnyProtocolOptionChanges }),
     ...(actions === undefined ? {} : { actions }),
     ...(seed === undefined ? {} : { seed }),
     ...(forNs === undefined ? {} : { forNs }),

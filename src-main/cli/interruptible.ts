@@ -1,6 +1,6 @@
 /** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
-import { formatEstimate } from '../trace/model/time-format.ts';
+import { formatEstimatedDuration } from '../trace/model/time-format.ts';
 import { printProgress } from './output.ts';
 
 /**
@@ -52,6 +52,6 @@ export function createProgressReporter(): (at: ExperimentProgress, what?: string
     if (nowMs - reportedMs < REPORT_MS && done < wanted) return;
     reportedMs = nowMs;
     const of = what === undefined ? '' : `${what}: `;
-    printProgress(`${of}${done} of ${wanted} trials, ${formatEstimate(secondsLeft * 1e9)} left`);
+    printProgress(`${of}${done} of ${wanted} trials, ${formatEstimatedDuration(secondsLeft * 1e9)} left`);
   };
 }

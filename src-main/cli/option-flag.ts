@@ -15,7 +15,7 @@ import type { PlantedBug } from '../node/planted-bugs.ts';
 import { UsageError } from './output.ts';
 
 /** Adds `--option` to a command. `what` is a short description of its effect, for the help text. */
-export function addOptionFlag(command: Command, what: string): Command {
+export function addProtocolOptionFlag(command: Command, what: string): Command {
   return command.option(
     '--option <name=value>',
     `${what}, such as preVote=true or electionTimeoutMs.min=150; may be repeated`,

@@ -35,7 +35,7 @@ import { formatTimestamp } from '../trace/model/time-format.ts';
 import { ShutdownProgressReporter } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
 import {
-  addOptionFlag,
+  addProtocolOptionFlag,
   applyOptionFlags,
   parseBugFlag,
   readOptionFlags,
@@ -62,7 +62,7 @@ interface RunFlags {
 }
 
 export function addRunCommand(program: Command, finish: (code: number) => void): void {
-  addOptionFlag(program.command('run'), 'override an option of the protocol')
+  addProtocolOptionFlag(program.command('run'), 'override an option of the protocol')
     .description('Run a scenario and report whether its expectations were met.')
     .argument('[scenario]', 'a scenario file, or a built-in scenario name')
     .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')

@@ -21,8 +21,8 @@ import { parseSchedule } from '../simulation/schedule/read.ts';
 import { countActionsAndClientCalls, type Schedule } from '../simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
-import { formatDuration, formatEstimate } from '../trace/model/time-format.ts';
-import { addOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
+import { formatDuration, formatEstimatedDuration } from '../trace/model/time-format.ts';
+import { addProtocolOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 
 interface SimulateFlags {
@@ -62,7 +62,7 @@ const VIOLATIONS_MAX = 20;
 const SCHEDULES_MAX = 10_000_000;
 
 export function addSimulateCommand(program: Command, finish: (code: number) => void): void {
-  addOptionFlag(
+  addProtocolOptionFlag(
     program.command('simulate'),
     'set a protocol option for all schedules instead of choosing it at random',
   )
@@ -232,7 +232,7 @@ function createCampaignListener(schedules: number): CampaignListener {
   return {
     progress: ({ done, violations, schedulesPerSecond, secondsLeft }) =>
       printProgress(
-        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${pluralize(violations, 'violation')}, ${formatEstimate(secondsLeft * 1e9)} left`,
+        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${pluralize(violations, 'violation')}, ${formatEstimatedDuration(secondsLeft * 1e9)} left`,
       ),
     violation: ({ seed, finding }) =>
       printProgress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),

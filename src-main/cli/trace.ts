@@ -5,7 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
@@ -16,7 +16,7 @@ import { EVENT_KINDS, type EventKind } from '../trace/model/events.ts';
 import type { EventFilter } from '../trace/model/queries.ts';
 import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts';
-import { getAppliedIndex, getRecordedIndex } from '../trace/model/state.ts';
+import { getAppliedIndex, getLogIndexIfRecorded } from '../trace/model/state.ts';
 import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
 import {
@@ -140,12 +140,12 @@ function parseTimeFlag(flag: string, text: string): number {
 
 async function withTraceReader(
   file: string,
-  use: (reader: ReaderProcess, reaper: ChildProcessReaper) => Promise<void>,
+  use: (reader: TraceReaderProcess, reaper: ChildProcessReaper) => Promise<void>,
 ): Promise<void> {
   const reaper = new ChildProcessReaper();
   try {
     await finishRecording(file, reaper);
-    const reader = await ReaderProcess.open(path.resolve(file), reaper, { foreign: true });
+    const reader = await TraceReaderProcess.open(path.resolve(file), reaper, { foreign: true });
     try {
       await use(reader, reaper);
     } catch (error) {
@@ -203,7 +203,12 @@ async function verify(file: string, reaper: ChildProcessReaper): Promise<readonl
   return (await verification.ended) ?? ['verification was stopped'];
 }
 
-async function info(file: string, reader: ReaderProcess, verified: Verified, json: boolean): Promise<void> {
+async function info(
+  file: string,
+  reader: TraceReaderProcess,
+  verified: Verified,
+  json: boolean,
+): Promise<void> {
   const found = await reader.query('info', {});
   if (json) {
     const { durationNs, nodes, ...rest } = found;
@@ -253,7 +258,7 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
   );
 }
 
-async function state(atNs: number, reader: ReaderProcess, json: boolean): Promise<void> {
+async function state(atNs: number, reader: TraceReaderProcess, json: boolean): Promise<void> {
   const found = await reader.query('stateAt', { atNs });
   if (json) {
     printJson({
@@ -261,9 +266,9 @@ async function state(atNs: number, reader: ReaderProcess, json: boolean): Promis
       nodes: found.nodes.map((node) => {
         const { id, status, role, term, votedFor, leader } = node;
         const places = {
-          commit: getRecordedIndex(node, 'commit'),
+          commit: getLogIndexIfRecorded(node, 'commit'),
           applied: getAppliedIndex(node),
-          lastIndex: getRecordedIndex(node, 'lastIndex'),
+          lastIndex: getLogIndexIfRecorded(node, 'lastIndex'),
         };
         return { id, status, role, term, votedFor, leader, ...places };
       }),
@@ -279,9 +284,9 @@ async function state(atNs: number, reader: ReaderProcess, json: boolean): Promis
     toTermTableCell(words, node.term),
     node.votedFor ?? '-',
     node.leader ?? '-',
-    getRecordedIndex(node, 'commit') ?? '-',
+    getLogIndexIfRecorded(node, 'commit') ?? '-',
     getAppliedIndex(node) ?? '-',
-    getRecordedIndex(node, 'lastIndex') ?? '-',
+    getLogIndexIfRecorded(node, 'lastIndex') ?? '-',
   ]);
   print(
     formatTextTable([
@@ -295,7 +300,7 @@ async function events(
   span: { fromNs: number; toNs: number },
   limit: number,
   filter: EventFilter,
-  reader: ReaderProcess,
+  reader: TraceReaderProcess,
   json: boolean,
 ): Promise<void> {
   const found = await reader.query('events', { ...span, limit, filter });

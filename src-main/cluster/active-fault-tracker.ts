@@ -4,7 +4,7 @@ import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
 import { listFaultsOnNode, createFaultStartedEvent } from '../trace/model/faults/active-faults.ts';
 import {
   isLinkFault,
-  getFaultReceivers,
+  getLinkFaultReceivingNodes,
   type InjectedFault,
   type Fault,
 } from '../trace/model/faults/fault.ts';
@@ -52,7 +52,7 @@ export class ActiveFaultTracker {
   /** Returns the faults that a node must know about: those on the node itself and on its inbound links. */
   concerning(node: NodeId): InjectedFault[] {
     return this.acting.filter(({ fault }) =>
-      isLinkFault(fault) ? getFaultReceivers(fault).includes(node) : fault.node === node,
+      isLinkFault(fault) ? getLinkFaultReceivingNodes(fault).includes(node) : fault.node === node,
     );
   }
 

@@ -1,9 +1,13 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
-import type { AuditRequest, AuditReport, AuditResponse } from '../node/audit/audit-messages.ts';
+import type {
+  AuditRequest,
+  DiskAuditResultWithRunActivity,
+  AuditResponse,
+} from '../node/audit/audit-messages.ts';
 import { SupervisedChildProcess } from './child.ts';
 import type { ChildProcessReaper } from './reaper.ts';
 
-export type { AuditReport } from '../node/audit/audit-messages.ts';
+export type { DiskAuditResultWithRunActivity } from '../node/audit/audit-messages.ts';
 
 export interface AuditOptions {
   /** Whether to report the acknowledgement time of each write. Defaults to true. */
@@ -21,8 +25,8 @@ export async function auditDisks(
   disks: readonly string[],
   reaper: ChildProcessReaper,
   { times = true, spawned }: AuditOptions = {},
-): Promise<AuditReport> {
-  let result: AuditReport | undefined;
+): Promise<DiskAuditResultWithRunActivity> {
+  let result: DiskAuditResultWithRunActivity | undefined;
   let failure: string | undefined;
   const child = new SupervisedChildProcess<AuditResponse, AuditRequest>('audit', reaper, (message) => {
     if (message.kind === 'audited') result = message.result;

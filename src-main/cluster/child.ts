@@ -23,7 +23,7 @@ export function wasKilled(
   return signal === 'SIGKILL' || (platform === 'win32' && code === 1 && lastWords === undefined);
 }
 
-export interface ChildLimits {
+export interface ChildProcessLaunchOptions {
   /** The V8 heap limit in MiB. The process exits if it needs more. */
   heapMibMax?: number;
   /** V8 flags. */
@@ -57,7 +57,7 @@ export class SupervisedChildProcess<In extends { kind: string }, Out extends { k
     kind: ChildKind,
     reaper: ChildProcessReaper,
     onMessage: (message: In) => void,
-    { heapMibMax, flags = [], stdout = 'ignore' }: ChildLimits = {},
+    { heapMibMax, flags = [], stdout = 'ignore' }: ChildProcessLaunchOptions = {},
   ) {
     this.#kind = kind;
     this.#process = fork(childEntryPath(kind), [], {

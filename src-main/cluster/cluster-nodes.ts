@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../consensus/configuration.ts';
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
-import type { OptionChanges } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, NodeId, StorageId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';
 import type { NodeStartMessage, PeerAddress } from '../node/node-messages.ts';
@@ -12,7 +12,7 @@ import { compareNodeIds } from '../trace/model/reducer.ts';
 import { withElectionsDelayed } from './forked-start.ts';
 import type { ClusterMember } from './member.ts';
 import type { ClusterPorts } from './ports.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 
 /** The start settings that are the same for all nodes. */
 export type NodeStartSettings = Pick<
@@ -102,12 +102,12 @@ export class ClusterNodes {
     return this.#addresses;
   }
 
-  /** Returns a node by name. Throws {@link RejectedError} if it is unknown or was removed. */
+  /** Returns a node by name. Throws {@link RequestRejectedError} if it is unknown or was removed. */
   get(id: NodeId): ClusterMember {
     const node = this.#nodes.find((candidate) => candidate.id === id);
     if (node === undefined || node.removed) {
       const there = this.present.map((present) => present.id).join(', ');
-      throw new RejectedError(
+      throw new RequestRejectedError(
         node === undefined
           ? `There is no node ${id} in this cluster. Its nodes are ${there}.`
           : `${id} was removed from this cluster. The remaining nodes are ${there}.`,
@@ -118,11 +118,11 @@ export class ClusterNodes {
 
   /**
    * Creates a node with an empty disk and no configuration. The name must be unused or belong to a removed
-   * node. This does not start the node or notify the others. Throws {@link RejectedError} if the name is taken.
+   * node. This does not start the node or notify the others. Throws {@link RequestRejectedError} if the name is taken.
    */
   join(id: NodeId): ClusterMember {
     const known = this.#nodes.find((candidate) => candidate.id === id);
-    if (known?.removed === false) throw new RejectedError(`This cluster already has a node ${id}.`);
+    if (known?.removed === false) throw new RequestRejectedError(`This cluster already has a node ${id}.`);
     const others = this.#addresses.filter((address) => address.id !== id);
     const port = this.#ports.next(others.map((address) => address.port));
     this.#addresses = [...others, { id, port }].sort((a, b) => compareNodeIds(a.id, b.id));
@@ -135,7 +135,7 @@ export class ClusterNodes {
   }
 
   /** Changes the options of all nodes, including those that start later. */
-  setOptions(changes: OptionChanges, cause: EventId): void {
+  setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void {
     const options = mergeOptionChanges(this.#common.options, changes);
     this.#common = { ...this.#common, options };
     for (const node of this.#nodes) node.setOptions(options, changes, cause);

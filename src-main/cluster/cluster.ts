@@ -4,7 +4,7 @@
  */
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import { randomUUID } from 'node:crypto';
-import { parseProtocolId, type OptionChanges, type ProtocolId } from '../consensus/protocols.ts';
+import { parseProtocolId, type AnyProtocolOptionChanges, type ProtocolId } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
 import { validateCrashPoint } from '../node/faults/validate-crash-point.ts';
 import type {
@@ -20,16 +20,16 @@ import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { HealResult } from './fault-manager.ts';
 import { LoadGeneratorUnavailableError, type Workload } from './load-supervisor.ts';
-import type { NamedProcesses } from './memory-log.ts';
+import type { ProcessNamesAndPids } from './memory-log.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { explainPauseUnsupported } from '../runtime/platform.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
-export { RejectedError } from './refused.ts';
+export { RequestRejectedError } from './refused.ts';
 export type { ClusterRunResult, ClusterEvents } from './run.ts';
 export type { Workload } from './load-supervisor.ts';
 
@@ -88,7 +88,7 @@ export class Cluster implements RunningCluster {
     return this.#run.checking?.pid;
   }
 
-  get processes(): NamedProcesses {
+  get processes(): ProcessNamesAndPids {
     return [
       ...this.nodes.map(({ id, pid }) => [id, pid] as const),
       ['load', this.loadPid],
@@ -98,7 +98,7 @@ export class Cluster implements RunningCluster {
     ];
   }
 
-  /** Returns a node by name. Throws {@link RejectedError} if it is not in this cluster. */
+  /** Returns a node by name. Throws {@link RequestRejectedError} if it is not in this cluster. */
   node(id: NodeId): ClusterMember {
     return this.#run.nodes.get(id);
   }
@@ -126,17 +126,17 @@ export class Cluster implements RunningCluster {
 
   /**
    * Starts a fault and resolves with its id once it is in effect. It lasts for `forMs` if that is given.
-   * Throws {@link RejectedError} if the target is unknown or down, or if the fault conflicts with an active one.
+   * Throws {@link RequestRejectedError} if the target is unknown or down, or if the fault conflicts with an active one.
    */
   async inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     this.#assertRunning();
     const missed = validateCrashPoint(this.protocol, fault);
-    if (missed !== undefined) throw new RejectedError(`This fault would never trigger: ${missed}.`);
+    if (missed !== undefined) throw new RequestRejectedError(`This fault would never trigger: ${missed}.`);
     return this.#run.faults.inject(fault, cause, forMs);
   }
 
   /**
-   * Ends a fault, and restarts its node if the fault took it down. Throws {@link RejectedError} if the fault is not
+   * Ends a fault, and restarts its node if the fault took it down. Throws {@link RequestRejectedError} if the fault is not
    * active.
    */
   async endFault(id: FaultId, cause?: EventId): Promise<void> {
@@ -160,12 +160,12 @@ export class Cluster implements RunningCluster {
     this.#assertRunning();
     const receiver = this.node(node);
     if (!receiver.alive || receiver.paused)
-      throw new RejectedError(
+      throw new RequestRejectedError(
         `${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release held messages.`,
       );
     const released = await receiver.release(which, how, cause);
     if (released === undefined)
-      throw new RejectedError(`${node} did not confirm that it released its held messages.`);
+      throw new RequestRejectedError(`${node} did not confirm that it released its held messages.`);
     return released;
   }
 
@@ -175,7 +175,7 @@ export class Cluster implements RunningCluster {
 
   /**
    * Turns step mode on or off. In step mode, all clocks are frozen and messages are delivered only on
-   * request. Throws {@link RejectedError} if the cluster is already in the requested mode.
+   * request. Throws {@link RequestRejectedError} if the cluster is already in the requested mode.
    */
   async setStepping(on: boolean, cause?: EventId): Promise<void> {
     this.#assertRunning();
@@ -192,7 +192,7 @@ export class Cluster implements RunningCluster {
   }
 
   /**
-   * Delivers the oldest held message and returns its receiver. Throws {@link RejectedError} if no message is held.
+   * Delivers the oldest held message and returns its receiver. Throws {@link RequestRejectedError} if no message is held.
    */
   async step(cause: EventId): Promise<NodeId> {
     this.#assertRunning();
@@ -209,7 +209,7 @@ export class Cluster implements RunningCluster {
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
     this.#assertRunning();
-    if (!this.node(id).paused) throw new RejectedError(`${id} is not paused.`);
+    if (!this.node(id).paused) throw new RequestRejectedError(`${id} is not paused.`);
     await this.#run.faults.resume(id, cause);
   }
 
@@ -228,7 +228,9 @@ export class Cluster implements RunningCluster {
     this.#assertRunning();
     const node = this.node(id);
     if (!node.alive || node.paused)
-      throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
+      throw new RequestRejectedError(
+        `${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`,
+      );
     node.operate(command, cause);
   }
 
@@ -265,10 +267,10 @@ export class Cluster implements RunningCluster {
     this.#assertRunning();
     const node = this.node(id);
     if (node.alive && !node.ready)
-      throw new RejectedError(`${id} is still starting. Copy its disk once it is up.`);
+      throw new RequestRejectedError(`${id} is still starting. Copy its disk once it is up.`);
     const obstacle = node.alive ? explainPauseUnsupported() : undefined;
     if (obstacle !== undefined)
-      throw new RejectedError(
+      throw new RequestRejectedError(
         `${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`,
       );
     await node.copyDisk(cause);
@@ -287,7 +289,7 @@ export class Cluster implements RunningCluster {
    * Changes the options of all nodes. The changes stay in effect across restarts. If a node rejects them,
    * that appears in the trace.
    */
-  setOptions(changes: OptionChanges, cause: EventId): void {
+  setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void {
     this.#assertRunning();
     this.#run.nodes.setOptions(changes, cause);
   }
@@ -310,7 +312,7 @@ export class Cluster implements RunningCluster {
     try {
       return await this.#run.load.call(call, cause, node);
     } catch (error) {
-      throw error instanceof LoadGeneratorUnavailableError ? new RejectedError(error.message) : error;
+      throw error instanceof LoadGeneratorUnavailableError ? new RequestRejectedError(error.message) : error;
     }
   }
 
@@ -324,6 +326,6 @@ export class Cluster implements RunningCluster {
   }
 
   #assertRunning(): void {
-    if (this.#run.isEnding) throw new RejectedError('This run is being stopped.');
+    if (this.#run.isEnding) throw new RequestRejectedError('This run is being stopped.');
   }
 }

@@ -13,24 +13,26 @@ import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
 import { checkFaultPrecondition } from '../trace/model/faults/preconditions.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 
 const KEPT_STEPS = 2 ** 32;
 
-/** Throws {@link RejectedError} if the node, its disk or the operating system does not allow the fault. */
+/** Throws {@link RequestRejectedError} if the node, its disk or the operating system does not allow the fault. */
 export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): void {
   const { type } = fault;
   const obstacle = type === 'pause' ? explainPauseUnsupported() : undefined;
   if (obstacle !== undefined)
-    throw new RejectedError(`${obstacle}, so nodes cannot be paused on this system.`);
+    throw new RequestRejectedError(`${obstacle}, so nodes cannot be paused on this system.`);
   const refusal = checkFaultPrecondition(fault, node);
-  if (refusal !== undefined) throw new RejectedError(refusal);
+  if (refusal !== undefined) throw new RequestRejectedError(refusal);
   if (type === 'bit-rot') {
     const nothing = explainWhyFileCannotBeCorrupted(node.folder, fault.file);
-    if (nothing !== undefined) throw new RejectedError(`Cannot flip a bit on ${node.id}: ${nothing}.`);
+    if (nothing !== undefined) throw new RequestRejectedError(`Cannot flip a bit on ${node.id}: ${nothing}.`);
   }
   if (type === 'stale-disk' && !node.hasDiskCopy)
-    throw new RejectedError(`There is no copy of the disk of ${node.id}. Make one first with copy-disk.`);
+    throw new RequestRejectedError(
+      `There is no copy of the disk of ${node.id}. Make one first with copy-disk.`,
+    );
 }
 
 /** Fills in a fault's random parameters when it starts, so that the recorded fault is complete. */

@@ -10,7 +10,7 @@ import { findFaultConflict } from '../trace/model/faults/conflicts.ts';
 import {
   takesNodeDown,
   isLinkFault,
-  getFaultReceivers,
+  getLinkFaultReceivingNodes,
   getFaultTargets,
   type InjectedFault,
   type Fault,
@@ -31,7 +31,7 @@ import {
   type NodeAcknowledgements,
 } from './acknowledgements.ts';
 import type { ClusterMember } from './member.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 
 /** The result of healing a cluster. */
 export interface HealResult {
@@ -65,10 +65,10 @@ export class FaultManager {
     if (isLinkFault(fault)) for (const node of getAffectedNodes(fault)) this.#node(node);
     else assertFaultApplicable(fault, this.#node(fault.node));
     const conflict = findFaultConflict(fault, this.acting);
-    if (conflict !== undefined) throw new RejectedError(conflict);
+    if (conflict !== undefined) throw new RequestRejectedError(conflict);
     const id = this.#begin(fault, cause, forMs);
     const acts = isLinkFault(fault)
-      ? this.#notifyNodes(getFaultReceivers(fault)).unresponsive
+      ? this.#notifyNodes(getLinkFaultReceivingNodes(fault)).unresponsive
       : this.#actOn(fault, cause);
     const acting = this.#active.get(id);
     if (acting !== undefined) acting.begun = acts.catch(() => undefined);
@@ -78,12 +78,12 @@ export class FaultManager {
 
   /**
    * Starts several faults at once. A fault on a node that is down takes effect when the node starts. If any
-   * of them conflicts with an active fault, this throws {@link RejectedError} and starts none.
+   * of them conflicts with an active fault, this throws {@link RequestRejectedError} and starts none.
    */
   async injectAll(faults: readonly Fault[], cause?: EventId): Promise<FaultId[]> {
     for (const fault of faults) {
       const conflict = findFaultConflict(fault, this.acting);
-      if (conflict !== undefined) throw new RejectedError(conflict);
+      if (conflict !== undefined) throw new RequestRejectedError(conflict);
     }
     const ids = faults.map((fault) => this.#begin(fault, cause, undefined));
     this.#assertAcknowledged(await this.#notifyNodes(nodesOf(faults)).unresponsive, ids, cause);
@@ -100,7 +100,7 @@ export class FaultManager {
   async end(id: FaultId, cause?: EventId): Promise<void> {
     const acting = this.#active.get(id);
     if (acting === undefined)
-      throw new RejectedError(
+      throw new RequestRejectedError(
         formatUnknownFaultError(
           id,
           this.#active.all.map((one) => one.id),
@@ -112,7 +112,7 @@ export class FaultManager {
     if (takesNodeDown(fault)) await acting.begun;
     if (this.#active.get(id) === undefined) return;
     if (isLinkFault(fault))
-      return assertAllResponded(await this.#lift([id], getFaultReceivers(fault), cause));
+      return assertAllResponded(await this.#lift([id], getLinkFaultReceivingNodes(fault), cause));
     if (fault.type === 'pause') return this.resume(fault.node, cause);
     if (takesNodeDown(fault) && !this.#node(fault.node).alive) return this.restart(fault.node, cause);
     assertAllResponded(await this.#lift([id], [fault.node], cause));
@@ -131,7 +131,9 @@ export class FaultManager {
     const steps: Promise<void>[] = [];
     const links = this.#active.all.filter(({ fault }) => isLinkFault(fault));
     for (const { fault } of links) for (const target of getFaultTargets(fault)) healed.add(target);
-    const receivers = links.flatMap(({ fault }) => (isLinkFault(fault) ? getFaultReceivers(fault) : []));
+    const receivers = links.flatMap(({ fault }) =>
+      isLinkFault(fault) ? getLinkFaultReceivingNodes(fault) : [],
+    );
     if (links.length > 0) {
       const ids = links.map(({ id }) => id);
       steps.push(
@@ -269,7 +271,7 @@ export class FaultManager {
     if (ids.length > 0) assertAllResponded(await this.#lift(ids, [node], cause));
   }
 
-  /** If any node did not acknowledge the new faults, withdraws them and throws {@link RejectedError}. */
+  /** If any node did not acknowledge the new faults, withdraws them and throws {@link RequestRejectedError}. */
   #assertAcknowledged(unresponsive: readonly NodeId[], ids: readonly FaultId[], cause?: EventId): void {
     if (unresponsive.length === 0) return;
     const faults = ids.flatMap((id) => this.#active.get(id)?.fault ?? []);
@@ -357,16 +359,18 @@ export class FaultManager {
   }
 }
 
-/** Throws {@link RejectedError} if any node is unresponsive. */
+/** Throws {@link RequestRejectedError} if any node is unresponsive. */
 function assertAllResponded(unresponsive: readonly NodeId[]): void {
   if (unresponsive.length > 0)
-    throw new RejectedError(
+    throw new RequestRejectedError(
       `${unresponsive.join(' and ')} did not acknowledge the change: ${UNRESPONSIVE_NODE_MESSAGE}.`,
     );
 }
 
 function nodesOf(faults: readonly Fault[]): NodeId[] {
   return [
-    ...new Set(faults.flatMap((fault) => (isLinkFault(fault) ? getFaultReceivers(fault) : [fault.node]))),
+    ...new Set(
+      faults.flatMap((fault) => (isLinkFault(fault) ? getLinkFaultReceivingNodes(fault) : [fault.node])),
+    ),
   ];
 }

@@ -2,17 +2,17 @@
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
 import type { SupervisorEventWriter } from './lab-spool.ts';
-import type { StepMode } from './step-mode.ts';
+import type { MessageStepModeController } from './step-mode.ts';
 
 export class FreezeOnViolationController {
   /** If true, a rule violation freezes the cluster. */
   on = false;
-  readonly #stepping: StepMode;
+  readonly #stepping: MessageStepModeController;
   readonly #spool: SupervisorEventWriter;
   #freezing: Promise<string | undefined> | undefined;
   #finding: NewFinding | undefined;
 
-  constructor(stepping: StepMode, spool: SupervisorEventWriter) {
+  constructor(stepping: MessageStepModeController, spool: SupervisorEventWriter) {
     this.#stepping = stepping;
     this.#spool = spool;
   }

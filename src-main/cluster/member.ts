@@ -2,7 +2,7 @@
  * The interface of a cluster member: a process that can be restarted, together with its disk.
  * `NodeSupervisor` implements it for Quorum Lab's own nodes.
  */
-import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
 import type { PeerAddress, HeldMessageAction, HeldMessageSelector } from '../node/node-messages.ts';
 import type { EventId } from '../trace/model/events.ts';
@@ -12,7 +12,7 @@ import type { InjectedFault } from '../trace/model/faults/fault.ts';
 export const STOP_GRACE_MS = 5_000;
 
 /** The state of a cluster member that scenarios can query. */
-export interface ControlledNode {
+export interface QueryableNodeState {
   readonly id: NodeId;
   readonly alive: boolean;
   /** True once the member has finished starting and is listening. */
@@ -22,7 +22,7 @@ export interface ControlledNode {
   readonly storageId: StorageId;
 }
 
-export interface ClusterMember extends ControlledNode {
+export interface ClusterMember extends QueryableNodeState {
   readonly pid: number | undefined;
   readonly incarnation: number;
   /** True if the member was removed from the cluster and is not started again. */
@@ -46,7 +46,7 @@ export interface ClusterMember extends ControlledNode {
   readonly hasDiskCopy: boolean;
 
   /**
-   * Starts the member's process from its disk. Rejects if it cannot start, with `RejectedError` if the
+   * Starts the member's process from its disk. Rejects if it cannot start, with `RequestRejectedError` if the
    * process itself reports the reason. If a start is already in progress, it waits for that one.
    */
   start(cause?: EventId): Promise<void>;
@@ -89,6 +89,6 @@ export interface ClusterMember extends ControlledNode {
    * Sets the member's options, which persist across restarts. `changes` is the difference from its current
    * options.
    */
-  setOptions(options: ProtocolOptions, changes: OptionChanges, cause: EventId): void;
+  setOptions(options: ProtocolOptions, changes: AnyProtocolOptionChanges, cause: EventId): void;
   operate(command: OperatorInput, cause: EventId): void;
 }

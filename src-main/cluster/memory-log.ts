@@ -5,7 +5,7 @@ import { readProcessUsage } from './process-usage.ts';
  * The name and pid of each running process. Node processes are named by their node id, and the others are
  * `load`, `recorder`, `checker`, `audit` and `lab`.
  */
-export type NamedProcesses = Iterable<readonly [name: string, pid: number | undefined]>;
+export type ProcessNamesAndPids = Iterable<readonly [name: string, pid: number | undefined]>;
 
 export interface ProcessMemory {
   /** The process name. A node keeps the same name, and the same statistics, when it restarts. */
@@ -19,11 +19,11 @@ export interface ProcessMemory {
 const SAMPLE_INTERVAL_MS = 1_000;
 
 export class MemoryUsageTracker {
-  readonly #processes: () => NamedProcesses;
+  readonly #processes: () => ProcessNamesAndPids;
   readonly #seen = new Map<string, ProcessMemory>();
   readonly #timer = setInterval(() => this.#sample(), SAMPLE_INTERVAL_MS).unref();
 
-  constructor(processes: () => NamedProcesses) {
+  constructor(processes: () => ProcessNamesAndPids) {
     this.#processes = processes;
   }
 

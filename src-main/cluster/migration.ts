@@ -3,7 +3,7 @@
  * grows with the size of the trace.
  */
 import { statSync } from 'node:fs';
-import type { MessageFromWriter, MessageToWriter } from '../trace/trace-messages.ts';
+import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
 import { SupervisedChildProcess } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { ChildProcessReaper } from './reaper.ts';
@@ -28,8 +28,8 @@ export function getMigrationLimits(file: string): MigrationLimits {
  */
 export async function migrateTrace(file: string, name: string, reaper: ChildProcessReaper): Promise<void> {
   const limits = getMigrationLimits(file);
-  const answers: MessageFromWriter[] = [];
-  const child = new SupervisedChildProcess<MessageFromWriter, MessageToWriter>(
+  const answers: MessageFromTraceWriter[] = [];
+  const child = new SupervisedChildProcess<MessageFromTraceWriter, MessageToTraceWriter>(
     'writer',
     reaper,
     (answer) => answers.push(answer),

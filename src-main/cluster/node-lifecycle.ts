@@ -9,16 +9,21 @@ import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
-import { RejectedError } from './refused.ts';
-import type { StepMode } from './step-mode.ts';
+import { RequestRejectedError } from './refused.ts';
+import type { MessageStepModeController } from './step-mode.ts';
 
 export class NodeLifecycle {
   readonly #nodes: ClusterNodes;
   readonly #load: LoadGeneratorSupervisor;
   readonly #faults: FaultManager;
-  readonly #stepping: StepMode;
+  readonly #stepping: MessageStepModeController;
 
-  constructor(nodes: ClusterNodes, load: LoadGeneratorSupervisor, faults: FaultManager, stepping: StepMode) {
+  constructor(
+    nodes: ClusterNodes,
+    load: LoadGeneratorSupervisor,
+    faults: FaultManager,
+    stepping: MessageStepModeController,
+  ) {
     this.#nodes = nodes;
     this.#load = load;
     this.#faults = faults;
@@ -31,7 +36,7 @@ export class NodeLifecycle {
    */
   async join(id: NodeId, cause?: EventId): Promise<ClusterMember> {
     if (!/^n[1-9]$/.test(id))
-      throw new RejectedError(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
+      throw new RequestRejectedError(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
     const node = this.#nodes.join(id);
     this.#broadcastAddresses();
     try {

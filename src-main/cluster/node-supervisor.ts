@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EMPTY_CONFIGURATION } from '../consensus/configuration.ts';
-import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
 import type {
   MessageFromNode,
@@ -20,7 +20,7 @@ import { SupervisedChildProcess, wasKilled } from './child.ts';
 import { ACKNOWLEDGEMENT_TIMEOUT_MS } from './acknowledgements.ts';
 import type { ClusterMember } from './member.ts';
 import type { ChildProcessReaper } from './reaper.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import { deriveProcessSeed } from '../node/stream-seed.ts';
 
@@ -153,7 +153,7 @@ export class NodeSupervisor implements ClusterMember {
             break;
           case 'failed':
             this.#error = message.error;
-            child.refuse(new RejectedError(message.error));
+            child.refuse(new RequestRejectedError(message.error));
             break;
           case 'faults-set':
             this.#answers.settle(`faults ${message.version}`, 0);
@@ -326,7 +326,7 @@ export class NodeSupervisor implements ClusterMember {
     return Promise.race([oldest, this.#ended.then(() => Infinity)]);
   }
 
-  setOptions(options: ProtocolOptions, changes: OptionChanges, cause: EventId): void {
+  setOptions(options: ProtocolOptions, changes: AnyProtocolOptionChanges, cause: EventId): void {
     this.#start = { ...this.#start, options };
     this.operate({ kind: 'set-options', options: changes }, cause);
   }

@@ -13,11 +13,11 @@ export interface ProcessUsage {
 const MS_PER_TICK = 10;
 
 /** True if the system reports process usage. Only Linux has `/proc`. */
-export const HAS_PROCESS_USAGE = process.platform === 'linux';
+export const CAN_READ_PROCESS_USAGE = process.platform === 'linux';
 
 /** Returns the usage of a process, or undefined if it has exited or the system does not report it. */
 export function readProcessUsage(pid: number): ProcessUsage | undefined {
-  if (!HAS_PROCESS_USAGE) return undefined;
+  if (!CAN_READ_PROCESS_USAGE) return undefined;
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
     // The command name is in parentheses and can contain any character, so count the fields after it,

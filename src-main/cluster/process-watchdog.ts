@@ -3,7 +3,7 @@
  * memory.
  */
 import type { SupervisedChildProcess } from './child.ts';
-import { HAS_PROCESS_USAGE, readProcessUsage } from './process-usage.ts';
+import { CAN_READ_PROCESS_USAGE, readProcessUsage } from './process-usage.ts';
 
 export interface ProcessLimits {
   /** The limit on resident memory. If the system does not report it, only the heap limit applies. */
@@ -43,7 +43,7 @@ export class ProcessWatchdog {
 
   constructor(
     child: Pick<SupervisedChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>,
-    hasUsage = HAS_PROCESS_USAGE,
+    hasUsage = CAN_READ_PROCESS_USAGE,
   ) {
     this.#child = child;
     this.#hasUsage = hasUsage;

@@ -79,7 +79,7 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-export class ReaderProcess {
+export class TraceReaderProcess {
   readonly #child: SupervisedChildProcess<MessageFromReader, MessageToReader>;
   /** The pending queries, in the order in which they are answered. */
   readonly #waiting = new Map<number, Waiting>();
@@ -144,11 +144,11 @@ export class ReaderProcess {
     file: string,
     reaper: ChildProcessReaper,
     options: TraceReaderOptions = {},
-  ): Promise<ReaderProcess> {
+  ): Promise<TraceReaderProcess> {
     // A trace in an older format must be migrated first, which needs higher resource limits if the file is
     // large. For an external trace, a private copy is migrated.
     const migrating = fileNeedsMigration(file) ? getMigrationLimits(file) : undefined;
-    const reader = new ReaderProcess(file, reaper, options, migrating);
+    const reader = new TraceReaderProcess(file, reaper, options, migrating);
     try {
       await reader.#child.started(migrating?.wallMsMax ?? CHILD_STARTUP_TIMEOUT_MS);
       reader.#watch?.end();

@@ -1,1 +1,1 @@
-export { RejectedError } from '../trace/model/rejected-error.ts';
+export { RequestRejectedError } from '../trace/model/rejected-error.ts';

@@ -7,7 +7,7 @@ import type {
 } from '../node/restore/restore-messages.ts';
 import { SupervisedChildProcess } from './child.ts';
 import type { ChildProcessReaper } from './reaper.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 
 /** The starting state of a forked run, whose disks have already been written. */
 export interface ForkedRunInitialState {
@@ -38,7 +38,7 @@ export async function restoreDisks(
   child.send({ kind: 'restore', ...request });
   const exit = await child.waitForExit(RESTORE_MS_MAX);
   if (restoration !== undefined) return { restoration, inherited };
-  if (refusal !== undefined) throw new RejectedError(refusal);
+  if (refusal !== undefined) throw new RequestRejectedError(refusal);
   throw new Error(
     exit.lastWords ??
       `The disks were not restored within ${RESTORE_MS_MAX / 1000} s. Fork at an earlier time, when the logs were shorter.`,

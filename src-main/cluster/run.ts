@@ -36,7 +36,7 @@ import { ClusterPorts } from './ports.ts';
 import { ChildProcessReaper } from './reaper.ts';
 import { RecorderSupervisor } from './recorder-supervisor.ts';
 import type { ForkedRunInitialState } from './restore-disks.ts';
-import { StepMode } from './step-mode.ts';
+import { MessageStepModeController } from './step-mode.ts';
 import { readQuorums } from '../trace/model/quorums.ts';
 
 export interface ClusterEvents {
@@ -76,7 +76,7 @@ export class ClusterRun {
   readonly load: LoadGeneratorSupervisor;
   readonly nodes: ClusterNodes;
   readonly faults: FaultManager;
-  readonly stepping: StepMode;
+  readonly stepping: MessageStepModeController;
   readonly freeze: FreezeOnViolationController;
   readonly #events: ClusterEvents;
   readonly #ports: ClusterPorts;
@@ -144,7 +144,7 @@ export class ClusterRun {
       if (payload.kind === 'fault-ended') this.stepping.syncClientClock();
       return id;
     });
-    this.stepping = new StepMode(
+    this.stepping = new MessageStepModeController(
       this.nodes,
       this.faults,
       config.freezeClientsWhileStepping === true ? this.load : undefined,

@@ -2,7 +2,7 @@
  * The interfaces for controlling a cluster. Simulated clusters implement `ControllableCluster`, and real clusters
  * implement all operations.
  */
-import type { OptionChanges, ProtocolId } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolId } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
 import type {
   CallResult,
@@ -17,20 +17,20 @@ import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { HealResult } from './fault-manager.ts';
 import type { Workload } from './load-supervisor.ts';
-import type { ClusterMember, ControlledNode } from './member.ts';
-import type { NamedProcesses } from './memory-log.ts';
+import type { ClusterMember, QueryableNodeState } from './member.ts';
+import type { ProcessNamesAndPids } from './memory-log.ts';
 import type { ClusterRunResult } from './run.ts';
 
 /**
- * The operations that both real and simulated clusters support. Each throws or rejects with `RejectedError`
+ * The operations that both real and simulated clusters support. Each throws or rejects with `RequestRejectedError`
  * if it is not possible now. `cause` is the id of the trace event that requested the operation. A fault is in
  * effect once its promise resolves.
  */
 export interface ControllableCluster {
   readonly protocol: ProtocolId;
   /** All nodes that have not been removed. */
-  readonly nodes: readonly ControlledNode[];
-  node(id: NodeId): ControlledNode;
+  readonly nodes: readonly QueryableNodeState[];
+  node(id: NodeId): QueryableNodeState;
   /** True if a node with this name existed and was removed. */
   wasRemoved(id: NodeId): boolean;
   /** The time since the start of the run. */
@@ -63,7 +63,7 @@ export interface ControllableCluster {
   /** Ends all faults. A node that fails to start is reported and does not affect the others. */
   heal(cause?: EventId): Promise<HealResult>;
   /** Changes the options of all nodes. If a node rejects the changes, that is recorded in the trace. */
-  setOptions(changes: OptionChanges, cause: EventId): void;
+  setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void;
   setWorkload(workload: Workload): void;
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult>;
 }
@@ -75,7 +75,7 @@ export interface RunningCluster extends ControllableCluster {
   readonly runId: string;
   readonly workload: Workload;
   /** The cluster's processes by name, including the supervisor. */
-  readonly processes: NamedProcesses;
+  readonly processes: ProcessNamesAndPids;
   /** Undefined if the run is not recorded. */
   readonly recorderPid: number | undefined;
   /** The members of a forked run that started with exactly the entries committed in the original run. */

@@ -4,16 +4,16 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
-import { excludeLinksOnHold } from '../trace/model/faults/conflicts.ts';
+import { excludeLinksWithHoldFault } from '../trace/model/faults/conflicts.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { listAllLinks, listLinksBetween } from '../trace/model/faults/links.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
 import { UNRESPONSIVE_NODE_MESSAGE } from './acknowledgements.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
-import { RejectedError } from './refused.ts';
+import { RequestRejectedError } from './refused.ts';
 
-export class StepMode {
+export class MessageStepModeController {
   readonly #nodes: ClusterNodes;
   readonly #faults: FaultManager;
   readonly #clients: Pick<LoadGeneratorSupervisor, 'setClockFrozen'> | undefined;
@@ -41,7 +41,7 @@ export class StepMode {
    * that are down or that join later.
    */
   async begin(cause?: EventId): Promise<void> {
-    if (this.on) throw new RejectedError('The cluster is already in step mode.');
+    if (this.on) throw new RequestRejectedError('The cluster is already in step mode.');
     const nodes = this.#nodes.present.map(({ id }) => id);
     this.#ids = await this.#faults.injectAll(this.#stopping(nodes, listAllLinks(nodes)), cause);
     this.syncClientClock();
@@ -64,7 +64,7 @@ export class StepMode {
 
   /** Delivers the held messages and resumes the clocks. */
   async end(cause?: EventId): Promise<void> {
-    if (!this.on) throw new RejectedError('The cluster is not in step mode.');
+    if (!this.on) throw new RequestRejectedError('The cluster is not in step mode.');
     await this.#faults.endThose(this.#ids, cause);
     this.#ids = [];
   }
@@ -78,7 +78,7 @@ export class StepMode {
   }
 
   /**
-   * Delivers the oldest held message in the cluster and returns its receiver. Throws {@link RejectedError} if no
+   * Delivers the oldest held message in the cluster and returns its receiver. Throws {@link RequestRejectedError} if no
    * message is held.
    */
   async step(cause: EventId): Promise<NodeId> {
@@ -86,23 +86,23 @@ export class StepMode {
       this.#nodes.present.map(async (node) => {
         const sinceNs = await node.heldSinceNs();
         if (sinceNs === undefined)
-          throw new RejectedError(
+          throw new RequestRejectedError(
             `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_NODE_MESSAGE}.`,
           );
         return { node, sinceNs };
       }),
     );
     const next = waiting.reduce((oldest, one) => (one.sinceNs < oldest.sinceNs ? one : oldest));
-    if (next.sinceNs === Infinity) throw new RejectedError('There are no held messages.');
+    if (next.sinceNs === Infinity) throw new RequestRejectedError('There are no held messages.');
     const released = await next.node.release('next', 'deliver', cause);
-    if (released !== 1) throw new RejectedError(`${next.node.id} did not release its held message.`);
+    if (released !== 1) throw new RequestRejectedError(`${next.node.id} did not release its held message.`);
     return next.node.id;
   }
 
   #stopping(nodes: readonly NodeId[], links: readonly string[]): Fault[] {
     const { acting } = this.#faults;
     const frozen = acting.flatMap(({ fault }) => (fault.type === 'clock-freeze' ? [fault.node] : []));
-    const free = excludeLinksOnHold(links, acting);
+    const free = excludeLinksWithHoldFault(links, acting);
     return [
       ...nodes.flatMap((node): Fault[] => (frozen.includes(node) ? [] : [{ type: 'clock-freeze', node }])),
       ...(free.length === 0 ? [] : [{ type: 'hold', links: free } as const]),

@@ -1,6 +1,6 @@
 /** Runs a writer process that changes the bookmarks or findings of a saved trace. */
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
-import type { MessageFromWriter, MessageToWriter } from '../trace/trace-messages.ts';
+import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
 import { SupervisedChildProcess } from './child.ts';
 import type { ChildProcessReaper } from './reaper.ts';
 
@@ -31,13 +31,15 @@ export async function writeFindings(
 }
 
 async function write(
-  message: Exclude<MessageToWriter, { kind: 'migrate' }>,
+  message: Exclude<MessageToTraceWriter, { kind: 'migrate' }>,
   what: string,
   reaper: ChildProcessReaper,
 ): Promise<void> {
-  const answers: MessageFromWriter[] = [];
-  const child = new SupervisedChildProcess<MessageFromWriter, MessageToWriter>('writer', reaper, (answer) =>
-    answers.push(answer),
+  const answers: MessageFromTraceWriter[] = [];
+  const child = new SupervisedChildProcess<MessageFromTraceWriter, MessageToTraceWriter>(
+    'writer',
+    reaper,
+    (answer) => answers.push(answer),
   );
   child.send(message);
   const exit = await child.waitForExit(WRITE_MS_MAX);

@@ -73,7 +73,7 @@ export function takeEffects(
 }
 
 /** Removes and returns the pending row writes and deletes. */
-export function takeRows(out: EffectBuffer): Omit<PersistRequest, 'id'> {
+export function takePendingRowChanges(out: EffectBuffer): Omit<PersistRequest, 'id'> {
   const { deletes, puts } = out;
   out.deletes = [];
   out.puts = [];

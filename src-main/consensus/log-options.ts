@@ -138,7 +138,7 @@ export function withDefaultReplicationOptions(
  * valid. The message starts with the option's name.
  */
 export function validateReplicationOptions(options: ReplicationOptions): string | undefined {
-  return validateTimers(options) ?? validateReadOptions(options) ?? validateLimits(options);
+  return validateTimers(options) ?? validateReadOptions(options) ?? validateSizeAndCountLimits(options);
 }
 
 /**
@@ -211,7 +211,7 @@ const MINIMUMS = {
 /**
  * Validates the size and count limits that are present in `options`. Returns the first error, or undefined.
  */
-export function validateLimits(options: Partial<ReplicationOptions>): string | undefined {
+export function validateSizeAndCountLimits(options: Partial<ReplicationOptions>): string | undefined {
   for (const [name, least] of Object.entries(MINIMUMS) as [keyof typeof MINIMUMS, number][]) {
     const value = options[name];
     if (value === undefined || (Number.isSafeInteger(value) && value >= least)) continue;

@@ -96,7 +96,7 @@ export interface Protocol<Options extends TimerSettings, Bug extends string> {
 }
 
 /** Returns `bug` if it is one of this protocol's planted bugs, and otherwise undefined. */
-export function findProtocolBug<Bug extends string>(
+export function getPlantedBugByName<Bug extends string>(
   { bugs }: { readonly bugs: readonly Bug[] },
   bug: string | null | undefined,
 ): Bug | undefined {

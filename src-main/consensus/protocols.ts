@@ -28,9 +28,9 @@ export type ProtocolId = keyof ProtocolTypeMap;
 export type ProtocolOptions = ProtocolTypeMap[ProtocolId]['options'];
 /** The options of all protocols combined. An option name means the same in every protocol. */
 export type AllProtocolOptions = Intersection<ProtocolOptions>;
-export type ProtocolBug = ProtocolTypeMap[ProtocolId]['bug'];
-export type OptionChanges = OptionUpdates<AllProtocolOptions>;
-export type AnyProtocol = Protocol<ProtocolOptions, ProtocolBug>;
+export type AnyPlantedBugName = ProtocolTypeMap[ProtocolId]['bug'];
+export type AnyProtocolOptionChanges = OptionUpdates<AllProtocolOptions>;
+export type AnyProtocol = Protocol<ProtocolOptions, AnyPlantedBugName>;
 
 type Intersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (
   all: infer All,

@@ -9,7 +9,7 @@ import type { CallResult, ClientCall } from '../node/node-messages.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
 import { describeFault } from '../trace/model/faults/describe-fault.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
-import { RejectedError } from '../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { WorkloadRequest } from '../trace/model/workload.ts';
 import type { CommandContext } from './command-deadline.ts';
 import type { ClusterObserver } from './live-state.ts';
@@ -71,7 +71,7 @@ export type ExecuteCommand = (
 export class CommandExecutor {
   readonly #cluster: ControllableCluster;
   readonly #operator: ClusterOperator;
-  readonly #recorded = new WeakSet<RejectedError>();
+  readonly #recorded = new WeakSet<RequestRejectedError>();
 
   constructor(cluster: ControllableCluster, live: ClusterObserver) {
     this.#cluster = cluster;
@@ -80,7 +80,7 @@ export class CommandExecutor {
 
   /**
    * Records a command and executes it. Rejects with a user-facing error. If the command is not possible now,
-   * the error is `RejectedError` and is also recorded.
+   * the error is `RequestRejectedError` and is also recorded.
    */
   async execute(
     command: Command,
@@ -90,7 +90,7 @@ export class CommandExecutor {
     try {
       return await this.#perform(command, unrecorded, { cause, ...bounds });
     } catch (error) {
-      if (error instanceof RejectedError) {
+      if (error instanceof RequestRejectedError) {
         this.#recorded.add(error);
         this.#cluster.recordOperator(command, origin, error.message);
       }
@@ -99,7 +99,7 @@ export class CommandExecutor {
   }
 
   /** True if the given rejection of a command has already been recorded in the trace. */
-  hasRecorded(refusal: RejectedError): boolean {
+  hasRecorded(refusal: RequestRejectedError): boolean {
     return this.#recorded.has(refusal);
   }
 
@@ -158,7 +158,7 @@ export class CommandExecutor {
 
   #stopAtFinding(on: boolean): CommandResult {
     if (this.#cluster.stopsAtFinding === undefined)
-      throw new RejectedError('A simulated cluster cannot be frozen at a finding.');
+      throw new RequestRejectedError('A simulated cluster cannot be frozen at a finding.');
     this.#cluster.stopsAtFinding = on;
     return {
       text: on
@@ -309,7 +309,7 @@ function toMembershipRequest(
 }
 
 /**
- * Builds the result of a heal command. Throws {@link RejectedError} with the reasons if a required node was
+ * Builds the result of a heal command. Throws {@link RequestRejectedError} with the reasons if a required node was
  * not healed. The remaining nodes stay healed.
  */
 function toHealCommandResult(
@@ -318,7 +318,7 @@ function toHealCommandResult(
 ): CommandResult {
   const out = but === undefined ? [] : done.refused.filter(({ node }) => node !== but);
   if (out.length > 0)
-    throw new RejectedError(
+    throw new RequestRejectedError(
       out.map(({ node, reason }) => `${node} could not be healed: ${reason}`).join(' '),
     );
   return { text: describeHealResult(done) };

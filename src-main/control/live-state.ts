@@ -60,7 +60,9 @@ export interface ClusterObserver {
  * Holds the latest recorded state of a running cluster, and lets callers wait until that state meets a
  * condition.
  */
-export class LiveState<S extends ObservedClusterState = ObservedClusterState> implements ClusterObserver {
+export class AwaitableClusterState<
+  S extends ObservedClusterState = ObservedClusterState,
+> implements ClusterObserver {
   readonly clock: ControlClock;
   #snapshot: S | undefined;
   readonly #waiting = new Set<(snapshot: S) => boolean>();

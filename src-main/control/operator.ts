@@ -4,9 +4,9 @@
  * before a command completes, the command is retried on the new leader.
  */
 import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
-import { RejectedError } from '../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
-import { getProtocol, type OptionChanges } from '../consensus/protocols.ts';
+import { getProtocol, type AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, MembershipChange, NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { NodeState } from '../trace/model/state.ts';
@@ -50,14 +50,14 @@ export class ClusterOperator {
 
   /**
    * Starts any new nodes, waits for the nodes being promoted to catch up (dissertation §4.2.1), commits the
-   * change, and then stops the removed nodes. Rejects with {@link RejectedError} or {@link CommandTimeoutError}.
+   * change, and then stops the removed nodes. Rejects with {@link RequestRejectedError} or {@link CommandTimeoutError}.
    */
   async changeMembership(request: MembershipRequest, order: CommandContext): Promise<void> {
     this.#assertSupported('change-membership');
     const { add = [], promote = [], remove = [], transition = 'auto' } = request;
     const deadline = this.#deadline(order);
     const back = add.find(({ node, as }) => as === 'voter' && this.#cluster.wasRemoved(node));
-    if (back !== undefined) throw new RejectedError(comesBackAs(back.node));
+    if (back !== undefined) throw new RequestRejectedError(comesBackAs(back.node));
     const joined: NodeId[] = [];
     try {
       for (const { node } of add) {
@@ -68,7 +68,7 @@ export class ClusterOperator {
       await this.change(this.#changesOf(request), transition, order);
     } catch (error) {
       // The change was rejected, so stop the nodes that were started for it.
-      if (error instanceof RejectedError) await this.#retire(joined, order.cause);
+      if (error instanceof RequestRejectedError) await this.#retire(joined, order.cause);
       throw error;
     }
     if (transition !== 'joint-explicit') await this.#retire(remove, order.cause);
@@ -116,7 +116,7 @@ export class ClusterOperator {
           isThere ||
           inForce.committed === false ||
           (isJointConfiguration(configuration) && configuration.autoLeave);
-        if (!settling) throw new RejectedError(sentence(changed.refusal));
+        if (!settling) throw new RequestRejectedError(sentence(changed.refusal));
         await deadline.pause(changed.refusal);
         continue;
       }
@@ -143,7 +143,8 @@ export class ClusterOperator {
       const leader = await this.#leader(deadline);
       const committed = findCommittedConfiguration(this.#live.latest);
       if (committed !== undefined && !isJointConfiguration(committed)) {
-        if (before === undefined) throw new RejectedError('The cluster is not in a joint configuration.');
+        if (before === undefined)
+          throw new RequestRejectedError('The cluster is not in a joint configuration.');
         const { voters, learners, learnersNext } = before;
         const gone = before.outgoing.filter(
           (node) => ![...voters, ...learners, ...learnersNext].includes(node),
@@ -170,7 +171,8 @@ export class ClusterOperator {
   async replace(node: NodeId, order: CommandContext): Promise<void> {
     const known = findCommittedConfiguration(this.#live.latest);
     this.#cluster.node(node);
-    if (known === undefined || !isMember(known, node)) throw new RejectedError(`${node} is not a member.`);
+    if (known === undefined || !isMember(known, node))
+      throw new RequestRejectedError(`${node} is not a member.`);
     const isSettled = getProtocol(this.#cluster.protocol).refuses?.['change-membership'] !== undefined;
     if (isSettled) return this.#cluster.replaceDisk(node, order.cause);
     await this.change([{ kind: 'remove', node }], 'auto', order);
@@ -187,11 +189,11 @@ export class ClusterOperator {
       const leader = await this.#leader(deadline);
       if (leader === to) {
         if (asked) return;
-        throw new RejectedError(`${to} is already the leader.`);
+        throw new RequestRejectedError(`${to} is already the leader.`);
       }
       const configuration = this.#live.node(leader)?.configuration?.configuration;
       if (configuration !== undefined && !isVoter(configuration, to))
-        throw new RejectedError(`${to} is not a voter, so it cannot become the leader.`);
+        throw new RequestRejectedError(`${to} is not a voter, so it cannot become the leader.`);
       asked = true;
       if (!(await this.#ask(leader, { kind: 'transfer-leadership', to }, deadline))) continue;
       await this.#until(deadline, `${to} has not taken over from ${leader}`, (snapshot) => {
@@ -233,7 +235,7 @@ export class ClusterOperator {
    * Changes the options and resolves once every running node has received them. Rejects if a node rejects
    * them.
    */
-  async setOptions(options: OptionChanges, order: CommandContext): Promise<void> {
+  async setOptions(options: AnyProtocolOptionChanges, order: CommandContext): Promise<void> {
     const deadline = this.#deadline(order);
     const { cause } = order;
     const running = this.#cluster.nodes.filter(({ id }) => this.#isUp(id)).map(({ id }) => id);
@@ -244,7 +246,7 @@ export class ClusterOperator {
     });
     const refused = heard.find(({ refusal }) => refusal !== undefined);
     if (refused !== undefined)
-      throw new RejectedError(sentence(`${refused.node} rejected the command: ${refused.refusal}`));
+      throw new RequestRejectedError(sentence(`${refused.node} rejected the command: ${refused.refusal}`));
   }
 
   /** Resolves once the node has applied everything that was committed at the time of the call. */
@@ -270,7 +272,7 @@ export class ClusterOperator {
   /** Throws if the protocol does not support the command, because retrying it would never succeed. */
   #assertSupported(kind: OperatorInput['kind']): void {
     const why = getProtocol(this.#cluster.protocol).refuses?.[kind];
-    if (why !== undefined) throw new RejectedError(sentence(why));
+    if (why !== undefined) throw new RequestRejectedError(sentence(why));
   }
 
   #changesOf({ add = [], promote = [], demote = [], remove = [] }: MembershipRequest): MembershipChange[] {
@@ -324,7 +326,7 @@ export class ClusterOperator {
       refusal = await this.#sendCommand(leader, command, deadline);
     } catch (error) {
       // The leader has gone down in the meantime, so retry with the next one.
-      if (!(error instanceof RejectedError)) throw error;
+      if (!(error instanceof RequestRejectedError)) throw error;
       refusal = error.message;
     }
     if (refusal !== undefined) await deadline.pause(`${leader} rejected the command: ${refusal}`);
@@ -334,12 +336,13 @@ export class ClusterOperator {
   async #sendOrThrow(node: NodeId, command: OperatorInput, order: CommandContext): Promise<void> {
     const refusal = await this.#sendCommand(node, command, this.#deadline(order));
     if (refusal === NOT_RECEIVED) throw new CommandTimeoutError(`${node}: ${NOT_RECEIVED}.`);
-    if (refusal !== undefined) throw new RejectedError(sentence(`${node} rejected the command: ${refusal}`));
+    if (refusal !== undefined)
+      throw new RequestRejectedError(sentence(`${node} rejected the command: ${refusal}`));
   }
 
   /**
    * Sends a command, waits for the node to acknowledge it, and returns the reason if the node rejected it.
-   * Throws {@link RejectedError} if the node cannot receive commands.
+   * Throws {@link RequestRejectedError} if the node cannot receive commands.
    */
   async #sendCommand(
     node: NodeId,

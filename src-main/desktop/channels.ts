@@ -10,7 +10,7 @@ export const IPC_CHANNELS = {
   subscribe: 'lab:subscribe',
   /** From the UI: the number of the subscription to end. */
   unsubscribe: 'lab:unsubscribe',
-  /** To the UI: a {@link SnapshotMessage}. */
+  /** To the UI: a {@link SubscriptionUpdateMessage}. */
   snapshot: 'lab:snapshot',
   /** From the UI: the number of the subscription whose snapshot it has processed. */
   acknowledge: 'lab:acknowledge',
@@ -35,7 +35,7 @@ export type IpcReply =
   | { readonly ok: true; readonly json: string }
   | { readonly ok: false; readonly error: string };
 
-export interface SnapshotMessage {
+export interface SubscriptionUpdateMessage {
   readonly subscription: number;
   readonly json: string;
 }

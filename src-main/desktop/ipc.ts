@@ -5,7 +5,7 @@
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
 import { MAX_API_CALL_BYTES, REPORT_BYTES_MAX } from '../api/limits.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import { IPC_CHANNELS, type IpcReply, type SnapshotMessage } from './channels.ts';
+import { IPC_CHANNELS, type IpcReply, type SubscriptionUpdateMessage } from './channels.ts';
 import { isAppUrl } from './app-scheme.ts';
 
 /**
@@ -90,7 +90,7 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
         contents.send(IPC_CHANNELS.snapshot, {
           subscription: number,
           json: encode(snapshot),
-        } satisfies SnapshotMessage);
+        } satisfies SubscriptionUpdateMessage);
       });
     const onEnd = (reason: string) => {
       if (subscriptions.delete(number) && !contents.isDestroyed())

@@ -17,7 +17,11 @@ import { serveApiOverIpc } from './ipc.ts';
 import { RecentFolderStore } from './last-folders.ts';
 import { openLog } from './log.ts';
 import { setMenu } from './menu.ts';
-import { OpenRequestQueue, parseOpenRequests, type OpenRequest } from './open-requests.ts';
+import {
+  QueueOfTracesAndLinksToOpen,
+  parseTracesAndLinksToOpen,
+  type TraceOrLinkToOpen,
+} from './open-requests.ts';
 import { registerAppScheme, servePage } from './app-scheme.ts';
 import { saveReport } from './report.ts';
 import { applySecurityRestrictions, denyPermissions } from './security.ts';
@@ -26,7 +30,7 @@ import { openWindow, showWindow } from './window.ts';
 /** The time allowed for stopping clusters and closing traces. After that, the app exits anyway. */
 const CLOSE_MS_MAX = 15_000;
 
-const requests = new OpenRequestQueue();
+const requests = new QueueOfTracesAndLinksToOpen();
 let window: BrowserWindow | undefined;
 
 function main(): void {
@@ -52,7 +56,7 @@ function main(): void {
   if (app.isPackaged) app.setAsDefaultProtocolClient('quorum-lab');
 
   app.on('second-instance', (_event, argv, cwd) => {
-    requests.add(...parseOpenRequests(argv, cwd));
+    requests.add(...parseTracesAndLinksToOpen(argv, cwd));
     if (window) showWindow(window);
   });
   app.on('open-file', (event, file) => {
@@ -61,10 +65,10 @@ function main(): void {
   });
   app.on('open-url', (event, link) => {
     event.preventDefault();
-    requests.add(...parseOpenRequests([link], '/'));
+    requests.add(...parseTracesAndLinksToOpen([link], '/'));
   });
   app.on('window-all-closed', () => app.quit());
-  requests.add(...parseOpenRequests(process.argv.slice(1), process.cwd()));
+  requests.add(...parseTracesAndLinksToOpen(process.argv.slice(1), process.cwd()));
 
   void app.whenReady().then(() => start(dataRoot));
 }
@@ -118,7 +122,7 @@ function openLabWindow(lab: AppBackend, dataRoot: DataRoot, folders: RecentFolde
 async function open(
   shownIn: BrowserWindow,
   lab: AppBackend,
-  request: OpenRequest,
+  request: TraceOrLinkToOpen,
   sendLink: (link: string) => void,
 ): Promise<void> {
   try {

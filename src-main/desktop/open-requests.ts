@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { parseLink } from '../api/links.ts';
 
-export type OpenRequest =
+export type TraceOrLinkToOpen =
   /**
    * `more` lists files that were chosen together with `file`, such as the log files of other servers in the
    * same cluster.
@@ -17,8 +17,8 @@ export type OpenRequest =
  * Extracts traces and links from command-line arguments, resolving paths against `cwd`. Switches and the
  * app's own path are ignored.
  */
-export function parseOpenRequests(argv: readonly string[], cwd: string): OpenRequest[] {
-  const requests: OpenRequest[] = [];
+export function parseTracesAndLinksToOpen(argv: readonly string[], cwd: string): TraceOrLinkToOpen[] {
+  const requests: TraceOrLinkToOpen[] = [];
   for (const argument of argv) {
     if (parseLink(argument)) requests.push({ kind: 'link', link: argument });
     else if (!argument.startsWith('-') && argument.toLowerCase().endsWith('.qlab')) {
@@ -29,11 +29,11 @@ export function parseOpenRequests(argv: readonly string[], cwd: string): OpenReq
 }
 
 /** Queues open requests until a handler is set, because they may arrive before the window is ready. */
-export class OpenRequestQueue {
-  readonly #waiting: OpenRequest[] = [];
-  #take: ((request: OpenRequest) => void) | undefined;
+export class QueueOfTracesAndLinksToOpen {
+  readonly #waiting: TraceOrLinkToOpen[] = [];
+  #take: ((request: TraceOrLinkToOpen) => void) | undefined;
 
-  add(...requests: readonly OpenRequest[]): void {
+  add(...requests: readonly TraceOrLinkToOpen[]): void {
     for (const request of requests) {
       if (this.#take) this.#take(request);
       else this.#waiting.push(request);
@@ -41,7 +41,7 @@ export class OpenRequestQueue {
   }
 
   /** Sets the handler. It receives the queued requests now, and later ones immediately. */
-  setHandler(take: (request: OpenRequest) => void): void {
+  setHandler(take: (request: TraceOrLinkToOpen) => void): void {
     this.#take = take;
     for (const request of this.#waiting.splice(0)) take(request);
   }

@@ -8,10 +8,10 @@ import { findLeader, type ObservedClusterState } from '../control/live-state.ts'
 import { CLIENT_CALL_SCHEMAS } from '../scenarios/language/calls.ts';
 import {
   ConditionEvaluator,
-  type ConditionSource,
-  type ConditionBaseline,
+  type ConditionEventSource,
+  type WaitStartPosition,
 } from '../scenarios/performing/conditions.ts';
-import { EventReductionCache } from '../scenarios/performing/event-fold-cache.ts';
+import { IncrementalEventFoldCache } from '../scenarios/performing/event-fold-cache.ts';
 import {
   formatEventId,
   type EventId,
@@ -25,7 +25,7 @@ import { findMatchingButton } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
 import type { ExerciseButtonResult } from './model/graded.ts';
-import type { ExerciseCondition, ButtonOperationStatus } from './checkpoints.ts';
+import type { ExerciseCondition, ButtonClientRequestStatus } from './checkpoints.ts';
 
 /** The event kinds needed by conditions that wait for something to happen, such as an election. */
 const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -63,7 +63,7 @@ export class AttemptState {
   bug: string | undefined;
   readonly #offers: Exercise['offers'];
   readonly #conditions: ConditionEvaluator;
-  readonly #happenings: EventReductionCache;
+  readonly #happenings: IncrementalEventFoldCache;
   readonly #happened: TraceEvent[] = [];
   readonly #offered = new Map<string, OfferOperations>();
   /** The last time that each button issued a command, whether or not it was a client operation. */
@@ -80,7 +80,7 @@ export class AttemptState {
     this.#offers = offers;
     const latest = (): ObservedClusterState => this.#seen;
     const happened = this.#happened;
-    const recording: ConditionSource = {
+    const recording: ConditionEventSource = {
       get latest() {
         return latest();
       },
@@ -89,7 +89,7 @@ export class AttemptState {
       },
       eventsSince: (position) => happened.slice(position),
     };
-    this.#happenings = new EventReductionCache(recording);
+    this.#happenings = new IncrementalEventFoldCache(recording);
     this.#conditions = new ConditionEvaluator(
       recording,
       { now: (target) => this.#nodes(target) },
@@ -114,7 +114,7 @@ export class AttemptState {
    * The current counts of tracked events and acknowledged operations. Conditions use them as a baseline, so
    * that only later events count.
    */
-  get now(): ConditionBaseline {
+  get now(): WaitStartPosition {
     return { position: this.#happened.length, acknowledged: this.state.operations.acknowledged };
   }
 
@@ -122,7 +122,7 @@ export class AttemptState {
     return findLeader(this.#seen);
   }
 
-  holds(condition: ExerciseCondition, since: ConditionBaseline): boolean {
+  holds(condition: ExerciseCondition, since: WaitStartPosition): boolean {
     switch (condition.kind) {
       case 'offer':
         return statusOf(this.#offered.get(condition.offer)) === condition.standing;
@@ -222,7 +222,7 @@ function whoWasBehind(event: TraceEvent): NodeId | undefined {
   return event.kind === 'refuse' && event.reasonCode === 'log-behind' ? event.peer : undefined;
 }
 
-function statusOf(offered: OfferOperations | undefined): ButtonOperationStatus | undefined {
+function statusOf(offered: OfferOperations | undefined): ButtonClientRequestStatus | undefined {
   if (offered === undefined) return undefined;
   if (offered.unanswered > 0) return 'open';
   return offered.failure === undefined ? 'acknowledged' : 'failed';

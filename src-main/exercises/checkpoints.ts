@@ -14,10 +14,10 @@ import { durationSchema } from '../scenarios/language/durations.ts';
 import { nodeAliasSchema } from '../scenarios/language/names.ts';
 
 /** The status of a client operation that was started by an exercise button. */
-export type ButtonOperationStatus = 'open' | 'acknowledged' | 'failed';
+export type ButtonClientRequestStatus = 'open' | 'acknowledged' | 'failed';
 export type ExerciseCondition =
   | Condition
-  | { readonly kind: 'offer'; readonly offer: string; readonly standing: ButtonOperationStatus }
+  | { readonly kind: 'offer'; readonly offer: string; readonly standing: ButtonClientRequestStatus }
   /** The read operation started by this button returned this value. */
   | { readonly kind: 'offer-gives'; readonly offer: string; readonly value: string }
   /**

@@ -11,14 +11,16 @@ type ExerciseVariant = ExerciseFields & Pick<Exercise, 'drawn'>;
 
 /** Returns the scenario that prepares the cluster and then leaves it running for the student. */
 export function buildSetupScenario(exercise: Exercise): Scenario {
-  const scenario = scenarioSchema.parse(buildScenarioFields(exercise, { exercise: exercise.id }, []));
+  const scenario = scenarioSchema.parse(buildRawExerciseScenario(exercise, { exercise: exercise.id }, []));
   return { ...scenario, steps: scenario.steps.slice(0, -1) };
 }
 
 /** Returns a scenario that prepares the cluster and then runs `steps` in place of a student. */
 export function buildAttemptScenario(exercise: Exercise, played: string, steps: unknown): Scenario {
   const handOver = { exercise: exercise.id, played };
-  return scenarioSchema.parse(buildScenarioFields(exercise, handOver, expandScriptSteps(exercise, steps)));
+  return scenarioSchema.parse(
+    buildRawExerciseScenario(exercise, handOver, expandScriptSteps(exercise, steps)),
+  );
 }
 
 /** Returns a scenario that runs a button's steps on a running cluster. */
@@ -61,7 +63,7 @@ function rightAnswer(exercise: ExerciseVariant, question: string): Fields {
   return { question, choice: (at ?? -1) + 1 };
 }
 
-export function buildScenarioFields(
+export function buildRawExerciseScenario(
   exercise: ExerciseVariant,
   handOver: Fields,
   steps: readonly Fields[],

@@ -15,7 +15,7 @@ import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { faultyEventSchema } from './faulty-event-schema.ts';
-import { expandScriptSteps, buildScenarioFields } from './exercise-scenario.ts';
+import { expandScriptSteps, buildRawExerciseScenario } from './exercise-scenario.ts';
 import {
   EXERCISE_ACTIONS,
   EXERCISE_PANEL_ACTIONS,
@@ -201,7 +201,7 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
     ...exercise.decoys.map((decoy, at) => [`decoys.${at}.steps`, decoy.steps] as const),
   ] as const;
   for (const [field, steps] of lists) {
-    const all = buildScenarioFields(exercise, { exercise: 'check' }, expandScriptSteps(exercise, steps));
+    const all = buildRawExerciseScenario(exercise, { exercise: 'check' }, expandScriptSteps(exercise, steps));
     const [issue] = scenarioSchema.safeParse(all).error?.issues ?? [];
     if (issue !== undefined) report(field.split('.'), `${issue.message} (${issue.path.join('.')})`);
   }

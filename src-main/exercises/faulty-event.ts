@@ -24,7 +24,7 @@ interface Found {
  */
 type Match = 'exact' | 'reworded' | undefined;
 
-export class FaultyEventFinder {
+export class FirstRuleBreakingEventFinder {
   /**
    * One search for each of the exercise's planted bugs. All searches run at once, because the faulty event
    * occurs during setup, before the trace records which bug was selected.

@@ -3,12 +3,12 @@
  * is the same during and after the run.
  */
 import type { NodeId } from '../consensus/replica.ts';
-import type { ConditionBaseline } from '../scenarios/performing/conditions.ts';
+import type { WaitStartPosition } from '../scenarios/performing/conditions.ts';
 import { formatEventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { isStateChange } from '../trace/model/reducer.ts';
 import { getActionFromEvent, type PerformedAction, type EventLocation } from './recorded-actions.ts';
 import { AttemptState } from './attempt.ts';
-import { FaultyEventFinder } from './faulty-event.ts';
+import { FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise.ts';
 import { HelpUsageTracker } from './help.ts';
 import type { ExercisePanelAction, ExerciseCheckpoint, ParsedExerciseCondition } from './checkpoints.ts';
@@ -30,7 +30,7 @@ interface LastDone {
   /** How many times the same command has been repeated since it was first issued. */
   again: number;
   readonly goneOnTo: string;
-  readonly before: { readonly at: number; readonly begun: EventLocation; readonly since: ConditionBaseline };
+  readonly before: { readonly at: number; readonly begun: EventLocation; readonly since: WaitStartPosition };
 }
 
 /** The maximum number of checkpoints (the ordered parts of an objective) that a single event can complete. */
@@ -41,11 +41,11 @@ export class Grader {
   readonly #attempt: AttemptState;
   readonly #questions: QuestionTracker;
   readonly #help = new HelpUsageTracker();
-  readonly #culprit: FaultyEventFinder;
+  readonly #culprit: FirstRuleBreakingEventFinder;
   /** The position of the selected planted bug in the exercise's list, starting at 1. */
   #drawn: number | null = null;
   /** The time and event position at which the student took control. Undefined during setup. */
-  #handedOver: (ConditionBaseline & Pick<EventLocation, 'atNs'>) | undefined;
+  #handedOver: (WaitStartPosition & Pick<EventLocation, 'atNs'>) | undefined;
   #played: string | null = null;
   /** True if the run is a fork of another run. Forks do not count as attempts. */
   #isForked = false;
@@ -59,7 +59,7 @@ export class Grader {
   #at = 0;
   /** The event and time at which the student completed the previous checkpoint (one part of an objective). */
   #begun: EventLocation = { event: '', atNs: 0 };
-  #since: ConditionBaseline = { position: 0, acknowledged: 0 };
+  #since: WaitStartPosition = { position: 0, acknowledged: 0 };
   /**
    * How many times the current checkpoint's condition has been met so far. Used for checkpoints that must be
    * met several times.
@@ -78,7 +78,7 @@ export class Grader {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#attempt = new AttemptState(exercise);
-    this.#culprit = new FaultyEventFinder(exercise);
+    this.#culprit = new FirstRuleBreakingEventFinder(exercise);
     this.#questions = new QuestionTracker(exercise, (objective) =>
       exercise.objectives.some(({ id }, place) => id === objective && place < this.#met.length),
     );

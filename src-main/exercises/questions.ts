@@ -1,5 +1,5 @@
 /** Tracks an exercise's questions: the student's answers and the correct choices. */
-import type { ConditionBaseline } from '../scenarios/performing/conditions.ts';
+import type { WaitStartPosition } from '../scenarios/performing/conditions.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { AttemptState } from './attempt.ts';
 import type { Exercise } from './exercise.ts';
@@ -36,7 +36,7 @@ export class QuestionTracker {
     return asked.after === undefined ? undefined : choice === this.#truths.get(asked.id);
   }
 
-  look(attempt: AttemptState, since: ConditionBaseline, atNs: Nanoseconds): void {
+  look(attempt: AttemptState, since: WaitStartPosition, atNs: Nanoseconds): void {
     for (const { id, choices } of this.#asked) {
       if (this.#truths.has(id)) continue;
       for (const choice of choices) {

@@ -14,7 +14,7 @@ import {
   type ExerciseAction,
   type ExercisePanelAction,
   type ExerciseCheckpoint,
-  type ButtonOperationStatus,
+  type ButtonClientRequestStatus,
   type ParsedExerciseCondition,
 } from './checkpoints.ts';
 
@@ -89,7 +89,7 @@ export function describeNextCheckpoint(
   return `Next: ${ACTION_INSTRUCTIONS[action as ExerciseAction][0](describeNodeTarget(target))}.`;
 }
 
-const OFFER_STATUS_TEXT: Readonly<Record<ButtonOperationStatus, string>> = {
+const OFFER_STATUS_TEXT: Readonly<Record<ButtonClientRequestStatus, string>> = {
   open: 'is in flight',
   acknowledged: 'is acknowledged',
   failed: 'fails',

@@ -4,7 +4,7 @@ import type { ProtocolId } from '../consensus/protocols.ts';
 import { assertPlatformSupportsScenario, resolveClusterSetup } from '../scenarios/cluster-setup.ts';
 import { createInitialNodeIds } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/evaluate-scenario.ts';
-import { VirtualRun, type VirtualRunPlan } from '../scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from '../scenarios/virtual-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { compareEvents } from '../trace/recorder/spool-folder.ts';
@@ -69,7 +69,7 @@ export type ScriptedAttemptRunner = (
 ) => Promise<ScriptResult>;
 
 /** The inputs for running a script, with or without recording. */
-export type ScriptedAttemptPlan = Pick<VirtualRunPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
+export type ScriptedAttemptPlan = Pick<VirtualTimeScenarioPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
   readonly protocol: ProtocolId;
 };
 
@@ -123,7 +123,7 @@ export const runSimulatedAttempt: ScriptedAttemptRunner = async (exercise, part,
   const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
   let last: TraceEvent | undefined;
   let isInOrder = true;
-  const run = new VirtualRun({ ...plan, nodes }, (event) => {
+  const run = new VirtualTimeScenarioRun({ ...plan, nodes }, (event) => {
     if (last !== undefined && compareEvents(last, event) > 0) isInOrder = false;
     last = event;
     grader.take(event);

@@ -1,12 +1,12 @@
 /** Lists the bundled timing profiles, scenarios and published measurements for the UI. */
-import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
-import type { PublishedCurves } from '../experiments/model/results.ts';
+import type { TimerProfileSummary, ScenarioSummary } from '../api/contract.ts';
+import type { PublishedLatencyCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
 import { listScenarioMetadata, type ScenarioMetadata } from '../scenarios/scenario.ts';
 import { readPublishedCurveSet, listPublishedCurveSets } from '../experiments/trials/published.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
 
-export function listProfileSummaries(): ProfileSummary[] {
+export function listProfileSummaries(): TimerProfileSummary[] {
   return listProfiles().map(({ name, title, description, options }) => ({
     name,
     title,
@@ -46,7 +46,7 @@ function protocolRank({ cluster }: ScenarioMetadata): number {
 }
 
 /** Lists the measurement curves from published papers, for comparison with experiment results. */
-export function listPublishedResultCurves(): PublishedCurves[] {
+export function listPublishedResultCurves(): PublishedLatencyCurves[] {
   return listPublishedCurveSets().map((name) => {
     const { curves, ...about } = readPublishedCurveSet(name);
     return { name, ...about, curves: [...curves].map(([curve, known]) => ({ name: curve, ...known })) };

@@ -1,9 +1,9 @@
 /** Tracks the progress of external traces that are being copied into the data folder. */
-import type { IncomingTrace } from '../api/contract.ts';
+import type { TraceCopyInProgress } from '../api/contract.ts';
 import type { CopyProgress, StagedTrace } from './external-traces.ts';
 
-export class CopyTracker {
-  readonly #copies = new Set<IncomingTrace>();
+export class TraceCopyProgressTracker {
+  readonly #copies = new Set<TraceCopyInProgress>();
   readonly #changed: () => void;
 
   /** @param changed Called when a copy starts, advances or ends. */
@@ -11,13 +11,13 @@ export class CopyTracker {
     this.#changed = changed;
   }
 
-  get list(): IncomingTrace[] {
+  get list(): TraceCopyInProgress[] {
     return [...this.#copies].map((copy) => ({ ...copy }));
   }
 
   /** Runs a copy and publishes its progress. */
   async show(name: string, bring: (progress: CopyProgress) => Promise<StagedTrace>): Promise<StagedTrace> {
-    const copy: IncomingTrace = { name, bytes: 0, ofBytes: 0 };
+    const copy: TraceCopyInProgress = { name, bytes: 0, ofBytes: 0 };
     try {
       return await bring((bytes, ofBytes) => {
         Object.assign(copy, { bytes, ofBytes });

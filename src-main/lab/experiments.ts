@@ -8,7 +8,7 @@ import type {
 } from '../experiments/results/result-messages.ts';
 import type {
   ResultsId,
-  ResultsSummary,
+  ExperimentRunSummary,
   RunningExperiment,
   TrialEngine,
 } from '../experiments/model/results.ts';
@@ -55,7 +55,7 @@ export class ExperimentService {
   #idle: NodeJS.Timeout | undefined;
   #questions = 0;
   #running: Running | undefined;
-  #results: readonly ResultsSummary[] = [];
+  #results: readonly ExperimentRunSummary[] = [];
   #looking: Promise<void> | undefined;
   #lookAgain = false;
   #next: NodeJS.Timeout | undefined;

@@ -9,7 +9,7 @@ import { UnrelatedFilesError } from '../trace/exchange/output-file.ts';
 import {
   needsImport,
   needsImportBasedOnHeader,
-  type NamedFile,
+  type FileWithDisplayName,
   type ImportExportManager,
 } from './transfers.ts';
 import { saveUpload, saveUploads, peekUpload, type UploadedFile } from './upload.ts';
@@ -70,7 +70,7 @@ export class FileOpener {
   /** Calls `take` with temporary paths for the uploads, and removes the files afterwards. */
   async #uploaded(
     sent: readonly Pick<UploadedFile, 'name'>[],
-    take: (files: readonly NamedFile[]) => Promise<RunId>,
+    take: (files: readonly FileWithDisplayName[]) => Promise<RunId>,
   ): Promise<RunId> {
     const scratch = createScratchFolder('upload', this.#dataRoot.folder);
     const files = sent.map(({ name }, at) => ({ file: join(scratch.folder, `${at + 1}.upload`), name }));
@@ -91,8 +91,8 @@ export class FileOpener {
    * the last run.
    */
   async #openTogether(
-    files: readonly NamedFile[],
-    openAlone: (file: NamedFile) => Promise<RunId>,
+    files: readonly FileWithDisplayName[],
+    openAlone: (file: FileWithDisplayName) => Promise<RunId>,
   ): Promise<RunId> {
     try {
       if (files.every(({ file, name }) => needsImport(file, name))) return await this.#import(files);
@@ -106,7 +106,7 @@ export class FileOpener {
   }
 
   /** Converts files in another format to a trace and adds it to the saved runs. */
-  async #import([first, ...more]: readonly NamedFile[]): Promise<RunId> {
+  async #import([first, ...more]: readonly FileWithDisplayName[]): Promise<RunId> {
     if (first === undefined) throw new Error('No file was selected. Choose a file.');
     const scratch = createScratchFolder('import', this.#dataRoot.folder);
     try {

@@ -30,7 +30,7 @@ import {
 import { StudentResultsStore } from './student-results.ts';
 import { prepareRerun } from './prepare-rerun.ts';
 import { RunManager } from './runs.ts';
-import { SampleRun } from './sample.ts';
+import { BundledSampleRun } from './sample.ts';
 import {
   listProfileSummaries,
   listPublishedResultCurves,
@@ -96,7 +96,7 @@ class DesktopLab implements AppBackend {
   readonly #transfers: ImportExportManager;
   readonly #checks: TraceCheckManager;
   readonly #incoming: FileOpener;
-  readonly #sample: SampleRun;
+  readonly #sample: BundledSampleRun;
   readonly #experiments: ExperimentService;
   readonly #courses: ExercisePackStore;
   readonly #exercises: ExerciseService;
@@ -122,7 +122,7 @@ class DesktopLab implements AppBackend {
     this.#incoming = new FileOpener(this.dataRoot, this.#runs.saved, this.#transfers, () =>
       this.#runs.changed(),
     );
-    this.#sample = new SampleRun(this.#runs.saved);
+    this.#sample = new BundledSampleRun(this.#runs.saved);
   }
 
   async call(method: unknown, params: unknown, origin = 'window'): Promise<unknown> {

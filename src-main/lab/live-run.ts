@@ -10,7 +10,7 @@ import type { Nanoseconds } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkSourceRun } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
-import { LiveState } from '../control/live-state.ts';
+import { AwaitableClusterState } from '../control/live-state.ts';
 import { leavesClusterRunning } from '../scenarios/language/step.ts';
 import type { ExpectationResult } from '../scenarios/performing/expectation-result.ts';
 import { CommandExecutor } from '../control/command-executor.ts';
@@ -74,7 +74,7 @@ export class LiveRun {
   readonly exercise: Exercise | undefined;
   title: string;
   readonly #cluster: RunningCluster;
-  readonly #live: LiveState<LiveSnapshot>;
+  readonly #live: AwaitableClusterState<LiveSnapshot>;
   readonly #watchers: Set<(snapshot: LiveSnapshot) => void>;
   readonly #aborted = new AbortController();
   /** Aborted when a rule violation freezes the cluster, so that the scenario performs no further steps. */
@@ -90,7 +90,7 @@ export class LiveRun {
   private constructor(
     plan: LiveRunPlan,
     cluster: RunningCluster,
-    live: LiveState<LiveSnapshot>,
+    live: AwaitableClusterState<LiveSnapshot>,
     watchers: Set<(snapshot: LiveSnapshot) => void>,
     frozen: AbortSignal,
   ) {
@@ -113,7 +113,7 @@ export class LiveRun {
 
   /** Starts the cluster. On failure, rejects with the reason and leaves nothing behind. */
   static async start(plan: LiveRunPlan, events: LiveRunEvents): Promise<LiveRun> {
-    const live = new LiveState<LiveSnapshot>();
+    const live = new AwaitableClusterState<LiveSnapshot>();
     const watchers = new Set<(snapshot: LiveSnapshot) => void>();
     const frozen = new AbortController();
     const cluster: RunningCluster = await Cluster.start(

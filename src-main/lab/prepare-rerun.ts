@@ -13,14 +13,18 @@ import {
 import { readReplaySource, type ReplaySource } from '../scenarios/fork.ts';
 import { createRunHeader } from '../scenarios/header.ts';
 import { findStepUnsupportedByProtocol } from '../scenarios/language/unsupported-features.ts';
-import { convertOptions, findOptionsProblem, splitOptionsByProtocolSupport } from '../scenarios/options.ts';
+import {
+  convertOptionsToProtocol,
+  findOptionsProblem,
+  splitOptionsByProtocolSupport,
+} from '../scenarios/options.ts';
 import { readProfile } from '../scenarios/profile.ts';
 import { readStoredScenario, type Scenario } from '../scenarios/scenario.ts';
 import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
 import { PROTOCOL_IDS, getProtocolName } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
-import { createScenarioFromRecording, type RunQueryFunction } from './recorded-scenario.ts';
+import { createScenarioFromRecording, type SingleTraceQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 
 /** A rerun that is ready to start, together with the preview that the user sees before starting it. */
@@ -49,7 +53,7 @@ interface RerunSettings {
  * of the run's commands.
  */
 export async function prepareRerun(
-  ask: RunQueryFunction,
+  ask: SingleTraceQueryFunction,
   asked: RerunRequest,
   title?: string,
 ): Promise<PreparedRerun> {
@@ -73,7 +77,7 @@ export async function prepareRerun(
 }
 
 async function ofScenario(
-  ask: RunQueryFunction,
+  ask: SingleTraceQueryFunction,
   info: TraceInfo,
   replay: Extract<ReplaySource, { kind: 'scenario' }> | undefined,
   from: ProtocolId,
@@ -141,7 +145,7 @@ function takenOver(
   profile: string,
 ): { options: ProtocolOptions; leftOut: readonly string[] } {
   if (from === to) return { options: given, leftOut: [] };
-  const { leftOut } = convertOptions(given, from, to);
+  const { leftOut } = convertOptionsToProtocol(given, from, to);
   const { resolve } = getProtocol(to).options;
   return {
     options: resolve({
@@ -172,7 +176,7 @@ function ofSchedule(
   const name = getProtocolName(protocol);
   const flaw = flawOfSchedule(schedule, protocol);
   if (flaw !== undefined) throw new Error(`“${info.title}” cannot be run with ${name}: ${flaw}.`);
-  const { options, leftOut } = convertOptions(schedule.options, schedule.protocol, protocol);
+  const { options, leftOut } = convertOptionsToProtocol(schedule.options, schedule.protocol, protocol);
   const { voters } = schedule;
   const header: RunHeader = {
     ...createRunHeader({

@@ -8,7 +8,7 @@ import { formatEventId } from '../trace/model/events.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 
 /** Runs a query on one trace. */
-export type RunQueryFunction = <Q extends QueryName>(
+export type SingleTraceQueryFunction = <Q extends QueryName>(
   query: Q,
   params: QueryParams<Q>,
 ) => Promise<QueryResult<Q>>;
@@ -21,7 +21,7 @@ const EVENTS_AT_ONCE = 5_000;
  * @param by The protocol to use instead of the run's own.
  */
 export async function createScenarioFromRecording(
-  ask: RunQueryFunction,
+  ask: SingleTraceQueryFunction,
   title?: string,
   by?: ProtocolId,
 ): Promise<string> {
@@ -52,7 +52,7 @@ export function toScenarioFileName(title: string | undefined): string {
   return `${name || 'run'}.yaml`;
 }
 
-async function eventsOf(ask: RunQueryFunction): Promise<TraceEvent[]> {
+async function eventsOf(ask: SingleTraceQueryFunction): Promise<TraceEvent[]> {
   const found = new Map<string, TraceEvent>();
   for (let fromNs = 0; ;) {
     const { events } = await ask('events', {

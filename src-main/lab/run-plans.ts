@@ -11,7 +11,7 @@ import {
   type ClusterSetup,
 } from '../scenarios/cluster-setup.ts';
 import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
-import { readProfile, resolveOptions } from '../scenarios/profile.ts';
+import { readProfile, resolveProfileOptions } from '../scenarios/profile.ts';
 import { readScenarioText, loadBuiltInScenario, type Scenario } from '../scenarios/scenario.ts';
 import { getProtocolName } from '../trace/model/protocols.ts';
 import type { LiveRunPlan } from './live-run.ts';
@@ -42,7 +42,7 @@ export function planRun(wanted: NewRunRequest): RunPlan {
   const { nodes } = wanted;
   const profile = readProfile(wanted.profile, wanted.protocol);
   const { protocol } = profile;
-  const options = resolveOptions(profile, wanted.options);
+  const options = resolveProfileOptions(profile, wanted.options);
   const kind = protocol === 'raft' ? '' : `${getProtocolName(protocol)} `;
   const header = createRunHeader({
     title: wanted.title ?? `${nodes} ${kind}node${nodes === 1 ? '' : 's'}, ${profile.title.toLowerCase()}`,

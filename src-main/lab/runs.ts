@@ -5,7 +5,7 @@ import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../trace/mo
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { DataRoot } from './data-root.ts';
 import { LiveRuns, type LiveRunsEvents } from './live-runs.ts';
-import type { RunQueryFunction } from './recorded-scenario.ts';
+import type { SingleTraceQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 import { SavedRuns } from './saved-runs.ts';
 import type { CheckableTrace } from './trace-checks.ts';
@@ -75,7 +75,7 @@ export class RunManager {
   }
 
   /** Returns a function that queries the run's trace. */
-  queryFunctionFor(runId: RunId): RunQueryFunction {
+  queryFunctionFor(runId: RunId): SingleTraceQueryFunction {
     const live = this.live.get(runId);
     return (query, params) =>
       live

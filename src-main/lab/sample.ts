@@ -40,7 +40,7 @@ export function compressSampleTrace(trace: Uint8Array): Buffer {
   });
 }
 
-export class SampleRun {
+export class BundledSampleRun {
   readonly #saved: SavedRuns;
   readonly #folder: string;
   #opening: Promise<RunId> | undefined;

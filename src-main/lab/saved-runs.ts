@@ -1,17 +1,17 @@
 /** Manages the traces on disk, both those in the data folder and external ones. */
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { IncomingTrace, RunId, RunSummary, TraceVerificationStatus } from '../api/contract.ts';
+import type { TraceCopyInProgress, RunId, RunSummary, TraceVerificationStatus } from '../api/contract.ts';
 import { migrateTrace } from '../cluster/migration.ts';
 import { writeBookmark } from '../cluster/trace-writer.ts';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import { recoverInterruptedTrace } from '../cluster/recover-trace.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { RunCatalogue, readFileSizeAndMtime } from './catalogue.ts';
-import { CopyTracker, withCopyProgress } from './copy-tracker.ts';
+import { TraceCopyProgressTracker, withCopyProgress } from './copy-tracker.ts';
 import type { DataRoot } from './data-root.ts';
 import { ExternalTraceStore, type StagedTrace } from './external-traces.ts';
 import { RecordingRegistry } from './recording-registry.ts';
@@ -33,14 +33,14 @@ export class SavedRuns {
   readonly #catalogue: RunCatalogue;
   readonly #foreign: ExternalTraceStore;
   readonly #verifications: VerificationQueue;
-  readonly #copies: CopyTracker;
+  readonly #copies: TraceCopyProgressTracker;
   readonly recordings: RecordingRegistry;
 
   /** @param changed Called when the list of runs changes, or a copy or verification advances. */
   constructor(root: DataRoot, reaper: ChildProcessReaper, changed: () => void = () => undefined) {
     this.#root = root;
     this.#reaper = reaper;
-    this.#copies = new CopyTracker(changed);
+    this.#copies = new TraceCopyProgressTracker(changed);
     this.#readers = new TraceReaderPool((runId, file, how) => this.#openReader(runId, file, how));
     this.#catalogue = new RunCatalogue(root.catalogueFile);
     this.#foreign = new ExternalTraceStore(root.foreign);
@@ -55,7 +55,7 @@ export class SavedRuns {
   }
 
   /** The traces that are being copied into the data folder. */
-  get incoming(): IncomingTrace[] {
+  get incoming(): TraceCopyInProgress[] {
     return this.#copies.list;
   }
 
@@ -254,7 +254,7 @@ export class SavedRuns {
    * Opens a reader. An interrupted local trace is recovered first, and an external one is verified in the
    * background.
    */
-  async #openReader(runId: RunId, file: string, how: TraceOpenMode): Promise<ReaderProcess> {
+  async #openReader(runId: RunId, file: string, how: TraceOpenMode): Promise<TraceReaderProcess> {
     if (file === this.#foreign.fileOf(runId)) return this.#openForeign(runId, file);
     const spoolFolder = path.join(this.folderOf(runId), 'spool');
     // Do not recover a trace that a running instance of the app is recording, because that instance restarts
@@ -262,10 +262,10 @@ export class SavedRuns {
     if (how === 'fold' && existsSync(spoolFolder) && !this.recordings.isRecorded(runId)) {
       await recoverInterruptedTrace(file, spoolFolder, this.#reaper);
     }
-    return ReaderProcess.open(file, this.#reaper);
+    return TraceReaderProcess.open(file, this.#reaper);
   }
 
-  async #openForeign(runId: RunId, file: string): Promise<ReaderProcess> {
+  async #openForeign(runId: RunId, file: string): Promise<TraceReaderProcess> {
     const name = this.#nameOf(runId);
     if (this.#readers.limitViolations(runId) >= EXCESSES_MAX)
       throw new Error(
@@ -274,7 +274,7 @@ export class SavedRuns {
     if (this.#foreign.isLinked(runId) && !this.#catalogue.isUnchanged(runId, file))
       throw new Error(`${name} has changed since you opened it. Open it again.`);
     await this.#migrateIfNeeded(file, name);
-    const reader = await ReaderProcess.open(file, this.#reaper, { foreign: true, name });
+    const reader = await TraceReaderProcess.open(file, this.#reaper, { foreign: true, name });
     if (this.#catalogue.verified(runId) === undefined) this.#verifications.enqueue(runId, file);
     return reader;
   }
@@ -299,7 +299,7 @@ export class SavedRuns {
   ): Promise<RunSummary> {
     try {
       await this.#migrateIfNeeded(incoming.file, name);
-      const reader = await ReaderProcess.open(incoming.file, this.#reaper, { foreign: true, name });
+      const reader = await TraceReaderProcess.open(incoming.file, this.#reaper, { foreign: true, name });
       let summary: RunSummary;
       try {
         summary = summarizeRun(await reader.query('info', {}));

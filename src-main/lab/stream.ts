@@ -6,11 +6,11 @@
 const INTERVAL_MS_MIN = 1000 / 30;
 
 /** Returns the minimum delay between two snapshots. */
-export type SnapshotInterval<T> = (before: T, after: T) => number;
+export type SnapshotThrottleFunction<T> = (before: T, after: T) => number;
 
 export class SnapshotStream<T> {
   readonly #push: (snapshot: T) => Promise<void>;
-  readonly #pace: SnapshotInterval<T>;
+  readonly #pace: SnapshotThrottleFunction<T>;
   #next: { snapshot: T } | undefined;
   #sent: { snapshot: T; atMs: number } | undefined;
   #busy = false;
@@ -18,7 +18,7 @@ export class SnapshotStream<T> {
   #closed = false;
 
   /** @param push Sends a snapshot, and resolves once the UI has received it. */
-  constructor(push: (snapshot: T) => Promise<void>, pace: SnapshotInterval<T> = () => 0) {
+  constructor(push: (snapshot: T) => Promise<void>, pace: SnapshotThrottleFunction<T> = () => 0) {
     this.#push = push;
     this.#pace = pace;
   }

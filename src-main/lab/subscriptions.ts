@@ -4,11 +4,11 @@ import type { ParsedSubscription } from '../api/schemas.ts';
 import type { ExperimentService } from './experiments.ts';
 import type { RunManager } from './runs.ts';
 import { getLiveSnapshotIntervalMs } from './live-snapshot-interval.ts';
-import { SnapshotStream, type SnapshotInterval } from './stream.ts';
+import { SnapshotStream, type SnapshotThrottleFunction } from './stream.ts';
 import type { TraceCheckManager } from './trace-checks.ts';
 import type { ImportExportManager } from './transfers.ts';
 
-export interface StreamSources {
+export interface SubscriptionServices {
   readonly runs: RunManager;
   readonly checks: TraceCheckManager;
   readonly transfers: ImportExportManager;
@@ -25,7 +25,7 @@ export interface Subscriber {
 
 /** Subscribes to a stream. Returns a function that unsubscribes. */
 export function subscribe(
-  { runs, checks, transfers, experiments }: StreamSources,
+  { runs, checks, transfers, experiments }: SubscriptionServices,
   subscription: ParsedSubscription,
   subscriber: Subscriber,
 ): () => void {
@@ -77,7 +77,7 @@ type Watch<S extends StreamName> = (
 function follow<S extends StreamName>(
   { push, ended }: Subscriber,
   watch: Watch<S>,
-  pace?: SnapshotInterval<StreamSnapshot<S>>,
+  pace?: SnapshotThrottleFunction<StreamSnapshot<S>>,
 ): () => void {
   const snapshots = new SnapshotStream<StreamSnapshot<S>>(push, pace);
   const unwatch = watch(

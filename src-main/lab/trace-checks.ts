@@ -18,7 +18,7 @@ export interface CheckableTrace {
   readonly foreign: boolean;
 }
 
-export interface CheckWatcher {
+export interface TraceCheckSubscriber {
   update(snapshot: TraceCheckStatus): void;
   /** Called with the reason if the check fails. */
   failed(reason: string): void;
@@ -28,7 +28,7 @@ interface Checking {
   readonly runId: RunId;
   /** The initial register value for checking an imported operation history, if the user gave one. */
   readonly initial: string | undefined;
-  readonly watchers: Set<CheckWatcher>;
+  readonly watchers: Set<TraceCheckSubscriber>;
   readonly aborted: AbortController;
   latest: TraceCheckStatus;
 }
@@ -64,7 +64,7 @@ export class TraceCheckManager {
   watch(
     runId: RunId,
     find: () => Promise<CheckableTrace>,
-    watcher: CheckWatcher,
+    watcher: TraceCheckSubscriber,
     initial?: string,
   ): () => void {
     const checking =

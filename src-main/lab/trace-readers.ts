@@ -1,6 +1,6 @@
 /** A small pool of reader processes, with one per open run. */
 import type { RunId } from '../api/contract.ts';
-import type { ReaderProcess } from '../cluster/reader-process.ts';
+import type { TraceReaderProcess } from '../cluster/reader-process.ts';
 
 const READER_IDLE_MS = 60_000;
 const READERS_MAX = 4;
@@ -13,7 +13,7 @@ export type TraceOpenMode = 'fold' | 'as it is';
 
 interface OpenReader {
   readonly runId: RunId;
-  reader: Promise<ReaderProcess>;
+  reader: Promise<TraceReaderProcess>;
   /** True once the reader has opened the trace. */
   ready: boolean;
   /** Resolved when the process has exited, or could not be started. */
@@ -31,7 +31,7 @@ interface OpenReader {
 }
 
 export class TraceReaderPool {
-  readonly #open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<ReaderProcess>;
+  readonly #open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<TraceReaderProcess>;
   /** The open readers, least recently used first. */
   readonly #readers = new Map<RunId, OpenReader>();
   /** All readers whose process has not exited yet, including those that no longer accept queries. */
@@ -42,7 +42,7 @@ export class TraceReaderPool {
   readonly #excesses = new Map<RunId, number>();
 
   /** @param open Starts a reader for a file, or rejects with a user-facing message. */
-  constructor(open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<ReaderProcess>) {
+  constructor(open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<TraceReaderProcess>) {
     this.#open = open;
   }
 
@@ -51,7 +51,7 @@ export class TraceReaderPool {
     runId: RunId,
     file: string,
     how: TraceOpenMode,
-    question: (reader: ReaderProcess) => Promise<T>,
+    question: (reader: TraceReaderProcess) => Promise<T>,
   ): Promise<T> {
     while (this.#locks.has(runId)) await this.#locks.get(runId);
     const open = this.#openFor(runId, file, how);

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { getAppVersion } from '../runtime/version.ts';
-import type { ExportResponse, MethodParams, FileTransfer } from '../api/contract.ts';
+import type { ExportResponse, MethodParams, ImportExportInProgress } from '../api/contract.ts';
 import { EXPORT_LIMITS, startExport, startImport } from '../cluster/exchange-process.ts';
 import type { ImportExportTask } from '../cluster/exchange-process.ts';
 import type { ChildProcessReaper } from '../cluster/reaper.ts';
@@ -20,7 +20,7 @@ const TRANSFERS_MAX = 4;
 const SQLITE_MAGIC = 'SQLite format 3\0';
 
 /** A file path, with the name that the user knows it by. */
-export interface NamedFile {
+export interface FileWithDisplayName {
   readonly file: string;
   readonly name: string;
 }
@@ -61,8 +61,11 @@ export function needsImportBasedOnHeader(head: Buffer, name: string): boolean {
 export class ImportExportManager {
   readonly #root: DataRoot;
   readonly #reaper: ChildProcessReaper;
-  readonly #running = new Map<number, { transfer: FileTransfer; task: ImportExportTask<unknown> }>();
-  readonly #watchers = new Set<(transfers: FileTransfer[]) => void>();
+  readonly #running = new Map<
+    number,
+    { transfer: ImportExportInProgress; task: ImportExportTask<unknown> }
+  >();
+  readonly #watchers = new Set<(transfers: ImportExportInProgress[]) => void>();
   readonly #downloads = new Map<string, Download>();
   /** The paths of exported files, keyed by the handles given to the UI. */
   readonly #placed = new Map<string, string>();
@@ -141,7 +144,11 @@ export class ImportExportManager {
    * @param more Log files of other servers in the same cluster. The promise rejects with
    *   `UnrelatedFilesError` if the files do not belong to one cluster.
    */
-  import({ file, name }: NamedFile, out: string, more: readonly NamedFile[] = []): Promise<ImportOutcome> {
+  import(
+    { file, name }: FileWithDisplayName,
+    out: string,
+    more: readonly FileWithDisplayName[] = [],
+  ): Promise<ImportOutcome> {
     const now = new Date().toISOString();
     const asked = { file, name, more, format: 'auto', out, force: false, freshId: uuid(), now } as const;
     return this.#run('import', name, (onProgress) =>
@@ -163,7 +170,7 @@ export class ImportExportManager {
   }
 
   /** Calls `watcher` now and after every change. Returns a function that unsubscribes. */
-  watch(watcher: (transfers: FileTransfer[]) => void): () => void {
+  watch(watcher: (transfers: ImportExportInProgress[]) => void): () => void {
     this.#watchers.add(watcher);
     watcher(this.#list());
     return () => this.#watchers.delete(watcher);
@@ -179,7 +186,7 @@ export class ImportExportManager {
   }
 
   async #run<T>(
-    kind: FileTransfer['kind'],
+    kind: ImportExportInProgress['kind'],
     name: string,
     begin: (onProgress: (at: ImportExportProgress) => void) => ImportExportTask<T>,
   ): Promise<T> {
@@ -188,7 +195,7 @@ export class ImportExportManager {
         `${TRANSFERS_MAX} exports and imports are already in progress. Wait for one to finish, or cancel one.`,
       );
     const id = ++this.#count;
-    const transfer: FileTransfer = {
+    const transfer: ImportExportInProgress = {
       id,
       kind,
       name,
@@ -210,7 +217,7 @@ export class ImportExportManager {
     }
   }
 
-  #list(): FileTransfer[] {
+  #list(): ImportExportInProgress[] {
     return [...this.#running.values()].map(({ transfer }) => ({ ...transfer }));
   }
 

@@ -27,7 +27,7 @@ export function enableEarlyJitOptimization(): void {
  *
  * @param operations Returns the number of operations that this process has handled so far.
  */
-export function runOnceWhenBusy(operations: () => number, act: () => void): void {
+export function runOnceOnHighOperationRate(operations: () => number, act: () => void): void {
   let before = operations();
   let busySamples = 0;
   const sampler = setInterval(() => {

@@ -4,7 +4,7 @@
  */
 import { PROTOCOL_LOADERS } from '../consensus/load-protocol.ts';
 import { connectToParent } from './child.ts';
-import { enableEarlyJitOptimization, runOnceWhenBusy } from './early-optimization.ts';
+import { enableEarlyJitOptimization, runOnceOnHighOperationRate } from './early-optimization.ts';
 import { NodeProcess } from './node-process.ts';
 import type { MessageFromNode, MessageToNode } from './node-messages.ts';
 
@@ -30,7 +30,7 @@ async function handleMessage(message: MessageToNode): Promise<void> {
       if (node !== undefined) throw new Error('this node process has already been started');
       const running = await PROTOCOL_LOADERS[message.protocol]();
       node = new NodeProcess(message, running);
-      runOnceWhenBusy(() => node?.applied ?? 0, enableEarlyJitOptimization);
+      runOnceOnHighOperationRate(() => node?.applied ?? 0, enableEarlyJitOptimization);
       node.run().then((hash) => say({ kind: 'ready', ...(hash === undefined ? {} : { hash }) }), fail);
       return;
     }

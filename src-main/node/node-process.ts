@@ -1,4 +1,4 @@
-import { findProtocolBug } from '../consensus/protocol-definition.ts';
+import { getPlantedBugByName } from '../consensus/protocol-definition.ts';
 import type { ChainHash, OperatorInput } from '../consensus/replica.ts';
 import type { AnyProtocol } from '../consensus/protocols.ts';
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
@@ -13,7 +13,7 @@ import { ArmedCrashPoints } from './faults/armed-crash-points.ts';
 import { CRASH_POINT_MATCHERS } from './faults/crash-points.ts';
 import { InboundFaultFilters } from './faults/inbound-filters.ts';
 import { TaskScheduler } from './faults/task-scheduler.ts';
-import { FaultChangeTracker } from './faults/fault-change-tracker.ts';
+import { FaultStartAndEndTracker } from './faults/fault-change-tracker.ts';
 import { SlowDisk } from './faults/slow-disk.ts';
 import { CpuStallInjector } from './faults/cpu-stalls.ts';
 import { ConnectionFaultInjector } from './faults/wire-faults.ts';
@@ -47,7 +47,7 @@ export class NodeProcess {
   readonly #dueTimes: TaskScheduler;
   readonly #doors: InboundFaultFilters;
   readonly #wireFaults: ConnectionFaultInjector;
-  readonly #faultRecords = new FaultChangeTracker();
+  readonly #faultRecords = new FaultStartAndEndTracker();
   readonly #stalls = new CpuStallInjector();
   readonly #hash: ChainHash | undefined;
 
@@ -124,7 +124,7 @@ export class NodeProcess {
     this.#applyFaults(start.faults ?? []);
     const { applied } = this.#machine;
     const { storageId } = this.#log;
-    const protocolBug = findProtocolBug(running, bug);
+    const protocolBug = getPlantedBugByName(running, bug);
     const replica = running.create({
       id,
       configuration,

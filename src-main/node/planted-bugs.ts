@@ -2,7 +2,7 @@
  * All bugs that can be deliberately injected ("planted") in a node. Each changes either a protocol rule or
  * how the node uses its state machine.
  */
-import { PROTOCOLS, type ProtocolBug, type ProtocolId } from '../consensus/protocols.ts';
+import { PROTOCOLS, type AnyPlantedBugName, type ProtocolId } from '../consensus/protocols.ts';
 
 const STATE_MACHINE_BUGS = [
   /** The state machine keeps no sessions, so a retried operation is applied again (Jepsen, jetcd 0.8.2). */
@@ -13,7 +13,7 @@ const STATE_MACHINE_BUGS = [
   'applied-not-atomic',
 ] as const;
 
-export type PlantedBug = ProtocolBug | (typeof STATE_MACHINE_BUGS)[number];
+export type PlantedBug = AnyPlantedBugName | (typeof STATE_MACHINE_BUGS)[number];
 
 /** Returns the planted bugs available for a protocol. Some bug names apply to several protocols. */
 export function listPlantedBugs(protocol: ProtocolId): readonly PlantedBug[] {

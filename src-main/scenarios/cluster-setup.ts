@@ -8,10 +8,10 @@ import {
 } from './language/unsupported-features.ts';
 import { flattenSteps } from './language/step.ts';
 import { splitOptionsByProtocolSupport } from './options.ts';
-import { readProfile, resolveOptions } from './profile.ts';
+import { readProfile, resolveProfileOptions } from './profile.ts';
 import { formatUnsupportedBugMessage, type Scenario } from './scenario.ts';
 import { FileError } from './text-file.ts';
-import { locateField } from './yaml-file.ts';
+import { getYamlFieldLocation } from './yaml-file.ts';
 
 export interface ClusterSetup {
   readonly protocol: ProtocolId;
@@ -47,12 +47,12 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
   if (why !== undefined)
     throw new FileError(`"${scenario.title}" cannot be run with ${getProtocolName(protocol)}: ${why}.`);
   if (isAsWritten) {
-    const options = resolveOptions(profile, cluster.options);
+    const options = resolveProfileOptions(profile, cluster.options);
     return { protocol, options, leftOut: profile.leftOut };
   }
   const { known, foreign } = splitOptionsByProtocolSupport(cluster.options, protocol);
   const leftOut = new Set([...profile.leftOut, ...Object.keys(foreign)]);
-  return { protocol, options: resolveOptions(profile, known), leftOut: [...leftOut] };
+  return { protocol, options: resolveProfileOptions(profile, known), leftOut: [...leftOut] };
 }
 
 /**
@@ -66,7 +66,7 @@ export function assertPlatformSupportsScenario(
 ): void {
   const flaw = findStepUnsupportedByPlatform(steps, process.platform);
   if (flaw === undefined) return;
-  const place = source === undefined ? '' : `${locateField(source.file, source.text, flaw.path)}: `;
+  const place = source === undefined ? '' : `${getYamlFieldLocation(source.file, source.text, flaw.path)}: `;
   const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
   throw new FileError(
     `${place}"${title}" cannot run on real processes on this system: ${flaw.message}. Run it ${simulate}on Linux or macOS.`,

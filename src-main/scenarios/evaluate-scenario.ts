@@ -3,11 +3,11 @@
  * processes and for the simulation.
  */
 import type { CheckProgress } from '../checks/model/verdict.ts';
-import type { AuditReport } from '../cluster/audit.ts';
+import type { DiskAuditResultWithRunActivity } from '../cluster/audit.ts';
 import { checkTraceFile, toRunVerdict } from '../cluster/check-trace-file.ts';
 import type { RunVerdict } from '../cluster/checker-supervisor.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
-import { ReaderProcess } from '../cluster/reader-process.ts';
+import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
@@ -15,8 +15,8 @@ import type { FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { TraceInfo, TraceTotals } from '../trace/model/queries.ts';
 import { getLeaderlessTimeMs } from '../trace/model/leaderless-periods.ts';
-import type { LeaderlessRow, NewFinding } from '../trace/model/rows.ts';
-import { evaluateExpectation, type RunOutcome } from './expectations.ts';
+import type { LeaderlessPeriodRow, NewFinding } from '../trace/model/rows.ts';
+import { evaluateExpectation, type FinishedRunObservations } from './expectations.ts';
 import { appliesToProtocol, isWholeRunExpectation, type Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
 import { createUnevaluatedResult } from './performing/unevaluated-expectations.ts';
@@ -56,7 +56,7 @@ export interface ScenarioResult {
     leader: string | null;
     /** The length of the period, or null if it lasted until the end of the run. */
     ms: number | null;
-    endedBy: LeaderlessRow['endedBy'];
+    endedBy: LeaderlessPeriodRow['endedBy'];
     term: number | null;
   }[];
   /** Nodes that went down for a reason other than an injected fault. Absent if there were none. */
@@ -115,7 +115,9 @@ export interface FinishedScenarioRun {
  */
 export async function evaluateScenario(
   run: FinishedScenarioRun,
-  audit: (reaper: ChildProcessReaper) => AuditReport | Promise<AuditReport>,
+  audit: (
+    reaper: ChildProcessReaper,
+  ) => DiskAuditResultWithRunActivity | Promise<DiskAuditResultWithRunActivity>,
 ): Promise<ScenarioResult> {
   const reaper = new ChildProcessReaper();
   try {
@@ -126,7 +128,7 @@ export async function evaluateScenario(
       run.verdict ?? checkTraceFile(run.traceFile, reaper, { onProgress }).then(toRunVerdict),
       Promise.resolve(reaper).then(audit),
     ]);
-    const reader = await ReaderProcess.open(run.traceFile, reaper);
+    const reader = await TraceReaderProcess.open(run.traceFile, reaper);
     try {
       const [info, totals, { elections }, { leaderless }, { faults }] = await Promise.all([
         reader.query('info', {}),
@@ -186,13 +188,13 @@ function hasFailedPermanently(
  * incomplete, falls back to the verdict of the `acknowledged-never-lost` rule, which checked every write in
  * the trace.
  */
-function lostWrites({ isWhole, lost }: AuditReport, { rules }: RunVerdict): number | null {
+function lostWrites({ isWhole, lost }: DiskAuditResultWithRunActivity, { rules }: RunVerdict): number | null {
   if (isWhole) return lost.length;
   const ruleVerdict = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
   return ruleVerdict?.verdict === 'holds' ? 0 : (ruleVerdict?.lostWrites ?? null);
 }
 
-function downUnasked(faults: RunOutcome['faults']): NonNullable<ScenarioResult['downUnasked']> {
+function downUnasked(faults: FinishedRunObservations['faults']): NonNullable<ScenarioResult['downUnasked']> {
   return faults.flatMap(({ type: how, targets, fromNs, parameters }) => {
     const { origin, error = null } = parameters as { origin?: string; error?: string };
     return origin === EXTERNAL_FAULT_ORIGIN
@@ -206,7 +208,7 @@ function result(
   info: TraceInfo,
   totals: TraceTotals,
   verdict: RunVerdict,
-  outcome: RunOutcome,
+  outcome: FinishedRunObservations,
 ): ScenarioResult {
   const { elections, leaderless, lost, findings, memory } = outcome;
   const { scenario, failure, engine, interrupted } = run;

@@ -1,26 +1,26 @@
 /** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
 import { isMember } from '../consensus/members.ts';
-import type { AuditReport } from '../cluster/audit.ts';
+import type { DiskAuditResultWithRunActivity } from '../cluster/audit.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import { formatShortSize } from '../trace/model/amounts.ts';
-import type { ElectionRow, FaultRow, LeaderlessRow } from '../trace/model/rows.ts';
+import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/rows.ts';
 import { formatMilliseconds } from '../trace/model/time-format.ts';
-import { parseWriteExpectation, type WriteExpectation } from './expected-writes.ts';
+import { parseWriteAvailabilityExpectation, type WriteAvailabilityExpectation } from './expected-writes.ts';
 import type { CountBounds, Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
 
-export interface RunOutcome {
+export interface FinishedRunObservations {
   readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
   /** Ballot counts per node in basic Paxos. Empty for protocols with a leader. */
   readonly ballots: readonly BallotOutcomeCounts[];
   readonly faults: readonly FaultRow[];
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /** The contents of the nodes' disks at the end of the run. */
-  readonly audit: AuditReport;
+  readonly audit: DiskAuditResultWithRunActivity;
   /** The number of acknowledged writes that were lost, or null if it cannot be determined. */
   readonly lost: number | null;
   readonly findings: readonly { readonly rule: string; readonly text: string }[];
@@ -39,10 +39,13 @@ interface TimeRange {
 
 /** True if evaluating the expectation requires the times at which writes were acknowledged. */
 export function needsAckTimes(expectation: Expectation): boolean {
-  return parseWriteExpectation(expectation)?.during !== undefined;
+  return parseWriteAvailabilityExpectation(expectation)?.during !== undefined;
 }
 
-export function evaluateExpectation(expectation: Expectation, outcome: RunOutcome): ExpectationResult {
+export function evaluateExpectation(
+  expectation: Expectation,
+  outcome: FinishedRunObservations,
+): ExpectationResult {
   const { newLeaderWithin, logCompacted, finding, noFinding, gaps, memoryUnder } = expectation;
   const { leaderChanges, termsWithoutLeader, ballotsOutbid } = expectation;
   const { noLeaderChange } = expectation;
@@ -71,7 +74,7 @@ export function evaluateExpectation(expectation: Expectation, outcome: RunOutcom
     const count = outcome.ballots.reduce((sum, { outbid }) => sum + outbid, 0);
     return checkBounds('preempted ballots', count, ballotsOutbid);
   }
-  const writes = parseWriteExpectation(expectation);
+  const writes = parseWriteAvailabilityExpectation(expectation);
   if (writes?.during !== undefined) return checkWrites(writes, writes.during, outcome);
   if (noLeaderChange?.during !== undefined)
     return checkLeaderChanges({ atMost: 0, during: noLeaderChange.during }, outcome);
@@ -90,7 +93,7 @@ function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): Ex
   return { text, met: slowest <= withinMs, measured: formatMilliseconds(slowest) };
 }
 
-function checkCompacted({ configuration, disks }: AuditReport): ExpectationResult {
+function checkCompacted({ configuration, disks }: DiskAuditResultWithRunActivity): ExpectationResult {
   const members = disks.filter(({ node }) => isMember(configuration, node));
   const whole = members.filter(({ snapshot, compacted }) => snapshot === null || compacted === 0);
   const text = 'every member took a snapshot and compacted its log';
@@ -113,7 +116,7 @@ function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): Expect
  * Checks that the number of leader changes is within `bounds`. Every election after the first counts as a
  * leader change.
  */
-function checkLeaderChanges(bounds: CountBounds, outcome: RunOutcome): ExpectationResult {
+function checkLeaderChanges(bounds: CountBounds, outcome: FinishedRunObservations): ExpectationResult {
   const ranges = bounds.during === undefined ? undefined : faultTimeRanges(bounds.during, outcome);
   const changes = outcome.elections
     .slice(1)
@@ -121,7 +124,10 @@ function checkLeaderChanges(bounds: CountBounds, outcome: RunOutcome): Expectati
   return checkBounds('leader changes', changes.length, bounds);
 }
 
-function checkLeaderlessTerms(bounds: CountBounds, { audit, elections }: RunOutcome): ExpectationResult {
+function checkLeaderlessTerms(
+  bounds: CountBounds,
+  { audit, elections }: FinishedRunObservations,
+): ExpectationResult {
   const won = new Set(elections.map(({ term }) => term));
   return checkBounds(
     'terms without a leader',
@@ -130,7 +136,11 @@ function checkLeaderlessTerms(bounds: CountBounds, { audit, elections }: RunOutc
   );
 }
 
-function checkWrites(writes: WriteExpectation, during: string, outcome: RunOutcome): ExpectationResult {
+function checkWrites(
+  writes: WriteAvailabilityExpectation,
+  during: string,
+  outcome: FinishedRunObservations,
+): ExpectationResult {
   const counted = faultTimeRanges(during, outcome).map(({ fromNs, toNs }) => ({
     fromNs: fromNs + writes.graceMs * 1e6,
     toNs,
@@ -154,7 +164,7 @@ function checkBounds(
 }
 
 /** Returns the time ranges in which the faults with this name were active. */
-function faultTimeRanges(name: string, { faults, named, durationNs }: RunOutcome): TimeRange[] {
+function faultTimeRanges(name: string, { faults, named, durationNs }: FinishedRunObservations): TimeRange[] {
   const ids = named[name] ?? [];
   return faults
     .filter(({ id }) => ids.includes(id))

@@ -8,7 +8,7 @@ import type { ExpectationResult } from './performing/expectation-result.ts';
 /** The default grace period for operations that are still in flight when writes are expected to stop. */
 export const IN_FLIGHT_GRACE_PERIOD_MS = 500;
 
-export interface WriteExpectation {
+export interface WriteAvailabilityExpectation {
   readonly mustStop: boolean;
   /** The length of the interval, which starts when the step runs. Undefined if `during` is used. */
   readonly forMs: number | undefined;
@@ -25,7 +25,10 @@ export interface WriteExpectation {
 }
 
 /** Parses a `writesStop` or `writesGoOn` expectation. Returns undefined for any other expectation. */
-export function parseWriteExpectation({ writesStop, writesGoOn }: Expectation): WriteExpectation | undefined {
+export function parseWriteAvailabilityExpectation({
+  writesStop,
+  writesGoOn,
+}: Expectation): WriteAvailabilityExpectation | undefined {
   const given = writesStop ?? writesGoOn;
   if (given === undefined) return undefined;
   const { for: forMs, during } = given;

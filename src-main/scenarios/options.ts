@@ -2,7 +2,7 @@
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import {
   getProtocol,
-  type OptionChanges,
+  type AnyProtocolOptionChanges,
   type ProtocolId,
   type ProtocolOptions,
 } from '../consensus/protocols.ts';
@@ -34,7 +34,11 @@ export interface ConvertedOptions {
  * Converts options to another protocol. Options that both protocols have keep their values. The target
  * protocol's other options get the defaults from the paper that describes it.
  */
-export function convertOptions(options: ProtocolOptions, from: ProtocolId, to: ProtocolId): ConvertedOptions {
+export function convertOptionsToProtocol(
+  options: ProtocolOptions,
+  from: ProtocolId,
+  to: ProtocolId,
+): ConvertedOptions {
   if (from === to) return { options, leftOut: [] };
   const { resolve } = getProtocol(to).options;
   const usual = getProtocol(from).options.defaults as unknown as Readonly<Record<string, unknown>>;
@@ -64,12 +68,12 @@ export function splitOptionsByProtocolSupport<Options extends object>(
  * values are placed last. Do not change this field order: the changes are recorded as JSON, and a replay must
  * produce exactly the same JSON text as the original run.
  */
-export function toOptionChanges(overrides: OptionOverrides): OptionChanges {
+export function toOptionChanges(overrides: OptionOverrides): AnyProtocolOptionChanges {
   const fields = Object.entries(withoutUndefined(overrides));
   const plain = fields.filter(([, value]) => typeof value !== 'object');
   const records = fields.filter(([, value]) => typeof value === 'object');
   const definedRecords = records.map(([name, value]) => [name, withoutUndefined(value as object)]);
-  return Object.fromEntries([...plain, ...definedRecords]) as OptionChanges;
+  return Object.fromEntries([...plain, ...definedRecords]) as AnyProtocolOptionChanges;
 }
 
 /**

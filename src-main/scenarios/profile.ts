@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
-import { convertOptions, findOptionsProblem, applyOptionOverrides } from './options.ts';
+import { convertOptionsToProtocol, findOptionsProblem, applyOptionOverrides } from './options.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError } from './text-file.ts';
@@ -42,7 +42,7 @@ export interface Profile {
 }
 
 /** Applies overrides to a profile's options. Throws {@link FileError} if the result is invalid or unsafe. */
-export function resolveOptions(
+export function resolveProfileOptions(
   { protocol, options: base }: Pick<Profile, 'protocol' | 'options'>,
   ...overrides: readonly (OptionOverrides | undefined)[]
 ): ProtocolOptions {
@@ -86,7 +86,7 @@ function profilesIn(name: string): Profile[] {
   const common = { protocol, description };
   // Options that the profile omits get the defaults from the paper that describes the protocol.
   const paper = { protocol, options: getProtocol(protocol).options.defaults };
-  const resolved = resolveOptions(paper, shipped?.options ?? options);
+  const resolved = resolveProfileOptions(paper, shipped?.options ?? options);
   const profile = { ...common, name, title, source: shipped?.source ?? null, options: resolved };
   if (documented === undefined) return [profile];
   const { source } = documented;
@@ -100,7 +100,7 @@ function profilesIn(name: string): Profile[] {
         source,
       },
       description: `${source}.`,
-      options: resolveOptions(paper, documented.options),
+      options: resolveProfileOptions(paper, documented.options),
     },
   ];
 }
@@ -125,7 +125,11 @@ export function readProfile(name: string, protocol?: ProtocolId): ResolvedProfil
   const profile = profiles().get(name);
   if (profile !== undefined) {
     const taken = protocol ?? profile.protocol;
-    return { ...profile, protocol: taken, ...convertOptions(profile.options, profile.protocol, taken) };
+    return {
+      ...profile,
+      protocol: taken,
+      ...convertOptionsToProtocol(profile.options, profile.protocol, taken),
+    };
   }
   throw new FileError(`Unknown profile "${name}". Available profiles: ${listProfileNames().join(', ')}.`);
 }

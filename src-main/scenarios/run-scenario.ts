@@ -4,7 +4,7 @@ import path from 'node:path';
 import { auditDisks } from '../cluster/audit.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster, type ClusterRunResult } from '../cluster/cluster.ts';
-import { MemoryUsageTracker, type NamedProcesses } from '../cluster/memory-log.ts';
+import { MemoryUsageTracker, type ProcessNamesAndPids } from '../cluster/memory-log.ts';
 import type { ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
@@ -12,7 +12,7 @@ import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
 import { needsAckTimes } from './expectations.ts';
 import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
-import { LiveState } from '../control/live-state.ts';
+import { AwaitableClusterState } from '../control/live-state.ts';
 import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/run-steps.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -67,7 +67,7 @@ export function getOperationTimeoutMs(
  * the cluster cannot start or the trace cannot be closed; the data recorded so far is kept.
  */
 export async function runScenario(run: ScenarioRunOptions): Promise<ScenarioResult> {
-  let processes: () => NamedProcesses = () => [];
+  let processes: () => ProcessNamesAndPids = () => [];
   let auditPid: number | undefined;
   const memory = new MemoryUsageTracker(() => [...processes(), ['audit', auditPid]]);
   try {
@@ -110,7 +110,7 @@ async function record(
   checked: boolean,
   onUp?: (cluster: RunningCluster) => void,
 ): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict'] }> {
-  const live = new LiveState();
+  const live = new AwaitableClusterState();
   const failed = new AbortController();
   let recordingError: string | undefined;
   let limit: string | undefined;

@@ -7,14 +7,14 @@ import type { CheckProgress } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
 import { readAckTimesAndElectionTerms } from '../node/audit/run-activity.ts';
-import { SimulatedSpools } from '../simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
 import type { StepsOutcome } from './performing/run-steps.ts';
 import type { ScenarioRunOptions } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
-import { VirtualRun, type SimulatedForkCommand } from './virtual-run.ts';
+import { VirtualTimeScenarioRun, type SimulatedForkCommand } from './virtual-run.ts';
 
 /** Progress of the work that follows the last step: writing the trace and checking it. */
 export interface TraceFinalizationProgress {
@@ -46,7 +46,7 @@ export interface SimulatedTrace {
   /** The last scenario that ran. A fork can replace the original one. */
   readonly scenario: Scenario;
   readonly performed: StepsOutcome;
-  readonly cluster: VirtualRun['cluster'];
+  readonly cluster: VirtualTimeScenarioRun['cluster'];
 }
 
 /** Simulates a scenario and evaluates it. Rejects if the trace cannot be written. */
@@ -65,11 +65,11 @@ export async function recordSimulatedScenario(run: SimulatedRunOptions): Promise
   const spoolFolder = path.join(run.folder, 'spool');
   mkdirSync(spoolFolder, { recursive: true });
   try {
-    const spools = new SimulatedSpools(spoolFolder);
+    const spools = new SimulatedEventSpoolWriter(spoolFolder);
     const { nodes, seed } = run.header;
     const protocol = parseProtocolId(run.header.protocol);
     let events = 0;
-    const staged = new VirtualRun({ ...run, nodes, seed, protocol }, (event) => {
+    const staged = new VirtualTimeScenarioRun({ ...run, nodes, seed, protocol }, (event) => {
       events++;
       spools.take(event);
     });

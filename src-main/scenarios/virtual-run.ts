@@ -1,5 +1,5 @@
 /** Runs a scenario in virtual time and passes each event to a callback as it happens. */
-import type { OptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
@@ -12,7 +12,7 @@ import {
   reduceClusterState,
   STATE_CHANGING_EVENT_KINDS,
 } from '../trace/model/reducer.ts';
-import { LiveState, type ObservedClusterState } from '../control/live-state.ts';
+import { AwaitableClusterState, type ObservedClusterState } from '../control/live-state.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
 import { ABORT_REASON_REPLACED_BY_FORK } from './performing/step-run-config.ts';
@@ -22,7 +22,7 @@ import { readStoredScenario, type Scenario } from './scenario.ts';
 import { replacePlantedBug } from './with-bug.ts';
 import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 
-export interface VirtualRunPlan {
+export interface VirtualTimeScenarioPlan {
   readonly scenario: Scenario;
   readonly nodes: readonly NodeId[];
   /** Defaults to Raft. */
@@ -49,7 +49,7 @@ export interface VirtualRunPlan {
 export interface SimulatedForkCommand {
   readonly kind: 'fork';
   readonly from: ForkOrigin;
-  readonly options?: OptionChanges;
+  readonly options?: AnyProtocolOptionChanges;
   /** The seed for all random choices after the fork. */
   readonly seed?: number;
   /** The text of a scenario that replaces the remaining steps. */
@@ -75,11 +75,11 @@ const YIELD_INTERVAL_MS = 50;
 /** How many simulation steps run between reads of the real clock, which are slow compared with a step. */
 const STEPS_PER_CLOCK_READ = 100;
 
-export class VirtualRun {
+export class VirtualTimeScenarioRun {
   readonly cluster: SimulatedCluster;
-  readonly #plan: VirtualRunPlan;
+  readonly #plan: VirtualTimeScenarioPlan;
   readonly #onEvent: (event: TraceEvent) => void;
-  readonly #live: LiveState;
+  readonly #live: AwaitableClusterState;
   readonly #seen: ObservedClusterState & { notable: ObservedClusterState['notable'] };
   /**
    * True if an event that could unblock a waiting step has occurred since the cluster state was last
@@ -94,7 +94,7 @@ export class VirtualRun {
   #cancelEnd: () => void = () => undefined;
 
   /** @param onEvent Receives every event, in order. */
-  constructor(plan: VirtualRunPlan, onEvent: (event: TraceEvent) => void) {
+  constructor(plan: VirtualTimeScenarioPlan, onEvent: (event: TraceEvent) => void) {
     this.#plan = plan;
     this.#onEvent = onEvent;
     const { nodes, protocol = 'raft', options, seed, environment } = plan;
@@ -123,7 +123,7 @@ export class VirtualRun {
         },
       },
     );
-    this.#live = new LiveState(this.cluster.clock);
+    this.#live = new AwaitableClusterState(this.cluster.clock);
   }
 
   /**

@@ -1,7 +1,7 @@
 /** Parses a YAML file and validates it against a schema. Errors include the line and column. */
 import { isAlias, isMap, isScalar, LineCounter, parseDocument, visit, type Node } from 'yaml';
 import type { z } from 'zod';
-import { describeLimit } from '../trace/model/limit-errors.ts';
+import { describeViolatedSchemaLimit } from '../trace/model/limit-errors.ts';
 import { FileError, readText } from './text-file.ts';
 import { preserveSourceText } from './preserve-source-text.ts';
 
@@ -37,7 +37,7 @@ export function readStoredYaml<T>(file: string, text: string, schema: z.ZodType<
 }
 
 /** Returns `file:line:column` of the field at `path` in valid YAML text. */
-export function locateField(file: string, text: string, path: readonly PropertyKey[]): string {
+export function getYamlFieldLocation(file: string, text: string, path: readonly PropertyKey[]): string {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
   return placeAt(
@@ -145,7 +145,7 @@ function checkAliases(document: Document, place: (offset: number) => string): vo
 function describeIssue(issue: z.core.$ZodIssue, field: string): string {
   const there = field === '' ? '' : ` in ${field}`;
   if (issue.code === 'unrecognized_keys') return `unknown field "${issue.keys[0]}"${there}`;
-  const limit = /^Too (big|small): /.test(issue.message) ? describeLimit(issue) : undefined;
+  const limit = /^Too (big|small): /.test(issue.message) ? describeViolatedSchemaLimit(issue) : undefined;
   if (limit !== undefined && 'origin' in issue) {
     if (issue.origin === 'string') return `the length of ${field} must be ${limit}`;
     return `${issue.origin === 'array' ? 'the number of items in ' : ''}${field} must be ${limit}`;

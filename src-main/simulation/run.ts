@@ -8,7 +8,7 @@ import { Simulation } from './engine/simulation.ts';
 import { beginStablePhase } from './engine/stable-phase.ts';
 import type { Schedule, LivenessCheckPhase } from './schedule/schedule.ts';
 
-export interface RunResult {
+export interface ScheduleRunResult {
   /** A hash over the content of all events, in order. */
   readonly hash: string;
   /** The number of messages that reached a replica. */
@@ -24,7 +24,7 @@ export interface RunResult {
  *
  * @param keep Receives every event, for writing a trace.
  */
-export function runSchedule(schedule: Schedule, keep?: (event: TraceEvent) => void): RunResult {
+export function runSchedule(schedule: Schedule, keep?: (event: TraceEvent) => void): ScheduleRunResult {
   return new Run(schedule, keep).run();
 }
 
@@ -50,7 +50,7 @@ class Run {
     });
   }
 
-  run(): RunResult {
+  run(): ScheduleRunResult {
     const simulation = this.#simulation;
     const { stable } = this.#schedule;
     simulation.start();

@@ -16,7 +16,7 @@ interface OpenSpool {
   step: number;
 }
 
-export class SimulatedSpools {
+export class SimulatedEventSpoolWriter {
   readonly #folder: string;
   readonly #framePerTurn: boolean;
   readonly #open = new Map<string, OpenSpool>();

@@ -5,9 +5,9 @@ import { TraceRecording } from '../trace/recorder/recording.ts';
 import { writeFindings } from '../trace/findings.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import type { SimulationViolation } from './engine/finding.ts';
-import { runSchedule, type RunResult } from './run.ts';
+import { runSchedule, type ScheduleRunResult } from './run.ts';
 import type { Schedule } from './schedule/schedule.ts';
-import { SimulatedSpools } from './spools.ts';
+import { SimulatedEventSpoolWriter } from './spools.ts';
 
 /**
  * Runs the schedule again with full recording and writes the trace. The schedule is stored in the trace in
@@ -21,10 +21,10 @@ export async function writeSimulatedTrace(
   file: string,
   header: RunHeader,
   folder?: string,
-): Promise<RunResult> {
+): Promise<ScheduleRunResult> {
   const { folder: spoolFolder, remove } = createScratchFolder('simulation', folder);
   try {
-    const spools = new SimulatedSpools(spoolFolder);
+    const spools = new SimulatedEventSpoolWriter(spoolFolder);
     const result = runSchedule(schedule, (event) => spools.take(event));
     spools.close();
     const scenario = header.scenario ?? JSON.stringify(schedule);

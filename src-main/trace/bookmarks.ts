@@ -12,7 +12,7 @@ export const BOOKMARKS_MAX = 1_000;
  *
  * @throws With a user-facing message if the bookmark does not exist or there are too many.
  */
-export function changeBookmarks(database: SqliteDatabase, change: BookmarkChange): void {
+export function applyBookmarkChange(database: SqliteDatabase, change: BookmarkChange): void {
   if (change.kind === 'add') {
     const { id, atNs, event, title, note, fromNs, toNs, createdAt } = change.bookmark;
     const count = database.prepare('SELECT count(*) FROM bookmark').pluck().get() as number;

@@ -7,7 +7,7 @@ import { collectLogEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts
 import type { EventPayload, TraceEvent } from './model/events.ts';
 import { parseRecordedCommand, type CommittedPrefix } from './model/parse-recorded-command.ts';
 
-export interface InheritedState {
+export interface ForkInitialKeyValueState {
   /** The key-value state after applying the committed entries. */
   readonly pairs: ReadonlyMap<string, string>;
   /** The operations that were in a log but not committed. They may or may not be committed later. */
@@ -52,7 +52,7 @@ export class InheritedEntries {
    *
    * @param sessions True if the state machine used client sessions to skip duplicate operations.
    */
-  initialState(committed: CommittedPrefix, sessions: boolean): InheritedState | undefined {
+  initialState(committed: CommittedPrefix, sessions: boolean): ForkInitialKeyValueState | undefined {
     const log = this.#committedTo(committed);
     if (log === undefined) return undefined;
     const store = new KeyValueStore(sessions);

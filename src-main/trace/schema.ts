@@ -304,7 +304,7 @@ export function listTableNames(): string[] {
 }
 
 /** Maps the name of each table and index in `statements` to its statement. */
-export function indexStatementsByName(statements: readonly string[]): Map<string, string> {
+export function mapSchemaStatementsByName(statements: readonly string[]): Map<string, string> {
   const objects = new Map<string, string>();
   for (const statement of statements) {
     const name = /^CREATE (?:UNIQUE )?(?:TABLE|INDEX) (\w+)/.exec(statement)?.[1];
@@ -317,5 +317,5 @@ export function indexStatementsByName(statements: readonly string[]): Map<string
 
 /** Maps the name of each table and index in the current schema to its statement. */
 export function getExpectedSchemaObjects(): Map<string, string> {
-  return indexStatementsByName(SCHEMA_STATEMENTS);
+  return mapSchemaStatementsByName(SCHEMA_STATEMENTS);
 }

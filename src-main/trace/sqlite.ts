@@ -4,7 +4,7 @@ import Database from 'better-sqlite3';
 export type SqliteDatabase = Database.Database;
 export type SqliteStatement = Database.Statement;
 
-export interface OpenOptions {
+export interface OpenDatabaseOptions {
   /** Opens an existing file without write access. */
   readonly?: boolean;
   /** How long a statement waits for another connection's lock. */
@@ -21,7 +21,7 @@ export interface OpenOptions {
  *
  * @throws SQLite's own error if the file cannot be opened.
  */
-export function openDatabase(file: string, options: OpenOptions = {}): SqliteDatabase {
+export function openDatabase(file: string, options: OpenDatabaseOptions = {}): SqliteDatabase {
   const binding = process.env['QUORUM_LAB_SQLITE_BINDING'];
   const readonly = options.readonly ?? false;
   const database = new Database(file, {

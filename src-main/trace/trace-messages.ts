@@ -183,7 +183,7 @@ export type MessageFromReader =
  * The only message that a writer process receives. The process makes the requested change to a finished
  * trace, replies and exits.
  */
-export type MessageToWriter =
+export type MessageToTraceWriter =
   | ({
       traceFile: string;
       /** The id of the run that the file must contain. */
@@ -194,7 +194,7 @@ export type MessageToWriter =
     ))
   /** Migrates an external trace from an earlier version, in place. */
   | { kind: 'migrate'; traceFile: string };
-export type MessageFromWriter = { kind: 'done' } | { kind: 'refused'; error: string };
+export type MessageFromTraceWriter = { kind: 'done' } | { kind: 'refused'; error: string };
 
 /**
  * Returns the name of a spool file: `<source>-<incarnation>.spool`. Later parts end in `.2.spool`, `.3.spool`

@@ -13,7 +13,7 @@ const HIDDEN_ACK_MS = 1_000;
  * Connects the UI to the backend: through the preload API in the desktop app, or else through a WebSocket to
  * the server that served the page.
  */
-export function openBridge(): BackendConnection {
+export function openBackendConnection(): BackendConnection {
   return window.quorumLab ? createDesktopBridge(window.quorumLab) : socketBridge(window.location);
 }
 

@@ -27,7 +27,7 @@ export function useDrawingScale(): ComputedRef<number> {
  * reuse its compositor buffers. Without that option and without a GPU, Chromium allocates a new buffer per
  * frame, which takes longer than the drawing itself.
  */
-export function getAnimationContext(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
+export function getDesynchronizedCanvasContext(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
   return canvas.getContext('2d', { desynchronized: true });
 }
 
@@ -65,7 +65,7 @@ export function useCanvasRedraw(
 
   function paint(): void {
     const surface = canvas.value;
-    const context = surface && getAnimationContext(surface);
+    const context = surface && getDesynchronizedCanvasContext(surface);
     const { widthPx, heightPx } = size.value;
     if (!surface || !context || widthPx <= 0 || heightPx <= 0) return;
     const ratio = pixelRatio.value * scale.value;

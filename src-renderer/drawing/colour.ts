@@ -58,7 +58,7 @@ const MAX_FILL_ADJUSTMENT = 0.2;
  * is tried in turn, and the background `fill` is darkened or lightened as needed. The result is the first
  * pair that changes the background by at most 20%, or else the pair that changes it least.
  */
-export function ensureReadable(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
+export function ensureTextContrast(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
   let best: { fill: Rgb; ink: Rgb; moved: number } | undefined;
   for (const ink of inks) {
     const away: Rgb = luminance(ink) > 0.5 ? [0, 0, 0] : [255, 255, 255];

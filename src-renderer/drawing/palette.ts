@@ -4,7 +4,7 @@
  */
 import { FULL_COVERAGE, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
 import type { Coverage, ProtocolVocabulary } from '../../src-main/api/index.ts';
-import { GREY, formatColour, ensureReadable, mixColours, parseColour } from './colour.ts';
+import { GREY, formatColour, ensureTextContrast, mixColours, parseColour } from './colour.ts';
 import type { Rgb } from './colour.ts';
 import type { ColourName, DesignTokens } from './tokens.ts';
 
@@ -48,8 +48,8 @@ export function createPalette(
   const inks = [rgb(onTerm), rgb(colours.t1)];
   const known = new Map<string, TermColours>();
   const fillsOf = (hue: string): TermColours => {
-    const solid = ensureReadable(rgb(hue), inks);
-    const tint = ensureReadable(mixColours(rgb(hue), rgb(colours.s0), TINT_SHARE), [rgb(colours.t1)]);
+    const solid = ensureTextContrast(rgb(hue), inks);
+    const tint = ensureTextContrast(mixColours(rgb(hue), rgb(colours.s0), TINT_SHARE), [rgb(colours.t1)]);
     return {
       hue,
       solid: { fill: formatColour(solid.fill), ink: formatColour(solid.ink) },

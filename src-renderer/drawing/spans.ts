@@ -1,10 +1,15 @@
 /** Helpers for elections and faults, which the Timeline draws as horizontal bars above the nodes' rows. */
 import { RAFT_VOCABULARY } from '../../src-main/api/index.ts';
-import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolVocabulary } from '../../src-main/api/index.ts';
-import { formatElectionTermWithName } from '../wording/election-times.ts';
+import type {
+  ElectionRow,
+  FaultRow,
+  LeaderlessPeriodRow,
+  ProtocolVocabulary,
+} from '../../src-main/api/index.ts';
+import { formatLabelledElectionTerm } from '../wording/election-times.ts';
 
 /** A fault and the row that it is drawn in. */
-export interface StackedFault {
+export interface FaultWithDisplayRow {
   readonly item: FaultRow;
   readonly row: number;
 }
@@ -62,12 +67,12 @@ export function getElectionEndNs({ firstCommitMs, firstCommitNs, electedNs }: El
 }
 
 /** Returns true if a leaderless period ended without an election, because the leader regained its quorum. */
-export function endedWithoutElection({ election, toNs }: LeaderlessRow): boolean {
+export function endedWithoutElection({ election, toNs }: LeaderlessPeriodRow): boolean {
   return election === null && toNs !== null;
 }
 
 export function formatQuorumLossTitle(
-  { leader }: LeaderlessRow,
+  { leader }: LeaderlessPeriodRow,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   return `${leader ?? 'the leader'} could not ${words.toCommit}`;
@@ -77,5 +82,5 @@ export function formatElectionTitle(
   election: ElectionRow,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
-  return `election → ${election.leader}, ${formatElectionTermWithName(election, words)}`;
+  return `election → ${election.leader}, ${formatLabelledElectionTerm(election, words)}`;
 }

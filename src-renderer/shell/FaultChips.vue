@@ -11,10 +11,10 @@ import { computed } from 'vue';
 import { formatDuration } from '../../src-main/api/index.ts';
 import { useEffectiveWindowWidth } from '../components/window-width.ts';
 import { useClusterControlStore } from '../stores/control.ts';
-import { useDisplayedStateStore } from '../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../stores/displayed.ts';
 import { useSelectionStore } from '../stores/selection.ts';
-import type { ActiveProblem } from '../wording/faults.ts';
-import { listActiveProblems } from '../wording/faults.ts';
+import type { ActiveFaultOrOutage } from '../wording/faults.ts';
+import { listActiveFaultsAndOutages } from '../wording/faults.ts';
 import { pluralize } from '../wording/format.ts';
 
 /**
@@ -22,14 +22,14 @@ import { pluralize } from '../wording/format.ts';
  * While the view follows a live run, the user can heal a fault from its chip. The chips collapse into a menu
  * if there is not enough room.
  */
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const control = useClusterControlStore();
 const selection = useSelectionStore();
 
 const room = useEffectiveWindowWidth();
 /** The number of chips that fit in the run bar. */
 const chipsMax = computed(() => [1200, 1500, 1800].filter((px) => room.value >= px).length);
-const list = computed(() => listActiveProblems(displayed.nodes, displayed.faults));
+const list = computed(() => listActiveFaultsAndOutages(displayed.nodes, displayed.faults));
 const isCollapsed = computed(() => list.value.length > chipsMax.value);
 /** The label of the collapsed menu, such as `2 faults: n1 killed, loss 20 % n2 → n3`. */
 const names = computed(() => {
@@ -40,16 +40,16 @@ const canHeal = computed(() => control.ready === true);
 const CHIP =
   'inline-flex max-w-64 min-h-6 min-w-20 items-center rounded border border-fault text-small whitespace-nowrap text-fault';
 
-function heal(breakage: ActiveProblem): void {
+function heal(breakage: ActiveFaultOrOutage): void {
   if (!breakage.remedy) return;
   control.execute(breakage.remedy.command).catch(() => undefined);
 }
-function select(breakage: ActiveProblem): void {
+function select(breakage: ActiveFaultOrOutage): void {
   if (breakage.fault === null) selection.select('node', breakage.key);
   else selection.select('fault', breakage.fault);
 }
 /** Formats the remaining time, such as `1.2 s`. Empty if the fault lasts until it is ended manually. */
-function left(breakage: ActiveProblem): string {
+function left(breakage: ActiveFaultOrOutage): string {
   return breakage.untilNs === null ? '' : formatDuration(Math.max(0, breakage.untilNs - displayed.atNs));
 }
 </script>

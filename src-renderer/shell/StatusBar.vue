@@ -6,14 +6,14 @@ import { useRunOutcomeStore } from '../features/ending/run-outcome-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
-import { useDisplayedStateStore } from '../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 import { bytes, formatCount, pluralize } from '../wording/format.ts';
 import ChecksBadge from './ChecksBadge.vue';
 
 const run = useRunStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const announcer = useAnnouncer();
 const view = useViewStore();
 const experiments = useExperimentsStore();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useRunStore } from '../stores/run.ts';
-import { describeVerification } from '../wording/verification.ts';
+import { describeTraceVerification } from '../wording/verification.ts';
 
 /**
  * Shows the result of the integrity check of an imported trace file, including any damage. Hidden once the
@@ -10,7 +10,7 @@ import { describeVerification } from '../wording/verification.ts';
 const run = useRunStore();
 const words = computed(() => {
   const verification = run.summary?.verification;
-  return verification ? describeVerification(verification) : null;
+  return verification ? describeTraceVerification(verification) : null;
 });
 const damage = computed(() => {
   const verification = run.summary?.verification;

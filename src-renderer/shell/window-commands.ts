@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../commands/registry.ts';
 import { useImportExportStore } from '../features/exchange/exchange-store.ts';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
-import { useSampleStore } from '../features/runs/sample-store.ts';
+import { useSampleRunStore } from '../features/runs/sample-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
 import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
@@ -29,7 +29,7 @@ export function createAppCommands(): CommandDefinition[] {
   const settings = useSettingsStore();
   const library = useRunLibraryStore();
   const runs = useRunsStore();
-  const sample = useSampleStore();
+  const sample = useSampleRunStore();
   const exchange = useImportExportStore();
   const connection = useConnectionStore();
   const reachable = (): boolean | string => {

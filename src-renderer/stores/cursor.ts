@@ -13,7 +13,7 @@ const LIVE_FRAME_MS_MIN = 30;
 const FRAME_MS_MIN = 10;
 
 /** A time range of the run that is played back at a speed of its own, such as an election in slow motion. */
-export interface Replay {
+export interface TimeRangeReplay {
   /**
    * The replay ends when the cursor leaves the range from `sinceNs` to `untilNs`. Playback starts at
    * `fromNs`.
@@ -50,7 +50,7 @@ export const useCursorStore = defineStore('cursor', () => {
   let frame = 0;
   let lastMs = 0;
   /** The current replay, whether playing or paused, and the speed to restore after it. */
-  let replayed: (Replay & { readonly rateBefore: number }) | null = null;
+  let replayed: (TimeRangeReplay & { readonly rateBefore: number }) | null = null;
 
   function seek(ns: Nanoseconds): void {
     const to = Math.max(0, Math.round(ns));
@@ -109,7 +109,7 @@ export const useCursorStore = defineStore('cursor', () => {
   }
 
   /** Plays a part of the run, then pauses and restores the previous speed. */
-  function replay(part: Replay): void {
+  function replay(part: TimeRangeReplay): void {
     endReplay();
     pause();
     seek(part.fromNs);

@@ -17,7 +17,7 @@ const MOVING_MS = 100;
  * few times per second. Faster updates would be unreadable, and would use CPU time that could distort the
  * timings of a live cluster. Significant changes, such as a new role, term or fault, appear immediately.
  */
-export const useDisplayedStateStore = defineStore('displayed', () => {
+export const useThrottledClusterStateStore = defineStore('displayed', () => {
   const cluster = useClusterState();
   const cursor = useCursorStore();
   const run = useRunStore();

@@ -10,7 +10,7 @@ import {
 import type {
   Coverage,
   ElectionRow,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   Nanoseconds,
   ProtocolVocabulary,
 } from '../../src-main/api/index.ts';
@@ -52,7 +52,7 @@ export function formatElectionBanner(
  * `No leader has been able to commit for 2.1 s`.
  */
 export function describeLeaderlessPeriod(
-  { leader, fromNs, toNs }: LeaderlessRow,
+  { leader, fromNs, toNs }: LeaderlessPeriodRow,
   atNs: Nanoseconds,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,

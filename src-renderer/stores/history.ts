@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { ElectionRow, FaultRow, LeaderlessRow } from '../../src-main/api/index.ts';
+import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../../src-main/api/index.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
@@ -11,11 +11,11 @@ import { useRunStore } from './run.ts';
 export const REPLAY_LEAD_IN_NS = 3e6;
 
 /** All elections and faults of the open run, kept up to date while it is live. */
-export const useRunHistoryStore = defineStore('history', () => {
+export const useElectionsAndFaultsStore = defineStore('history', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const asked = shallowRef<ElectionRow[]>([]);
-  const askedLeaderless = shallowRef<LeaderlessRow[]>([]);
+  const askedLeaderless = shallowRef<LeaderlessPeriodRow[]>([]);
   const faults = shallowRef<FaultRow[]>([]);
 
   const elections = computed<ElectionRow[]>(() => {
@@ -23,7 +23,7 @@ export const useRunHistoryStore = defineStore('history', () => {
     const firstLive = live[0]?.number ?? Infinity;
     return [...asked.value.filter((election) => election.number < firstLive), ...live];
   });
-  const leaderless = computed<LeaderlessRow[]>(() => {
+  const leaderless = computed<LeaderlessPeriodRow[]>(() => {
     const live = run.snapshot?.leaderless ?? [];
     const firstLiveNs = live[0]?.fromNs ?? Infinity;
     return [...askedLeaderless.value.filter(({ fromNs }) => fromNs < firstLiveNs), ...live];

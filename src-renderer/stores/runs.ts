@@ -1,6 +1,11 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import type { IncomingTrace, ProfileSummary, RunSummary, ScenarioSummary } from '../../src-main/api/index.ts';
+import type {
+  TraceCopyInProgress,
+  TimerProfileSummary,
+  RunSummary,
+  ScenarioSummary,
+} from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
 import { makeStoreAppWide } from './scope.ts';
 
@@ -10,9 +15,9 @@ export const useRunsStore = makeStoreAppWide(
     const bridge = useBridge();
     const runs = shallowRef<RunSummary[]>([]);
     /** External traces that are being copied into the data folder. */
-    const incoming = shallowRef<IncomingTrace[]>([]);
+    const incoming = shallowRef<TraceCopyInProgress[]>([]);
     const loaded = ref(false);
-    const profiles = shallowRef<ProfileSummary[]>([]);
+    const profiles = shallowRef<TimerProfileSummary[]>([]);
     const scenarios = shallowRef<ScenarioSummary[]>([]);
     const byId = computed(() => new Map(runs.value.map((run) => [run.runId, run])));
 

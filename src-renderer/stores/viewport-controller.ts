@@ -22,7 +22,7 @@ import {
  * How the viewport follows a growing recording. With `none`, it stays where it is. With `edge`, it follows
  * the live position. With `whole`, it always shows the entire run.
  */
-export type FollowMode = 'none' | 'edge' | 'whole';
+export type ViewportFollowMode = 'none' | 'edge' | 'whole';
 
 /** The properties of a run that a viewport needs. Any reactive object will do, including a store. */
 export interface ViewportRunState {
@@ -40,7 +40,7 @@ export interface ViewportCursorState {
 
 export interface ViewportController {
   readonly view: ShallowRef<Viewport>;
-  readonly follow: Ref<FollowMode>;
+  readonly follow: Ref<ViewportFollowMode>;
   /** Returns the viewport for the current follow mode when the recording ends at `edgeNs`. */
   viewAt(edgeNs: number): Viewport;
   /** Moves the viewport to a range that the user chose, and stops following the recording. */
@@ -77,7 +77,7 @@ export function createViewportController(
   cursor: ViewportCursorState,
 ): ViewportController {
   const view = shallowRef<Viewport>(fitViewportToRun(0));
-  const follow = ref<FollowMode>('none');
+  const follow = ref<ViewportFollowMode>('none');
   /**
    * The time span that the viewport shows while following a live run. A run that is still shorter than this
    * gets a narrower viewport.

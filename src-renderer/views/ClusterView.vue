@@ -23,7 +23,7 @@ import PartitionTray from '../features/faults/PartitionTray.vue';
 import SelectionInspector from '../features/inspector/SelectionInspector.vue';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useClusterState } from '../stores/cluster-state.ts';
-import { useDisplayedStateStore } from '../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 
 /**
@@ -31,7 +31,7 @@ import { useRunStore } from '../stores/run.ts';
  * run.
  */
 const cluster = useClusterState();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const run = useRunStore();
 const faults = useFaultsStore();
 const exercises = useExercisesStore();

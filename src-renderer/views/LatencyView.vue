@@ -24,7 +24,7 @@ import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { useLatencyData } from '../features/latency/latency-data.ts';
 import LatencyDistribution from '../features/latency/LatencyDistribution.vue';
 import LatencyMetrics from '../features/latency/LatencyMetrics.vue';
-import { useOverlayStore } from '../features/latency/overlay-store.ts';
+import { useOverlaidCurvesStore } from '../features/latency/overlay-store.ts';
 import OverlayDialog from '../features/latency/OverlayDialog.vue';
 import { ELECTIONS_SQL, buildOperationsSql } from '../features/latency/trace-sql.ts';
 import { useAppearanceStore } from '../stores/appearance.ts';
@@ -42,7 +42,7 @@ const run = useRunStore();
 const cursor = useCursorStore();
 const appearance = useAppearanceStore();
 const timeline = useTimelineStore();
-const overlay = useOverlayStore();
+const overlay = useOverlaidCurvesStore();
 const { data, error } = useLatencyData();
 
 const form = ref<'charts' | 'table'>('charts');

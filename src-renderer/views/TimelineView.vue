@@ -8,7 +8,7 @@ import { useChecksStore } from '../features/checks/checks-store.ts';
 import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { describeOmittedMessages } from '../features/timeline/omitted-messages.ts';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
-import { useTimelineScope } from '../features/timeline/scope.ts';
+import { useTimelineDependencies } from '../features/timeline/scope.ts';
 import { createTimelineCommands } from '../features/timeline/timeline-commands.ts';
 import { useTimelineData } from '../features/timeline/timeline-data.ts';
 import TimelineCanvas from '../features/timeline/TimelineCanvas.vue';
@@ -33,7 +33,7 @@ onUnmounted(timeline.leave);
 const filter = useTimelineFilterStore();
 const checks = useChecksStore();
 const plotPx = ref(0);
-const { data: asked, error } = useTimelineData(useTimelineScope(), plotPx);
+const { data: asked, error } = useTimelineData(useTimelineDependencies(), plotPx);
 /**
  * If the whole trace has been checked, show the violations from that check. It may find more than were
  * recorded during the run.

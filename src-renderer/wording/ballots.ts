@@ -83,7 +83,7 @@ export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotBallotSum
  * Returns several versions of the title for one log slot's group of ballots, longest first. Callers use the
  * longest one that fits.
  */
-export function getSlotTitleAlternatives(
+export function listSlotTitlesLongestFirst(
   { slot, chosen, outbid }: SlotBallotSummary,
   { number }: ProtocolVocabulary,
 ): readonly string[] {

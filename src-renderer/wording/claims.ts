@@ -51,7 +51,7 @@ function formatQuantity(value: number): string {
 }
 
 /** Returns a warning if the verdict depends on an unreliable measurement, or null otherwise. */
-export function getVerdictWarning({ measured }: ClaimReport): string | null {
+export function getUnreliableVerdictWarning({ measured }: ClaimReport): string | null {
   return measured.some(({ met, warning }) => met === false && warning !== null)
     ? 'This verdict depends on a measurement that machine noise made unreliable. Measure it again on an idle machine.'
     : null;
@@ -67,7 +67,7 @@ export function formatMetricWithUnit({ value, unit }: Pick<ClaimMetric, 'value' 
 }
 
 /** Formats the range that a metric must be in for a claim to hold: `should be at most 1,500 ms`. */
-export function formatRequiredRange(wanted: string): string {
+export function formatExpectedMetricRange(wanted: string): string {
   const text = wanted.replace(/\d{4,}/g, (digits) => formatInteger(Number(digits)));
   return `should be ${text.replace(/ times$/, '×')}`;
 }

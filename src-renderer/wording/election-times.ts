@@ -14,7 +14,12 @@ import {
   RAFT_VOCABULARY,
   formatEntryTerm,
 } from '../../src-main/api/index.ts';
-import type { Coverage, ElectionRow, LeaderlessRow, ProtocolVocabulary } from '../../src-main/api/index.ts';
+import type {
+  Coverage,
+  ElectionRow,
+  LeaderlessPeriodRow,
+  ProtocolVocabulary,
+} from '../../src-main/api/index.ts';
 
 /** Formats an election's leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. */
 export function formatLeaderlessTime(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
@@ -73,7 +78,7 @@ export function formatElectionBreakdown(
  *
  * @param time The duration, already formatted. It is returned unchanged if the duration is available.
  */
-export function formatFirstCommit(
+export function formatTimeToFirstCommit(
   election: ElectionRow,
   time: string,
   words: ProtocolVocabulary,
@@ -93,7 +98,7 @@ export function formatElectionTerm({ term }: ElectionRow, words: ProtocolVocabul
 }
 
 /** Formats an election's term together with the protocol's word for it: `term 5` or `an unknown term`. */
-export function formatElectionTermWithName({ term }: ElectionRow, words: ProtocolVocabulary): string {
+export function formatLabelledElectionTerm({ term }: ElectionRow, words: ProtocolVocabulary): string {
   return term === 0 ? formatEntryTerm(term) : words.named(term);
 }
 
@@ -104,7 +109,7 @@ export function formatVoters({ voters }: ElectionRow, coverage: Coverage): strin
 
 /** Formats a leaderless period that ended without an election: `812 ms, no election`. */
 export function formatQuorumLossDuration(
-  { fromNs, toNs, endedBy }: LeaderlessRow,
+  { fromNs, toNs, endedBy }: LeaderlessPeriodRow,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {

@@ -36,7 +36,7 @@ export function listEventFields(
 }
 
 /** Returns the fields that {@link listEventFields} omits because they hold internal values. */
-export function listTechnicalEventFields(
+export function listInternalEventFields(
   event: TraceEvent,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): LabelledValue[] {

@@ -1,13 +1,13 @@
-import type { TextFormat, FileTransfer } from '../../src-main/api/index.ts';
+import type { TextFormat, ImportExportInProgress } from '../../src-main/api/index.ts';
 
 /** The ways to export a run. `other` means one of the formats in `EXPORT_FORMAT_DESCRIPTIONS`. */
-export type ExportMethod = 'qlab' | 'report' | 'link' | 'other';
+export type RunExportMethod = 'qlab' | 'report' | 'link' | 'other';
 
 /**
  * The ways to export a run, each with the software that is needed to open the exported run. The first is the
  * default.
  */
-export const EXPORT_METHODS: readonly { way: ExportMethod; title: string; needs: string }[] = [
+export const EXPORT_METHODS: readonly { way: RunExportMethod; title: string; needs: string }[] = [
   {
     way: 'qlab',
     title: 'The full run (.qlab)',
@@ -69,13 +69,13 @@ export const EXPORT_FORMAT_DESCRIPTIONS: readonly { format: TextFormat; title: s
   },
 ];
 
-const PHASES: Readonly<Record<FileTransfer['phase'], string>> = {
+const PHASES: Readonly<Record<ImportExportInProgress['phase'], string>> = {
   reading: 'reading',
   recording: 'building the trace',
   writing: 'writing',
 };
 
 /** Describes the progress of an import or export. Some phases report no percentage. */
-export function describeTransferProgress({ phase, share }: FileTransfer): string {
+export function describeImportExportProgress({ phase, share }: ImportExportInProgress): string {
   return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${Math.floor(share * 100)}%`;
 }

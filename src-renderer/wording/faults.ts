@@ -3,7 +3,7 @@ import type { ActiveFault, Command, FaultRow, Nanoseconds, NodeState } from '../
 import { formatFaultTargets } from './targets.ts';
 
 /** An active fault or unavailable node, with its description and the command that heals it. */
-export interface ActiveProblem {
+export interface ActiveFaultOrOutage {
   key: string;
   text: string;
   /** When the fault expires, or null if it lasts until it is healed. */
@@ -46,11 +46,11 @@ function holdsAll({ type, parameters }: Pick<ActiveFault, 'type' | 'parameters'>
 }
 
 /** Lists the nodes that are down or paused, in order, followed by all other active faults. */
-export function listActiveProblems(
+export function listActiveFaultsAndOutages(
   nodes: readonly NodeState[],
   faults: readonly ActiveFault[],
-): ActiveProblem[] {
-  const list: ActiveProblem[] = [];
+): ActiveFaultOrOutage[] {
+  const list: ActiveFaultOrOutage[] = [];
   const frozen = isClusterFrozen(nodes, faults);
   const mentioned = new Set<string>();
   const named = new Set(faults.flatMap((fault) => (BY_STATUS.has(fault.type) ? fault.targets : [])));

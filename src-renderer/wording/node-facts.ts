@@ -3,7 +3,7 @@ import {
   formatDuration,
   formatMilliseconds,
   RAFT_VOCABULARY,
-  getRecordedIndex,
+  getLogIndexIfRecorded,
 } from '../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { describeBallotStage } from './ballots.ts';
@@ -63,10 +63,10 @@ export function listNodeDetails(
 
 /** Formats one of a node's log indexes, or returns a dash if the trace does not record it. */
 export function formatLogIndex(
-  node: Parameters<typeof getRecordedIndex>[0],
-  name: Parameters<typeof getRecordedIndex>[1],
+  node: Parameters<typeof getLogIndexIfRecorded>[0],
+  name: Parameters<typeof getLogIndexIfRecorded>[1],
 ): string {
-  const index = getRecordedIndex(node, name);
+  const index = getLogIndexIfRecorded(node, name);
   return index === null ? '—' : formatCount(index);
 }
 

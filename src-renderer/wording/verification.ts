@@ -10,7 +10,7 @@ export interface VerificationNotice {
   showInRunBar: boolean;
 }
 
-export function describeVerification(verification: TraceVerificationStatus): VerificationNotice {
+export function describeTraceVerification(verification: TraceVerificationStatus): VerificationNotice {
   switch (verification.state) {
     case 'waiting':
       return {

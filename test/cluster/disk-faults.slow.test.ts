@@ -4,7 +4,7 @@ import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
-import type { AuditResult } from '../../src-main/node/audit/audit-messages.ts';
+import type { DiskAuditResult } from '../../src-main/node/audit/audit-messages.ts';
 import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { ClusterOperator } from '../../src-main/control/operator.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
@@ -101,7 +101,7 @@ async function refusesAndIsReplaced(node: string, sentence: RegExp): Promise<voi
   await agree(run);
 }
 
-async function audited(of: TestCluster): Promise<AuditResult> {
+async function audited(of: TestCluster): Promise<DiskAuditResult> {
   const nodes = path.join(of.folder, 'nodes');
   const reaper = new ChildProcessReaper();
   try {

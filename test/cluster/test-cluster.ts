@@ -6,7 +6,7 @@ import type { ProtocolId } from '../../src-main/consensus/protocols.ts';
 import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import { Cluster, type ClusterConfig, type ClusterEvents } from '../../src-main/cluster/cluster.ts';
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
-import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
+import { findLeader, AwaitableClusterState } from '../../src-main/control/live-state.ts';
 import type { LiveSnapshot } from '../../src-main/trace/model/live-snapshot.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
@@ -14,7 +14,7 @@ import { RELAXED_TIMERS } from './relaxed-timers.ts';
 
 export interface TestCluster {
   cluster: Cluster;
-  live: LiveState<LiveSnapshot>;
+  live: AwaitableClusterState<LiveSnapshot>;
   folder: string;
   traceFile: string;
   /** Resolves with the leader's id once there is a running leader. */
@@ -49,7 +49,7 @@ export async function startCluster(
 ): Promise<TestCluster> {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
   const options = { ...readProfile('raft-paper', protocol).options, ...RELAXED_TIMERS, ...changed };
-  const live = new LiveState<LiveSnapshot>();
+  const live = new AwaitableClusterState<LiveSnapshot>();
   const traceFile = path.join(folder, 'run.qlab');
   const cluster = await Cluster.start(
     {

@@ -1,17 +1,20 @@
 /** Test helpers that fork a real cluster from a point in another run. */
 import path from 'node:path';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
-import { ReaderProcess } from '../../src-main/cluster/reader-process.ts';
+import { TraceReaderProcess } from '../../src-main/cluster/reader-process.ts';
 import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
-import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
+import { findLeader, AwaitableClusterState } from '../../src-main/control/live-state.ts';
 import type { RestoredClusterState } from '../../src-main/node/restore/restore-messages.ts';
 import { prepareFork, type ForkPoint } from '../../src-main/scenarios/fork.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
 
 export const reaper = new ChildProcessReaper();
 
-export async function withReader<T>(file: string, ask: (reader: ReaderProcess) => Promise<T>): Promise<T> {
-  const reader = await ReaderProcess.open(file, reaper);
+export async function withReader<T>(
+  file: string,
+  ask: (reader: TraceReaderProcess) => Promise<T>,
+): Promise<T> {
+  const reader = await TraceReaderProcess.open(file, reaper);
   try {
     return await ask(reader);
   } finally {
@@ -27,7 +30,7 @@ export const forkPointAt = async (file: string, atNs: number): Promise<ForkPoint
 
 export interface Forked {
   cluster: Cluster;
-  live: LiveState;
+  live: AwaitableClusterState;
   traceFile: string;
   nodes: string;
   restoration: RestoredClusterState;
@@ -41,7 +44,7 @@ export interface Forked {
  */
 export async function fork(moment: ForkPoint, own: string): Promise<Forked> {
   const prepared = await prepareFork(moment, {}, () => own, reaper);
-  const live = new LiveState();
+  const live = new AwaitableClusterState();
   const file = path.join(own, 'run.qlab');
   const cluster = await Cluster.start(
     { ...prepared, folder: own, traceFile: file, operationTimeoutMs: 2_000 },

@@ -8,7 +8,7 @@ import { afterEach, expect, it } from 'vitest';
 import type { TraceCheckResult } from '../../src-main/checks/model/verdict.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries.ts';
 import type { NewFinding } from '../../src-main/trace/model/rows.ts';
-import { openTrace, type OpenTrace } from '../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../src-main/trace/reader/open.ts';
 import { startCluster, type TestCluster } from './test-cluster.ts';
 import { readStale } from './stale-read.ts';
 import { runCli } from './run-cli.ts';
@@ -23,7 +23,7 @@ const WINDOWS = {
 const WAIT_MS_MAX = 60_000;
 
 let running: TestCluster | undefined;
-let trace: OpenTrace | undefined;
+let trace: TraceHandle | undefined;
 afterEach(async () => {
   trace?.close();
   await running?.stop();

@@ -6,7 +6,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findDivergence, type ComparedRun } from '../../src-main/trace/model/divergence.ts';
 import type { FaultRow } from '../../src-main/trace/model/rows.ts';
-import { openTrace, type OpenTrace } from '../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../src-main/trace/reader/open.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
@@ -16,7 +16,7 @@ import { takeScreenshot, checkAllSizes } from './harness/pictures.ts';
 const WAIT_MS = 30_000;
 
 let files: { a: string; b: string };
-let traces: { a: OpenTrace; b: OpenTrace };
+let traces: { a: TraceHandle; b: TraceHandle };
 
 beforeAll(async () => {
   // Record the runs sequentially, because two clusters on one machine affect each other's timing.
@@ -27,7 +27,7 @@ afterAll(() => {
   for (const trace of Object.values(traces ?? {})) trace.close();
 });
 
-const killOf = (trace: OpenTrace): FaultRow => {
+const killOf = (trace: TraceHandle): FaultRow => {
   const kill = trace.query('faults', {}).faults.find(({ type }) => type === 'kill');
   if (!kill) throw new Error('the trace has no kill fault');
   return kill;
@@ -65,7 +65,7 @@ async function compareByKeys(window: LabWindow): Promise<Page> {
  * Prepares a trace for `findDivergence`, aligned at its kill fault. In the window, A is the second file and B
  * is the first.
  */
-const compared = (trace: OpenTrace): ComparedRun => ({
+const compared = (trace: TraceHandle): ComparedRun => ({
   alignNs: killOf(trace).fromNs,
   fromNs: 0,
   ask: (params) => Promise.resolve(trace.query('course', params)),

@@ -7,7 +7,7 @@ import { homedir, hostname, tmpdir, type } from 'node:os';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { compressSampleTrace, getSamplesFolder } from '../../src-main/lab/sample.ts';
-import { changeBookmarks } from '../../src-main/trace/bookmarks.ts';
+import { applyBookmarkChange } from '../../src-main/trace/bookmarks.ts';
 import { listTableNames } from '../../src-main/trace/schema.ts';
 import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
 
@@ -101,7 +101,7 @@ function captionsOf(story: Story): [atNs: number, title: string, note: string][]
 function addCaptions(database: SqliteDatabase, story: Story): void {
   const range = { fromNs: story.first.electedNs - BEFORE_NS, toNs: story.endNs };
   for (const [atNs, title, note] of captionsOf(story))
-    changeBookmarks(database, {
+    applyBookmarkChange(database, {
       kind: 'add',
       bookmark: {
         ...{ id: uuid(), atNs, event: null, title, note },

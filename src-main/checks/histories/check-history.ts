@@ -8,7 +8,7 @@ import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { formatValue } from '../model/linearizability/value-text.ts';
 import { findObservedFailedWrite, addFailedWriteHint } from './failed-write.ts';
 import { MalformedCallError, UnsupportedCallError, type HistoryCall } from './history-call.ts';
-import { interpretHistory, type ModelOptions, type InterpretedHistory } from './interpret.ts';
+import { convertCallsToModelOperations, type ModelOptions, type ModelWithOperations } from './interpret.ts';
 
 export interface HistoryCheckResult extends LinearizabilityResult {
   /** The name of the model used, or null if no model fits the history. */
@@ -38,9 +38,9 @@ export async function checkHistoryLinearizability(
   asked: ModelOptions,
   judging: HistoryCheckOptions,
 ): Promise<HistoryCheckResult> {
-  let history: InterpretedHistory;
+  let history: ModelWithOperations;
   try {
-    history = interpretHistory(calls, asked);
+    history = convertCallsToModelOperations(calls, asked);
   } catch (error) {
     if (
       !(error instanceof UnsupportedCallError) ||
@@ -50,7 +50,7 @@ export async function checkHistoryLinearizability(
       throw error;
     return noModelResult(error);
   }
-  const judged = await checkOperations(history.model, history.operations, judging);
+  const judged = await checkOperationsAgainstModel(history.model, history.operations, judging);
   if (judged.verdict !== 'not-linearizable' || judged.explanation === null) return judged;
   const doubt = await unorderedQueueReason(history, judging.limits);
   if (doubt !== undefined) return { ...judged, verdict: 'unknown', reason: doubt, explanation: null };
@@ -69,7 +69,7 @@ export async function checkHistoryLinearizability(
 }
 
 /** Checks operations against a known model. */
-export async function checkOperations(
+export async function checkOperationsAgainstModel(
   model: Model,
   operations: readonly Operation[],
   { limits, moment, tell }: HistoryCheckOptions,
@@ -122,7 +122,7 @@ async function checkAgainstModel(
  * whether the system promised FIFO order.
  */
 async function unorderedQueueReason(
-  { model, isFitted, operations }: InterpretedHistory,
+  { model, isFitted, operations }: ModelWithOperations,
   limits: SearchLimits,
 ): Promise<string | undefined> {
   const unordered = findModel('unordered-queue');
@@ -138,7 +138,7 @@ async function unorderedQueueReason(
  * history linearizable.
  */
 async function missingInitial(
-  { model, operations }: InterpretedHistory,
+  { model, operations }: ModelWithOperations,
   telling: readonly Operation[],
   limits: SearchLimits,
 ): Promise<Value | undefined> {

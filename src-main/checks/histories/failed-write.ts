@@ -8,7 +8,7 @@ import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { formatOperationWithClient } from '../model/linearizability/describe-contradiction.ts';
 import { formatValue } from '../model/linearizability/value-text.ts';
 import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
-import { interpretHistory, type ModelOptions } from './interpret.ts';
+import { convertCallsToModelOperations, type ModelOptions } from './interpret.ts';
 
 /**
  * Looks for a failed write that explains a linearizability violation. Returns the last failed write of a
@@ -56,7 +56,7 @@ function failedOperations(calls: readonly HistoryCall[], asked: ModelOptions): r
   );
   if (failedAt.size === 0) return [];
   try {
-    const { model, operations } = interpretHistory(
+    const { model, operations } = convertCallsToModelOperations(
       calls.map((call) => (failedAt.has(call.id) ? { ...call, outcome: 'unknown' } : call)),
       asked,
     );

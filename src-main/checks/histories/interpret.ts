@@ -19,7 +19,7 @@ import {
 import { isTransactional, parseTransaction } from './transactions.ts';
 import { toModelValueList, toModelValue } from './values.ts';
 
-export interface InterpretedHistory {
+export interface ModelWithOperations {
   readonly model: Model;
   /** True if the model was inferred rather than specified by the user. */
   readonly isFitted: boolean;
@@ -48,10 +48,10 @@ export class InitialValueError extends Error {}
  * @throws UnsupportedCallError for a call that the model does not support, and InitialValueError if `initial`
  *   is invalid for the model.
  */
-export function interpretHistory(
+export function convertCallsToModelOperations(
   written: readonly HistoryCall[],
   { model: asked, initial }: ModelOptions,
-): InterpretedHistory {
+): ModelWithOperations {
   const lost = written.find(({ isKept }) => !isKept);
   if (lost !== undefined)
     throw new UnsupportedCallError(

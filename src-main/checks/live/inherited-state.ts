@@ -2,9 +2,9 @@
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
-import { toInitialOperations } from '../trace/inherited-operations.ts';
+import { inheritedEntriesToOperations } from '../trace/inherited-operations.ts';
 
-export class InheritedState {
+export class ForkInheritedStateTracker {
   readonly #clientSessions: boolean;
   #entries: InheritedEntries | undefined = new InheritedEntries();
 
@@ -24,6 +24,6 @@ export class InheritedState {
     const entries = this.#entries;
     this.#entries = undefined;
     if (entries?.committed === undefined) return [];
-    return toInitialOperations(entries, entries.committed, this.#clientSessions);
+    return inheritedEntriesToOperations(entries, entries.committed, this.#clientSessions);
   }
 }

@@ -15,7 +15,7 @@ import {
   IncrementalHistoryChecker,
   type HistoryFinding,
 } from '../model/linearizability/incremental-history-checker.ts';
-import { InheritedState } from './inherited-state.ts';
+import { ForkInheritedStateTracker } from './inherited-state.ts';
 import type { CheckedEventFilter } from './spooled-events.ts';
 
 /** The current status of a rule. `rule` is an id from {@link RULE_DEFINITIONS}, or `linearizability`. */
@@ -32,7 +32,7 @@ export class IncrementalRunChecker implements CheckedEventFilter {
   readonly evidence: readonly string[];
   readonly #checks: InvariantChecker;
   readonly #history: IncrementalHistoryChecker;
-  readonly #before: InheritedState;
+  readonly #before: ForkInheritedStateTracker;
   readonly #coverage: Coverage;
   #historyFindings: NewFinding[] = [];
   #reportedCount = 0;
@@ -43,7 +43,7 @@ export class IncrementalRunChecker implements CheckedEventFilter {
     this.#checks = createInvariantChecker({ facts });
     this.evidence = this.#checks.evidence;
     this.kinds = new Set<EventKind>([...this.#checks.kinds, 'invoke', 'complete', 'inherited', 'operator']);
-    this.#before = new InheritedState(clientSessions);
+    this.#before = new ForkInheritedStateTracker(clientSessions);
     const budget = () => {
       const untilMs = performance.now() + SEARCH_MS_MAX;
       return { isOver: () => performance.now() > untilMs, cacheBytesMax: SEARCH_BYTES_MAX };

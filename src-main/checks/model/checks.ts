@@ -18,9 +18,9 @@ import { CreatedEntryStore } from './created-entries.ts';
 import { FindingCollector } from './finding.ts';
 import type { Finding } from './finding.ts';
 import { LivenessRule } from './replicated-log/liveness.ts';
-import type { StablePhase } from './replicated-log/liveness.ts';
+import type { HealthyMajorityPeriod } from './replicated-log/liveness.ts';
 import { StaleReadsRule } from './replicated-log/stale-reads.ts';
-import { PROTOCOL_RULES } from './protocol-rules.ts';
+import { INVARIANT_SETS_BY_PROTOCOL } from './protocol-rules.ts';
 import { KeyValueReplayer } from './replayed-values.ts';
 import { RULE_IDS } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
@@ -93,7 +93,7 @@ export class InvariantChecker {
     this.#liveness = new LivenessRule(this.#watch);
     this.#livenessWanted = rules?.includes('liveness') === true;
     const wanted = new Set(rules ?? RULE_IDS.filter((id) => id !== 'exactly-once' || facts.clientSessions));
-    const protocol = PROTOCOL_RULES[facts.protocol ?? 'raft'];
+    const protocol = INVARIANT_SETS_BY_PROTOCOL[facts.protocol ?? 'raft'];
     this.evidence = protocol.evidence;
     this.#rules = [...protocol.safety(this.#watch, values), this.#staleReads, this.#liveness].filter(
       ({ id }) => wanted.has(id),
@@ -148,7 +148,7 @@ export class InvariantChecker {
    * Declares a stable phase: a period in which a majority is healthy, so the cluster must make progress. Call
    * this before passing the first event of the phase.
    */
-  stablePhase(phase: StablePhase): void {
+  stablePhase(phase: HealthyMajorityPeriod): void {
     this.#liveness.begin(phase);
   }
 

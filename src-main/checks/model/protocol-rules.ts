@@ -2,7 +2,7 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { NoLostWritesRule } from './replicated-log/acknowledged-never-lost.ts';
 import { CommittedIsDurableRule } from './raft/committed-is-durable.ts';
-import { ConfigurationRule } from './raft/configuration.ts';
+import { MembershipChangeSafetyRule } from './raft/configuration.ts';
 import { ElectionSafetyRule } from './replicated-log/election-safety.ts';
 import { ExactlyOnceRule } from './replicated-log/exactly-once.ts';
 import { LeaderAppendOnlyRule } from './raft/leader-append-only.ts';
@@ -21,7 +21,7 @@ import { SafeValueRule } from './paxos/safe-value.ts';
 import type { KeyValueReplayer } from './replayed-values.ts';
 import type { InvariantRule, RuleContext } from './rule.ts';
 
-export interface ProtocolRules {
+export interface ProtocolInvariantSet {
   /**
    * Creates the protocol's safety rules. The stale-read and liveness rules apply to every protocol and are
    * not included.
@@ -31,7 +31,7 @@ export interface ProtocolRules {
   readonly evidence: readonly string[];
 }
 
-export const PROTOCOL_RULES: Readonly<Record<ProtocolId, ProtocolRules>> = {
+export const INVARIANT_SETS_BY_PROTOCOL: Readonly<Record<ProtocolId, ProtocolInvariantSet>> = {
   raft: {
     safety: (watch, values) => [
       new ElectionSafetyRule(watch),
@@ -42,7 +42,7 @@ export const PROTOCOL_RULES: Readonly<Record<ProtocolId, ProtocolRules>> = {
       new MonotonicityRule(watch),
       new VoteDurabilityRule(watch),
       new CommittedIsDurableRule(watch),
-      new ConfigurationRule(watch),
+      new MembershipChangeSafetyRule(watch),
       new ExactlyOnceRule(watch),
       new NoLostWritesRule(watch),
       new LeaseAndReadIndexRule(watch, values),

@@ -8,7 +8,7 @@ const REMEMBERED_MIN = 32_768;
  * A map that keeps at least `min` and at most `2 * min` of the most recently set entries. It uses two
  * generations because a JavaScript `Map` slows down when its oldest entry is deleted repeatedly.
  */
-export class RecentMap<K, V> {
+export class BoundedRecentEntriesMap<K, V> {
   #recent = new Map<K, V>();
   #older = new Map<K, V>();
   readonly #min: number;

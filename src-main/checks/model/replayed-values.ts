@@ -1,12 +1,12 @@
 /** Computes the value of each key at each index of the committed sequence by replaying the known commands. */
 import { applyCommand } from '../../consensus/kv/apply.ts';
-import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
+import { decodeCommand, isCommandDecodeFailure } from '../../consensus/kv/command.ts';
 import type { KeyValueCommand } from '../../consensus/kv/command.ts';
 import type { LogIndex, OperationId } from '../../consensus/replica.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
 import type { CreatedEntryStore } from './created-entries.ts';
 import { UNKNOWN_TERM } from './log-runs.ts';
-import { RecentMap } from './recent-map.ts';
+import { BoundedRecentEntriesMap } from './recent-map.ts';
 import type { RuleContext } from './rule.ts';
 
 /** The value of a key: undefined if the value is unknown, and null if the key does not exist. */
@@ -26,7 +26,7 @@ export class KeyValueReplayer {
   readonly #created: CreatedEntryStore;
   readonly #sessions: boolean;
   /** The index at which each operation first appears. */
-  readonly #operations = new RecentMap<OperationId, LogIndex>();
+  readonly #operations = new BoundedRecentEntriesMap<OperationId, LogIndex>();
   #keys = new Map<string, Versions>();
   /** The index of the latest unknown entry, which could have written any key. 0 if all entries are known. */
   #blindAt: LogIndex = 0;
@@ -77,7 +77,7 @@ export class KeyValueReplayer {
     if (id === undefined || this.isRepeated(id, index)) return;
     this.#operations.set(id, index);
     const command = decodeCommand(entry.data);
-    if (!isBadCommand(command)) this.#run(command, index);
+    if (!isCommandDecodeFailure(command)) this.#run(command, index);
   }
 
   #run(command: KeyValueCommand, index: LogIndex): void {

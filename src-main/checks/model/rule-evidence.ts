@@ -1,7 +1,7 @@
 /** Describes, for users, the evidence on which each rule's verdict is based. */
 import type { RuleId } from './rule-book.ts';
 
-export const RULE_EVIDENCE: Readonly<Record<RuleId, string>> = {
+export const RULE_EVIDENCE_DESCRIPTIONS: Readonly<Record<RuleId, string>> = {
   'election-safety':
     'Every node that becomes leader, and every node that another node recognises as the leader of a term.',
   'leader-append-only':

@@ -4,7 +4,7 @@ import type { LINEARIZABILITY_CHECK_ID, RuleId } from './rule-book.ts';
 
 type CheckId = RuleId | typeof LINEARIZABILITY_CHECK_ID;
 
-export const REQUIRED_EVIDENCE: Readonly<Record<CheckId, readonly CoverageAspect[]>> = {
+export const REQUIRED_TRACE_COVERAGE_BY_CHECK: Readonly<Record<CheckId, readonly CoverageAspect[]>> = {
   'election-safety': ['roles', 'terms'],
   'leader-append-only': ['roles', 'logs'],
   'log-matching': ['logs'],
@@ -32,7 +32,7 @@ export const REQUIRED_EVIDENCE: Readonly<Record<CheckId, readonly CoverageAspect
  * checked.
  */
 export function describeMissingEvidence(rule: CheckId, coverage: Coverage): string | undefined {
-  const missing = REQUIRED_EVIDENCE[rule].filter((aspect) => coverage[aspect] === 'none');
+  const missing = REQUIRED_TRACE_COVERAGE_BY_CHECK[rule].filter((aspect) => coverage[aspect] === 'none');
   return missing.length === 0 ? undefined : `the trace does not record ${formatAspectList(missing, 'or')}`;
 }
 
@@ -46,7 +46,7 @@ export function describeMissingEvidence(rule: CheckId, coverage: Coverage): stri
 export function explainCoverageGap(rule: CheckId, coverage: Coverage, checked: number): string | undefined {
   const missing = describeMissingEvidence(rule, coverage);
   if (missing !== undefined || checked > 0) return missing;
-  const partial = REQUIRED_EVIDENCE[rule].filter((aspect) => coverage[aspect] === 'partial');
+  const partial = REQUIRED_TRACE_COVERAGE_BY_CHECK[rule].filter((aspect) => coverage[aspect] === 'partial');
   if (partial.length === 0) return undefined;
   return `the trace records ${formatAspectList(partial, 'and')} only partially, and the recorded part contains nothing to check`;
 }

@@ -3,7 +3,7 @@ import { formatEventTimestamp } from '../../trace/model/time-format.ts';
 import { createInvariantChecker } from '../model/checks.ts';
 import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
 import type { ModelOptions } from '../histories/interpret.ts';
-import { checkHistoryLinearizability, checkOperations } from '../histories/check-history.ts';
+import { checkHistoryLinearizability, checkOperationsAgainstModel } from '../histories/check-history.ts';
 import type { ViolationExplanation } from '../model/linearizability/explain.ts';
 import { keyValueModel } from '../model/linearizability/models/register.ts';
 import { verifyWitnessOrder } from '../model/linearizability/witness.ts';
@@ -235,7 +235,7 @@ async function linearizabilityOf(
     );
   const { verdict, model, keys, operations, ms, reason, explanation } =
     'placed' in clients
-      ? await checkOperations(keyValueModel, clients.operations, judging)
+      ? await checkOperationsAgainstModel(keyValueModel, clients.operations, judging)
       : await checkHistoryLinearizability(clients, asked, judging).catch(rethrowUnsupportedCall);
   return {
     verdict,

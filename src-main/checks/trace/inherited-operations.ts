@@ -1,6 +1,6 @@
 /** Represents the initial state of a forked run as operations that precede all client operations. */
 import { parseCommittedPrefix, type CommittedPrefix } from '../../trace/model/parse-recorded-command.ts';
-import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
+import { decodeCommand, isCommandDecodeFailure } from '../../consensus/kv/command.ts';
 import type { Entry } from '../../consensus/replica.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
@@ -22,7 +22,7 @@ export function readInheritedOperations(database: SqliteDatabase): Operation[] {
   const entries = new InheritedEntries();
   for (const event of readEventsOfKinds(database, new Set(['inherited'])))
     if (event.kind === 'inherited') entries.add(event);
-  return toInitialOperations(entries, committed, usedClientSessions(database));
+  return inheritedEntriesToOperations(entries, committed, usedClientSessions(database));
 }
 
 /**
@@ -30,7 +30,7 @@ export function readInheritedOperations(database: SqliteDatabase): Operation[] {
  *
  * @throws MissingCallsError if the inherited state is unknown.
  */
-export function toInitialOperations(
+export function inheritedEntriesToOperations(
   entries: InheritedEntries,
   committed: CommittedPrefix,
   clientSessions: boolean,
@@ -55,7 +55,7 @@ export function toInitialOperations(
 /** Converts an uncommitted entry to a write that may or may not take effect. */
 function openWrite({ id, data, index, term }: Entry): Operation[] {
   const command = decodeCommand(data);
-  if (isBadCommand(command) || command.op === 'get') return [];
+  if (isCommandDecodeFailure(command) || command.op === 'get') return [];
   const { op, key } = command;
   return [
     {

@@ -5,7 +5,7 @@ import { BASIC_PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
 import {
   BASIC_PAXOS_DEFAULTS,
   BASIC_PAXOS_OPTION_SCHEMAS,
-  validateBasicPaxosChanges,
+  validateBasicPaxosOptionChanges,
   validateBasicPaxosOptions,
   resolveBasicPaxosOptions,
   type BasicPaxosOptions,
@@ -22,7 +22,7 @@ export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
     defaults: { ...BASIC_PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveBasicPaxosOptions,
     flaw: validateBasicPaxosOptions,
-    validateChanges: validateBasicPaxosChanges,
+    validateChanges: validateBasicPaxosOptionChanges,
     validateDiskReuse: validatePaxosDiskReuse,
     votersNeeded: countVotersNeededForProgress,
   },

@@ -4,7 +4,7 @@ import { recordRejection } from '../paxos/learner-state.ts';
 import { handleSnapshotCommand } from '../paxos/snapshot.ts';
 import { mergeOptionChanges } from '../protocol-definition.ts';
 import type { OperatorInput } from '../replica.ts';
-import { validateBasicPaxosChanges, type BasicPaxosOptionChanges } from './options.ts';
+import { validateBasicPaxosOptionChanges, type BasicPaxosOptionChanges } from './options.ts';
 import type { BasicPaxosState } from './state.ts';
 
 const NO_LEADER = 'basic Paxos has no leader: every node proposes for its own clients';
@@ -33,7 +33,7 @@ export function handleOperatorCommand(basic: BasicPaxosState, command: OperatorI
 
 function changeOptions(basic: BasicPaxosState, changes: BasicPaxosOptionChanges): void {
   const { options, id, now, heartbeatAt } = basic;
-  const flaw = validateBasicPaxosChanges(options, changes);
+  const flaw = validateBasicPaxosOptionChanges(options, changes);
   if (flaw !== undefined) {
     recordRejection(basic, 'set-options', id, flaw);
     return;

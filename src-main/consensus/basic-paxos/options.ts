@@ -3,7 +3,7 @@
  * reads.
  */
 import {
-  validateLimits,
+  validateSizeAndCountLimits,
   validateClientSessionsChange,
   validateTimers,
   DEFAULT_REPLICATION_OPTIONS,
@@ -94,7 +94,7 @@ export function validateBasicPaxosOptions(options: BasicPaxosOptions, voters = 0
   const { backOffMs, quorums } = options;
   if (!(backOffMs >= 0 && backOffMs <= BACK_OFF_MS_MAX))
     return `backOffMs must be from 0 to ${BACK_OFF_MS_MAX} ms, but it is ${backOffMs}`;
-  return validateTimers(options) ?? validateLimits(options) ?? validateQuorums(voters, quorums);
+  return validateTimers(options) ?? validateSizeAndCountLimits(options) ?? validateQuorums(voters, quorums);
 }
 
 /** New option values for a running replica. */
@@ -104,7 +104,7 @@ export type BasicPaxosOptionChanges = OptionUpdates<BasicPaxosOptions>;
  * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
  * starts with the option's name.
  */
-export function validateBasicPaxosChanges(
+export function validateBasicPaxosOptionChanges(
   options: BasicPaxosOptions,
   changes: BasicPaxosOptionChanges,
 ): string | undefined {

@@ -1,6 +1,6 @@
 /** The deliberately injected ("planted") bugs from `paxos/planted-bugs.ts` that also apply to basic Paxos. */
 import { countOwnPromise } from './proposer.ts';
-import { BUG_FREE_BASIC_PAXOS_RULES, type BasicPaxosRules } from './rules.ts';
+import { BUG_FREE_BASIC_PAXOS_DECISION_LOGIC, type BasicPaxosDecisionLogic } from './rules.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */
@@ -35,14 +35,14 @@ const MUTATIONS = {
   'ack-before-durable': { sendAccepted: (basic, message) => basic.out.send.push(message) },
   /** A node promises and accepts even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
-} satisfies Record<string, Partial<BasicPaxosRules>>;
+} satisfies Record<string, Partial<BasicPaxosDecisionLogic>>;
 
 export type BasicPaxosBug = keyof typeof MUTATIONS;
 
 export const BASIC_PAXOS_BUGS = Object.keys(MUTATIONS) as readonly BasicPaxosBug[];
 
-export function createRulesWithBug(bug: BasicPaxosBug | undefined): BasicPaxosRules {
+export function createDecisionLogicWithBug(bug: BasicPaxosBug | undefined): BasicPaxosDecisionLogic {
   return bug === undefined
-    ? BUG_FREE_BASIC_PAXOS_RULES
-    : { ...BUG_FREE_BASIC_PAXOS_RULES, ...MUTATIONS[bug] };
+    ? BUG_FREE_BASIC_PAXOS_DECISION_LOGIC
+    : { ...BUG_FREE_BASIC_PAXOS_DECISION_LOGIC, ...MUTATIONS[bug] };
 }

@@ -7,7 +7,7 @@ import {
   collectEffects,
   handleStateMachineResponse,
   onApplied,
-  readMessage,
+  validateIncomingMessage,
   getReplicaStatus,
 } from '../paxos/host-interface.ts';
 import { createLearnerState } from '../paxos/initial-learner.ts';
@@ -30,7 +30,7 @@ import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handlePrepare } from './acceptor.ts';
 import { handleOperatorCommand } from './operator-commands.ts';
 import { resolveBasicPaxosOptions, type BasicPaxosOptionsInput } from './options.ts';
-import { createRulesWithBug, type BasicPaxosBug } from './planted-bugs.ts';
+import { createDecisionLogicWithBug, type BasicPaxosBug } from './planted-bugs.ts';
 import { deletePromisesOfChosenSlots, trackHighestBallot, restorePromises } from './promises.ts';
 import {
   sendPrepareOrAccept,
@@ -101,7 +101,7 @@ function initialState(config: BasicPaxosConfig): BasicPaxosState {
   const basic: BasicPaxosState = {
     ...createLearnerState({ ...config, rows: others }, options.quorums),
     options,
-    rules: createRulesWithBug(bug),
+    rules: createDecisionLogicWithBug(bug),
     proposer: {
       learned: (from) => dequeueChosenCommands(basic, from),
       taught: (ballot) => trackHighestBallot(basic, ballot),
@@ -219,7 +219,7 @@ function refuseReads(basic: BasicPaxosState, reads: readonly ReadRequest[]): voi
 }
 
 function receive(basic: BasicPaxosState, unread: Message): void {
-  const message = readMessage(basic, unread);
+  const message = validateIncomingMessage(basic, unread);
   if (message !== undefined) handle(basic, message);
 }
 

@@ -3,15 +3,15 @@
  * instead of deciding inline, so that a deliberately injected bug can replace one of them without adding
  * bug-specific code to the replica.
  */
-import { sendWhenDurable, type LearnerRules } from '../paxos/learner-state.ts';
+import { sendWhenDurable, type LearnerDecisionLogic } from '../paxos/learner-state.ts';
 import type { AcceptedMessage, AcceptedEntry, PromiseMessage } from '../paxos/messages.ts';
-import { BUG_FREE_LEARNER_RULES } from '../paxos/rules.ts';
+import { BUG_FREE_LEARNER_DECISION_LOGIC } from '../paxos/rules.ts';
 import { pickHighestBallotValue } from '../paxos/safe-value.ts';
 import type { LogIndex, Term } from '../replica.ts';
 import { recordPromise } from './promises.ts';
 import type { BallotAttempt, BasicPaxosState } from './state.ts';
 
-export interface BasicPaxosRules extends LearnerRules {
+export interface BasicPaxosDecisionLogic extends LearnerDecisionLogic {
   /** True if an Accept with `ballot` is allowed, given the `promised` ballot. */
   allowsBallot(ballot: Term, promised: Term): boolean;
   /** Called when the ballot of an Accept is higher than the promise. */
@@ -28,8 +28,8 @@ export interface BasicPaxosRules extends LearnerRules {
   knowsChosen(basic: BasicPaxosState, slot: LogIndex): boolean;
 }
 
-export const BUG_FREE_BASIC_PAXOS_RULES: BasicPaxosRules = {
-  ...BUG_FREE_LEARNER_RULES,
+export const BUG_FREE_BASIC_PAXOS_DECISION_LOGIC: BasicPaxosDecisionLogic = {
+  ...BUG_FREE_LEARNER_DECISION_LOGIC,
   allowsBallot: (ballot, promised) => ballot >= promised,
   // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
   // accept a delayed Accept from an earlier proposer.

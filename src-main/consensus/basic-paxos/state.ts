@@ -3,7 +3,7 @@ import type { AcceptedEntry } from '../paxos/messages.ts';
 import type { LearnerState } from '../paxos/learner-state.ts';
 import type { Entry, LogIndex, Milliseconds, NodeId, OperationId, Proposal, Term } from '../replica.ts';
 import type { BasicPaxosOptions } from './options.ts';
-import type { BasicPaxosRules } from './rules.ts';
+import type { BasicPaxosDecisionLogic } from './rules.ts';
 
 /** A ballot that this node is running for one slot. */
 export interface BallotAttempt {
@@ -27,7 +27,7 @@ export interface QueuedCommand {
 
 export interface BasicPaxosState extends LearnerState {
   options: BasicPaxosOptions;
-  readonly rules: BasicPaxosRules;
+  readonly rules: BasicPaxosDecisionLogic;
   /** The promised ballot of each slot that is not known to be chosen. Lower ballots are rejected. */
   readonly promises: Map<LogIndex, Term>;
   /** Promises for slots up to this index have been deleted from disk. */

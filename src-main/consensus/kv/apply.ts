@@ -1,4 +1,4 @@
-import { decodeCommand, isBadCommand, type KeyValueCommand } from './command.ts';
+import { decodeCommand, isCommandDecodeFailure, type KeyValueCommand } from './command.ts';
 
 /** The result of a command, as returned to the client. */
 export interface KeyValueResult {
@@ -63,7 +63,7 @@ export function applyCommand(
  */
 export function applyEncodedCommand(read: (key: string) => string | undefined, text: string): CommandOutcome {
   const command = decodeCommand(text);
-  if (isBadCommand(command))
+  if (isCommandDecodeFailure(command))
     return { result: { ok: false, value: null, reason: command.error }, writes: NO_WRITES };
   return applyCommand(read, command);
 }

@@ -11,7 +11,7 @@ export type KeyValueCommand =
   | { readonly op: 'cas'; readonly key: string; readonly value: string; readonly expected?: string };
 
 /** The error for text that is not a valid command. */
-export interface BadCommand {
+export interface CommandDecodeFailure {
   readonly error: string;
 }
 
@@ -34,12 +34,12 @@ const PLAIN_PUT = /^\{"op":"put","key":"([ !#-[\]-~]*)","value":"([ !#-[\]-~]*)"
  */
 export function encodeCommand(command: KeyValueCommand): string {
   const checked = readCommand(command);
-  if (isBadCommand(checked)) throw new RangeError(checked.error);
+  if (isCommandDecodeFailure(checked)) throw new RangeError(checked.error);
   return JSON.stringify(checked);
 }
 
 /** Decodes a command. It never throws, because every replica must handle any log entry in the same way. */
-export function decodeCommand(text: string): KeyValueCommand | BadCommand {
+export function decodeCommand(text: string): KeyValueCommand | CommandDecodeFailure {
   const put = PLAIN_PUT.exec(text);
   if (put !== null) return readCommand({ op: 'put', key: put[1], value: put[2] });
   let parsed: unknown;
@@ -52,7 +52,9 @@ export function decodeCommand(text: string): KeyValueCommand | BadCommand {
   return readCommand(parsed as Fields);
 }
 
-export function isBadCommand(command: KeyValueCommand | BadCommand): command is BadCommand {
+export function isCommandDecodeFailure(
+  command: KeyValueCommand | CommandDecodeFailure,
+): command is CommandDecodeFailure {
   return 'error' in command;
 }
 
@@ -63,7 +65,7 @@ export function isBadCommand(command: KeyValueCommand | BadCommand): command is 
 export function describeCommand(text: string): string {
   if (text === '') return 'no-op';
   const command = decodeCommand(text);
-  if (isBadCommand(command)) return `unreadable command (${command.error})`;
+  if (isCommandDecodeFailure(command)) return `unreadable command (${command.error})`;
   switch (command.op) {
     case 'put':
       return `put ${command.key} ${shortened(command.value)}`;
@@ -76,7 +78,7 @@ export function describeCommand(text: string): string {
 
 type Fields = { readonly [field: string]: unknown };
 
-function readCommand({ op, key, value, expected }: Fields): KeyValueCommand | BadCommand {
+function readCommand({ op, key, value, expected }: Fields): KeyValueCommand | CommandDecodeFailure {
   if (op !== 'put' && op !== 'get' && op !== 'delete' && op !== 'cas') {
     return { error: `unknown op ${shortened(String(op))}: it must be put, get, delete or cas` };
   }

@@ -5,7 +5,7 @@
  */
 import type { LogIndex, OperationId } from '../replica.ts';
 import type { KeyValueResult } from './apply.ts';
-import { decodeCommand, isBadCommand } from './command.ts';
+import { decodeCommand, isCommandDecodeFailure } from './command.ts';
 
 /** The number of operations remembered per client. */
 export const MAX_OPERATIONS_PER_SESSION = 64;
@@ -179,6 +179,6 @@ function byLastUse<S extends SessionRecord>(sessions: Iterable<S>): S[] {
  */
 function deriveResult(text: string): KeyValueResult {
   const command = decodeCommand(text);
-  if (isBadCommand(command)) return { ok: false, value: null, reason: command.error };
+  if (isCommandDecodeFailure(command)) return { ok: false, value: null, reason: command.error };
   return { ok: true, value: command.op === 'put' || command.op === 'cas' ? command.value : null };
 }

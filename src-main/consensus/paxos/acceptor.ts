@@ -122,7 +122,7 @@ export function handleHeartbeat(paxos: PaxosState, message: Heartbeat): void {
  * Checks an Accept or Heartbeat against the promise. A lower ballot is rejected, and the function returns
  * false. Otherwise, the node follows the sender and raises its promise to that ballot.
  */
-export function checkLeaderBallot(paxos: PaxosState, message: AcceptMessage | Heartbeat): boolean {
+export function followSenderOrRejectBallot(paxos: PaxosState, message: AcceptMessage | Heartbeat): boolean {
   const { from, type, term: ballot } = message;
   if (ballot < paxos.promise) {
     reject(

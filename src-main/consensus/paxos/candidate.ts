@@ -181,7 +181,7 @@ export function handleCampaignCommand(paxos: PaxosState): void {
   const refusal =
     paxos.role === 'leader'
       ? `${paxos.id} is already the leader of ballot ${formatBallot(paxos.promise)}`
-      : checkLeaderLease(paxos);
+      : getLeaseRefusalReason(paxos);
   if (refusal !== undefined) {
     recordRejection(paxos, 'campaign', paxos.id, refusal);
     return;
@@ -194,7 +194,7 @@ export function handleCampaignCommand(paxos: PaxosState): void {
  * Returns the reason why an operator command must not make this node abandon its leader, or undefined if it
  * may. The leader's lease may rely on this node's support (Raft dissertation §6.4.1).
  */
-export function checkLeaderLease(paxos: PaxosState): string | undefined {
+export function getLeaseRefusalReason(paxos: PaxosState): string | undefined {
   const { options, id, now, leaderHeardAt } = paxos;
   if (options.reads !== 'lease' || !hasHeardFromLeaderRecently(paxos)) return undefined;
   return `the leader's lease may depend on ${id}, which heard from it ${Math.round(now - leaderHeardAt)} ms ago; wait ${options.electionTimeoutMs.min} ms`;

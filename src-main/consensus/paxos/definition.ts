@@ -2,7 +2,7 @@
 import type { Protocol } from '../protocol-definition.ts';
 import { PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
 import {
-  validatePaxosChanges,
+  validatePaxosOptionChanges,
   validatePaxosOptions,
   validatePaxosDiskReuse,
   PAXOS_DEFAULTS,
@@ -23,7 +23,7 @@ export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
     defaults: { ...PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolvePaxosOptions,
     flaw: validatePaxosOptions,
-    validateChanges: validatePaxosChanges,
+    validateChanges: validatePaxosOptionChanges,
     validateDiskReuse: validatePaxosDiskReuse,
     votersNeeded: countVotersNeededForProgress,
   },

@@ -22,7 +22,7 @@ import {
  * Validates an incoming message. Returns undefined and records a rejection if it is not a valid Paxos
  * message.
  */
-export function readMessage(learner: LearnerState, unread: Message): PaxosMessage | undefined {
+export function validateIncomingMessage(learner: LearnerState, unread: Message): PaxosMessage | undefined {
   const { from, to, type } = unread;
   if (to !== learner.id || from === learner.id) {
     recordRejection(learner, type, from, `the message is not addressed to ${learner.id} by another node`);

@@ -6,8 +6,8 @@ import { onChosenPrefixAdvanced } from './leader.ts';
 import { extendChosenPrefix } from './learner.ts';
 import { mayVote } from './learner-state.ts';
 import { resolvePaxosOptions, type PaxosOptionsInput } from './options.ts';
-import { createRulesWithBug, type PaxosBug } from './planted-bugs.ts';
-import { observeChosenBallot } from './roles.ts';
+import { createDecisionLogicWithBug, type PaxosBug } from './planted-bugs.ts';
+import { raisePromiseToChosenBallot } from './roles.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
 /** The configuration of a new replica. Omitted options use their defaults. */
@@ -20,13 +20,13 @@ export function createPaxosState(config: PaxosConfig): PaxosState {
   const paxos: PaxosState = {
     ...learner,
     options,
-    rules: createRulesWithBug(bug),
+    rules: createDecisionLogicWithBug(bug),
     proposer: {
       learned(from) {
         pruneTallies(paxos);
         if (paxos.role === 'leader') onChosenPrefixAdvanced(paxos, from);
       },
-      taught: (ballot, reason) => observeChosenBallot(paxos, ballot, reason),
+      taught: (ballot, reason) => raisePromiseToChosenBallot(paxos, ballot, reason),
     },
     deadline: undefined,
     electionTimeoutMs: 0,

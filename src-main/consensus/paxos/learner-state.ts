@@ -57,7 +57,7 @@ export type LearnerOptions = Pick<
   readonly acceptInOrder?: boolean;
 };
 
-export interface LearnerRules {
+export interface LearnerDecisionLogic {
   /** Returns the last slot that the log keeps when a snapshot at `index` is saved or installed. */
   lastKeptBySnapshot(learner: LearnerState, index: LogIndex): LogIndex;
   /**
@@ -72,7 +72,7 @@ export interface LearnerState {
   readonly storageId: StorageId | undefined;
   /** The replica's options. The whole object is replaced when they change at runtime. */
   options: LearnerOptions;
-  readonly rules: LearnerRules;
+  readonly rules: LearnerDecisionLogic;
   readonly random: () => number;
   /** The initial configuration. Membership never changes in Paxos. */
   readonly configuration: Configuration;

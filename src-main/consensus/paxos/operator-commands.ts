@@ -1,9 +1,9 @@
 /** Handles operator commands for Multi-Paxos, and lists the commands that it does not support. */
 import type { OperatorInput } from '../replica.ts';
 import { mergeOptionChanges } from '../protocol-definition.ts';
-import { handleCampaignCommand, checkLeaderLease } from './candidate.ts';
+import { handleCampaignCommand, getLeaseRefusalReason } from './candidate.ts';
 import { recordRejection } from './learner-state.ts';
-import { validatePaxosChanges, type PaxosOptionChanges } from './options.ts';
+import { validatePaxosOptionChanges, type PaxosOptionChanges } from './options.ts';
 import { changeLeader } from './roles.ts';
 import { handleSnapshotCommand } from './snapshot.ts';
 import { resetElectionTimer, describeKnownLeader, type PaxosState } from './state.ts';
@@ -44,7 +44,9 @@ export function handleOperatorCommand(paxos: PaxosState, command: OperatorInput)
  */
 function forgetLeader(paxos: PaxosState): void {
   const refusal =
-    paxos.role === 'leader' || paxos.leader === null ? describeKnownLeader(paxos) : checkLeaderLease(paxos);
+    paxos.role === 'leader' || paxos.leader === null
+      ? describeKnownLeader(paxos)
+      : getLeaseRefusalReason(paxos);
   if (refusal !== undefined) {
     recordRejection(paxos, 'forget-leader', paxos.id, refusal);
     return;
@@ -59,7 +61,7 @@ function forgetLeader(paxos: PaxosState): void {
  */
 function changeOptions(paxos: PaxosState, changes: PaxosOptionChanges): void {
   const { options: before, id, now, deadline } = paxos;
-  const flaw = validatePaxosChanges(before, changes);
+  const flaw = validatePaxosOptionChanges(before, changes);
   if (flaw !== undefined) {
     recordRejection(paxos, 'set-options', id, flaw);
     return;

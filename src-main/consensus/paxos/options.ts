@@ -158,7 +158,10 @@ export type PaxosOptionChanges = OptionUpdates<PaxosOptions>;
  * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
  * starts with the option's name.
  */
-export function validatePaxosChanges(options: PaxosOptions, changes: PaxosOptionChanges): string | undefined {
+export function validatePaxosOptionChanges(
+  options: PaxosOptions,
+  changes: PaxosOptionChanges,
+): string | undefined {
   const changed = mergeOptionChanges(options, changes);
   const flaw = validateQuorumChange(options, changed);
   if (flaw !== undefined) return flaw;

@@ -8,7 +8,7 @@
  *   loss. It is written only together with log rows.
  * - `snapshot/0`: the metadata of the latest snapshot, with the start of the log in `start`.
  */
-import { takeRows } from '../effect-buffer.ts';
+import { takePendingRowChanges } from '../effect-buffer.ts';
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex, PersistRequest, PersistRequestId, Term } from '../replica.ts';
 import { getBallotProposer } from './ballots.ts';
@@ -115,7 +115,7 @@ export function takePersistRequest(learner: LearnerState): PersistRequest | unde
   learner.pendingPersists.push({ id: learner.lastPersistId, slots: written, ownBallot });
   learner.promiseChanged = false;
   learner.written = [];
-  return { id: learner.lastPersistId, ...takeRows(out) };
+  return { id: learner.lastPersistId, ...takePendingRowChanges(out) };
 }
 
 /** The state that became durable when a disk write, and all writes before it, completed. */

@@ -3,15 +3,16 @@
  * one protocol rule. They show that the safety checks detect violations, and they are used in exercises. A
  * bug is off unless it is enabled by name.
  */
-import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
+import { followSenderOrRejectBallot, buildPromiseBody } from './acceptor.ts';
 import { countOwnPromise } from './candidate.ts';
 import { writeSlot } from './persistence.ts';
-import { BUG_FREE_PAXOS_RULES, type PaxosRules } from './rules.ts';
+import { BUG_FREE_PAXOS_DECISION_LOGIC, type PaxosDecisionLogic } from './rules.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */
   'accept-below-promise': {
-    allowsBallot: (paxos, message) => message.term < paxos.promise || checkLeaderBallot(paxos, message),
+    allowsBallot: (paxos, message) =>
+      message.term < paxos.promise || followSenderOrRejectBallot(paxos, message),
   },
   /** Neither an Accept nor a heartbeat raises the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
@@ -68,12 +69,14 @@ const MUTATIONS = {
   'ack-before-durable': { sendAccepted: (paxos, message) => paxos.out.send.push(message) },
   /** A node promises and accepts even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
-} satisfies Record<string, Partial<PaxosRules>>;
+} satisfies Record<string, Partial<PaxosDecisionLogic>>;
 
 export type PaxosBug = keyof typeof MUTATIONS;
 
 export const PAXOS_BUGS = Object.keys(MUTATIONS) as readonly PaxosBug[];
 
-export function createRulesWithBug(bug: PaxosBug | undefined): PaxosRules {
-  return bug === undefined ? BUG_FREE_PAXOS_RULES : { ...BUG_FREE_PAXOS_RULES, ...MUTATIONS[bug] };
+export function createDecisionLogicWithBug(bug: PaxosBug | undefined): PaxosDecisionLogic {
+  return bug === undefined
+    ? BUG_FREE_PAXOS_DECISION_LOGIC
+    : { ...BUG_FREE_PAXOS_DECISION_LOGIC, ...MUTATIONS[bug] };
 }

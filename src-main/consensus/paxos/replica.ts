@@ -19,7 +19,7 @@ import {
   collectEffects,
   handleStateMachineResponse,
   onApplied,
-  readMessage,
+  validateIncomingMessage,
   getReplicaStatus,
 } from './host-interface.ts';
 import { createPaxosState, type PaxosConfig } from './initial-state.ts';
@@ -145,7 +145,7 @@ function onMachine(paxos: PaxosState, answer: StateMachineResponse): void {
 }
 
 function receive(paxos: PaxosState, unread: Message): void {
-  const message = readMessage(paxos, unread);
+  const message = validateIncomingMessage(paxos, unread);
   if (message !== undefined) handle(paxos, message);
 }
 

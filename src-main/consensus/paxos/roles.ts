@@ -34,7 +34,7 @@ export function followLeader(paxos: PaxosState, leader: NodeId, ballot: Term, re
  * Raises the promise to the ballot of a chosen value that arrived through catch-up. A quorum has already
  * moved on to that ballot, so a lower one can no longer succeed.
  */
-export function observeChosenBallot(paxos: PaxosState, ballot: Term, reason: string): void {
+export function raisePromiseToChosenBallot(paxos: PaxosState, ballot: Term, reason: string): void {
   if (ballot <= paxos.promise) return;
   const wasProposing = isProposing(paxos);
   raisePromise(paxos, ballot, reason);

@@ -4,8 +4,8 @@
  * bug-specific code to the replica.
  */
 import type { LogIndex, Term } from '../replica.ts';
-import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
-import { sendWhenDurable, type LearnerRules } from './learner-state.ts';
+import { followSenderOrRejectBallot, buildPromiseBody } from './acceptor.ts';
+import { sendWhenDurable, type LearnerDecisionLogic } from './learner-state.ts';
 import type {
   AcceptMessage,
   AcceptedMessage,
@@ -19,7 +19,7 @@ import { pickHighestBallotValue } from './safe-value.ts';
 import type { Slot } from './slots.ts';
 import type { PaxosState } from './state.ts';
 
-export interface PaxosRules extends LearnerRules {
+export interface PaxosDecisionLogic extends LearnerDecisionLogic {
   /** Checks an Accept or Heartbeat against the promise. Returns true if the message should be processed. */
   allowsBallot(paxos: PaxosState, message: AcceptMessage | Heartbeat): boolean;
   /** Called when the ballot of an Accept or Heartbeat is higher than the promise. */
@@ -48,14 +48,14 @@ export interface PaxosRules extends LearnerRules {
   readNeedsRound(paxos: PaxosState): boolean;
 }
 
-export const BUG_FREE_LEARNER_RULES: LearnerRules = {
+export const BUG_FREE_LEARNER_DECISION_LOGIC: LearnerDecisionLogic = {
   lastKeptBySnapshot: ({ log }) => log.lastIndex,
   isOwnDisk: (disk, known) => known === undefined || disk === undefined || known === disk,
 };
 
-export const BUG_FREE_PAXOS_RULES: PaxosRules = {
-  ...BUG_FREE_LEARNER_RULES,
-  allowsBallot: checkLeaderBallot,
+export const BUG_FREE_PAXOS_DECISION_LOGIC: PaxosDecisionLogic = {
+  ...BUG_FREE_LEARNER_DECISION_LOGIC,
+  allowsBallot: followSenderOrRejectBallot,
   // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
   // accept a delayed Accept from the previous leader.
   raisePromise,

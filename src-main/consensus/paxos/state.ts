@@ -8,7 +8,7 @@ import { formatBallot } from './ballots.ts';
 import { mayVote, type LearnerState } from './learner-state.ts';
 import type { AcceptedEntry } from './messages.ts';
 import type { PaxosOptions } from './options.ts';
-import type { PaxosRules } from './rules.ts';
+import type { PaxosDecisionLogic } from './rules.ts';
 
 /** The values that one acceptor has reported to a candidate. */
 export interface ReportedAcceptedValues {
@@ -71,7 +71,7 @@ export interface ForwardedReads {
 
 export interface PaxosState extends LearnerState {
   options: PaxosOptions;
-  readonly rules: PaxosRules;
+  readonly rules: PaxosDecisionLogic;
 
   /**
    * The election deadline of a follower or candidate, or a leader's next heartbeat. Undefined for a

@@ -11,7 +11,10 @@ export type RaftOptionChanges = OptionUpdates<RaftOptions>;
  * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
  * starts with the option's name.
  */
-export function validateRaftChanges(options: RaftOptions, changes: RaftOptionChanges): string | undefined {
+export function validateRaftOptionChanges(
+  options: RaftOptions,
+  changes: RaftOptionChanges,
+): string | undefined {
   const changed = mergeOptionChanges(options, changes);
   return validateReplicationOptionChanges(options, changed) ?? validateRaftOptions(changed);
 }
@@ -21,7 +24,7 @@ export function validateRaftChanges(options: RaftOptions, changes: RaftOptionCha
  * change.
  */
 export function changeOptions(raft: RaftState, changes: RaftOptionChanges): void {
-  const flaw = validateRaftChanges(raft.options, changes);
+  const flaw = validateRaftOptionChanges(raft.options, changes);
   if (flaw !== undefined) {
     recordRejection(raft, 'set-options', raft.id, flaw);
     return;

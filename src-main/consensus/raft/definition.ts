@@ -1,7 +1,7 @@
 /** The protocol definition of Raft. */
 import { majoritySize } from '../members.ts';
 import type { Protocol } from '../protocol-definition.ts';
-import { validateRaftChanges } from './change-options.ts';
+import { validateRaftOptionChanges } from './change-options.ts';
 import { RAFT_OPTION_SCHEMAS } from './option-schemas.ts';
 import { validateRaftOptions, RAFT_DEFAULTS, resolveRaftOptions, type RaftOptions } from './options.ts';
 import { RAFT_BUGS, type RaftBug } from './planted-bugs.ts';
@@ -15,7 +15,7 @@ export const RAFT: Protocol<RaftOptions, RaftBug> = {
     defaults: { ...RAFT_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveRaftOptions,
     flaw: validateRaftOptions,
-    validateChanges: validateRaftChanges,
+    validateChanges: validateRaftOptionChanges,
     votersNeeded: (_options, voters) => majoritySize(voters),
   },
   bugs: RAFT_BUGS,

@@ -8,7 +8,7 @@ import type { ReplicaConfig } from '../protocol-definition.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import { RaftLog } from './log.ts';
 import { resolveRaftOptions, type RaftOptionsInput } from './options.ts';
-import { createRulesWithBug, type RaftBug } from './planted-bugs.ts';
+import { createDecisionLogicWithBug, type RaftBug } from './planted-bugs.ts';
 import { restoreReplica } from './restore.ts';
 import { mayVote, resetElectionTimer, type RaftState } from './state.ts';
 
@@ -27,7 +27,7 @@ export function createRaftState(config: RaftConfig): RaftState {
     id,
     storageId: config.storageId,
     options,
-    rules: createRulesWithBug(config.bug),
+    rules: createDecisionLogicWithBug(config.bug),
     random: config.random,
     matchOf: (voter) => (voter === id ? raft.durableIndex : (raft.progress.get(voter)?.match ?? 0)),
     heardAtOf: (voter) => (voter === id ? raft.now : (raft.progress.get(voter)?.heardAt ?? -Infinity)),
@@ -96,7 +96,7 @@ function restoreConfigurations(
 ): ConfigurationEntry[] {
   const first = snapshot ?? { index: 0, configuration };
   const found: ConfigurationEntry[] = [{ index: first.index, configuration: first.configuration }];
-  const to = createRulesWithBug(bug).adoptsOnAppend ? log.lastIndex : applied;
+  const to = createDecisionLogicWithBug(bug).adoptsOnAppend ? log.lastIndex : applied;
   for (let index = first.index + 1; index <= to; index++) {
     const entry = log.entryAt(index);
     if (entry.kind === 'configuration') found.push({ index, configuration: readConfiguration(entry.data) });

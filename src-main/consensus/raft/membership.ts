@@ -17,7 +17,7 @@ import { appendEntry, recordAppendedEntries } from './persistence.ts';
 import { createReplicationProgress } from './progress.ts';
 import {
   incrementHeartbeatRound,
-  recordProgress,
+  emitFollowerProgressTransition,
   sendHeartbeat,
   sendPendingEntries,
   startHeartbeats,
@@ -177,7 +177,7 @@ function followMembers(raft: RaftState): void {
     if (peer === raft.id || raft.progress.has(peer)) continue;
     const progress = createReplicationProgress(peer, raft.log.lastIndex, raft.now, firstRoundOf(raft, peer));
     raft.progress.set(peer, progress);
-    recordProgress(raft, progress);
+    emitFollowerProgressTransition(raft, progress);
     if (!sendPendingEntries(raft, progress)) sendHeartbeat(raft, progress);
   }
   if (raft.deadline === undefined) startHeartbeats(raft);

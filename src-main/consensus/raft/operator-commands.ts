@@ -6,7 +6,7 @@ import { changeMembership, handleLeaveJointCommand } from './membership.ts';
 import { changeLeader } from './roles.ts';
 import { handleSnapshotCommand } from './snapshot.ts';
 import { recordRejection, describeKnownLeader, type RaftState } from './state.ts';
-import { checkLeaderLease, transferLeadership } from './transfer.ts';
+import { getLeaseRefusalReason, transferLeadership } from './transfer.ts';
 
 /** Executes an operator command, or records why it was rejected. */
 export function handleOperatorCommand(raft: RaftState, command: OperatorInput): void {
@@ -36,7 +36,9 @@ export function handleOperatorCommand(raft: RaftState, command: OperatorInput): 
 
 function campaignOnRequest(raft: RaftState): void {
   const refusal =
-    raft.role === 'leader' ? `${raft.id} is already the leader of term ${raft.term}` : checkLeaderLease(raft);
+    raft.role === 'leader'
+      ? `${raft.id} is already the leader of term ${raft.term}`
+      : getLeaseRefusalReason(raft);
   if (refusal !== undefined) {
     recordRejection(raft, 'campaign', raft.id, refusal);
     return;
@@ -58,7 +60,7 @@ function forgetLeader(raft: RaftState): void {
       ? `${raft.id} is the leader of term ${raft.term}`
       : raft.leader === null
         ? describeKnownLeader(raft)
-        : checkLeaderLease(raft);
+        : getLeaseRefusalReason(raft);
   if (refusal !== undefined) {
     recordRejection(raft, 'forget-leader', raft.id, refusal);
     return;

@@ -15,7 +15,7 @@ import type {
   SnapshotMetadata,
 } from '../replica.ts';
 import { invariant } from '../invariant.ts';
-import { takeRows } from '../effect-buffer.ts';
+import { takePendingRowChanges } from '../effect-buffer.ts';
 import { rollBackConfigurations } from './membership.ts';
 import type { RaftState } from './state.ts';
 
@@ -122,7 +122,7 @@ export function takePersistRequest(raft: RaftState): PersistRequest | undefined 
     durableTo: raft.log.lastIndex,
     ownVoteInTerm: metaChanged && raft.votedFor === raft.id ? raft.term : 0,
   });
-  return { id: raft.lastPersistId, ...takeRows(out) };
+  return { id: raft.lastPersistId, ...takePendingRowChanges(out) };
 }
 
 /**

@@ -3,7 +3,7 @@
  * They show that the safety checks detect violations, and they are used in exercises. A bug is off unless it
  * is enabled by name.
  */
-import { BUG_FREE_RAFT_RULES, type RaftRules } from './rules.ts';
+import { BUG_FREE_RAFT_DECISION_LOGIC, type RaftDecisionLogic } from './rules.ts';
 
 const MUTATIONS = {
   /**
@@ -69,12 +69,14 @@ const MUTATIONS = {
   'ack-before-durable': { sendAppendReply: (raft, message) => raft.out.send.push(message) },
   /** A node votes even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
-} satisfies Record<string, Partial<RaftRules>>;
+} satisfies Record<string, Partial<RaftDecisionLogic>>;
 
 export type RaftBug = keyof typeof MUTATIONS;
 
 export const RAFT_BUGS = Object.keys(MUTATIONS) as readonly RaftBug[];
 
-export function createRulesWithBug(bug: RaftBug | undefined): RaftRules {
-  return bug === undefined ? BUG_FREE_RAFT_RULES : { ...BUG_FREE_RAFT_RULES, ...MUTATIONS[bug] };
+export function createDecisionLogicWithBug(bug: RaftBug | undefined): RaftDecisionLogic {
+  return bug === undefined
+    ? BUG_FREE_RAFT_DECISION_LOGIC
+    : { ...BUG_FREE_RAFT_DECISION_LOGIC, ...MUTATIONS[bug] };
 }

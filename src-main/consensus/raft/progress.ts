@@ -101,7 +101,11 @@ export function removeAcknowledgedMessages(progress: ReplicationProgress, match:
 }
 
 /** True if flow control currently prevents sending more entries. */
-export function isPaused(progress: ReplicationProgress, maxMessages: number, maxBytes: number): boolean {
+export function isPausedByFlowControl(
+  progress: ReplicationProgress,
+  maxMessages: number,
+  maxBytes: number,
+): boolean {
   switch (progress.state) {
     case 'probe':
       return progress.probeSent;

@@ -16,7 +16,7 @@ import { appendEntry, recordAppendedEntries } from './persistence.ts';
 import {
   enterProbeState,
   enterReplicateState,
-  isPaused,
+  isPausedByFlowControl,
   createReplicationProgress,
   removeAcknowledgedMessages,
   addInFlightMessage,
@@ -44,7 +44,7 @@ export function becomeLeader(raft: RaftState, reason: string): void {
     if (peer === raft.id) continue;
     const progress = createReplicationProgress(peer, next, raft.now);
     raft.progress.set(peer, progress);
-    recordProgress(raft, progress);
+    emitFollowerProgressTransition(raft, progress);
   }
   startHeartbeats(raft);
   if (raft.options.termStartNoOp) appendNoOp(raft, next);
@@ -138,11 +138,11 @@ export function handleAppendEntriesReply(raft: RaftState, message: AppendEntries
   const progress = raft.progress.get(message.from);
   if (raft.role !== 'leader' || progress === undefined || message.body.round < progress.sinceRound) return;
   const { match, next, state } = progress;
-  recordReply(raft, progress, message.body.round);
+  recordFollowerHeartbeatRound(raft, progress, message.body.round);
   if (message.body.success) updateMatchIndex(raft, progress, message.body.matchIndex);
   else if (!backUp(raft, progress, message)) return;
   if (progress.match !== match || progress.next !== next || progress.state !== state)
-    recordProgress(raft, progress);
+    emitFollowerProgressTransition(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
   sendTimeoutNowIfCaughtUp(raft);
@@ -150,7 +150,11 @@ export function handleAppendEntriesReply(raft: RaftState, message: AppendEntries
 }
 
 /** Records that the follower replied to a message from heartbeat round `round`. */
-export function recordReply(raft: RaftState, progress: ReplicationProgress, round: number): void {
+export function recordFollowerHeartbeatRound(
+  raft: RaftState,
+  progress: ReplicationProgress,
+  round: number,
+): void {
   progress.heardAt = raft.now;
   if (round <= progress.answeredRound || round > raft.round) return;
   progress.answeredRound = round;
@@ -201,7 +205,7 @@ function hintOf(
   return shared > 0 ? shared + 1 : (conflictIndex ?? prevLogIndex);
 }
 
-export function recordProgress(
+export function emitFollowerProgressTransition(
   raft: RaftState,
   { peer, match, next, state, inFlight }: ReplicationProgress,
 ): void {
@@ -216,7 +220,10 @@ export function recordProgress(
 export function sendPendingEntries(raft: RaftState, progress: ReplicationProgress): boolean {
   const { maxInflightMessages, maxInflightBytes } = raft.options;
   let sent = false;
-  while (progress.next <= raft.log.lastIndex && !isPaused(progress, maxInflightMessages, maxInflightBytes)) {
+  while (
+    progress.next <= raft.log.lastIndex &&
+    !isPausedByFlowControl(progress, maxInflightMessages, maxInflightBytes)
+  ) {
     const first = progress.next;
     if (first <= raft.log.start.index) {
       sendSnapshot(raft, progress);

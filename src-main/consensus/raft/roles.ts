@@ -4,7 +4,7 @@ import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { abortPendingReads } from './reads.ts';
 import { mayVote, resetElectionTimer, type RaftState } from './state.ts';
-import { endTransfer } from './transfer.ts';
+import { endLeadershipTransfer } from './transfer.ts';
 
 /** Moves to a higher term and clears the vote, which belonged to the old term. */
 export function enterTerm(raft: RaftState, term: Term, reason: string): void {
@@ -64,7 +64,7 @@ export function changeLeader(raft: RaftState, leader: NodeId | null): void {
 
 function relinquishLeadership(raft: RaftState, reason: string): void {
   abandonProposals(raft, reason);
-  if (raft.transfer !== null) endTransfer(raft, `${raft.id} is no longer the leader`);
+  if (raft.transfer !== null) endLeadershipTransfer(raft, `${raft.id} is no longer the leader`);
   if (raft.leaseHeld) {
     raft.leaseHeld = false;
     raft.out.transitions.push({ kind: 'lease', held: false, forMs: 0, reason });

@@ -7,7 +7,7 @@ import type { Entry, LogIndex, StorageId } from '../replica.ts';
 import type { AppendEntries, AppendEntriesReply, PreVote, RequestVoteReply } from './messages.ts';
 import { sendReply, type RaftState } from './state.ts';
 
-export interface RaftRules {
+export interface RaftDecisionLogic {
   /** True if entry `index`, which a quorum has stored, may be committed by counting replicas. */
   mayCommit(raft: RaftState, index: LogIndex): boolean;
   sendVoteReply(raft: RaftState, message: RequestVoteReply): void;
@@ -43,7 +43,7 @@ export interface RaftRules {
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 
-export const BUG_FREE_RAFT_RULES: RaftRules = {
+export const BUG_FREE_RAFT_DECISION_LOGIC: RaftDecisionLogic = {
   // Entries from earlier terms commit only together with an entry from the leader's term (§5.4.2, Figure 8).
   mayCommit: (raft, index) => raft.log.termAt(index) === raft.term,
   // The term and vote must be on stable storage before the reply is sent (Figure 2).

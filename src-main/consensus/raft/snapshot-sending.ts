@@ -6,7 +6,12 @@ import type { StateMachineResponse } from '../replica.ts';
 import { shouldSendChunk, requestNextChunk } from '../snapshot-chunks.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import { enterProbeState, enterSnapshotState, type ReplicationProgress } from './progress.ts';
-import { recordReply, updateMatchIndex, recordProgress, sendPendingEntries } from './replication.ts';
+import {
+  recordFollowerHeartbeatRound,
+  updateMatchIndex,
+  emitFollowerProgressTransition,
+  sendPendingEntries,
+} from './replication.ts';
 import { advanceLeaderCommit } from './commit.ts';
 import { invariant } from '../invariant.ts';
 import type { RaftState } from './state.ts';
@@ -17,7 +22,7 @@ export function sendSnapshot(raft: RaftState, progress: ReplicationProgress): vo
   const { snapshot } = raft;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
   enterSnapshotState(progress, snapshot.index, snapshot.term);
-  recordProgress(raft, progress);
+  emitFollowerProgressTransition(raft, progress);
   recordSnapshotStage(raft, progress, 'sending');
   askForChunk(raft, progress);
 }
@@ -65,7 +70,7 @@ export function handleInstallSnapshotReply(raft: RaftState, message: InstallSnap
   if (raft.role !== 'leader' || progress === undefined) return;
   const { lastIndex, next, installed, round, reason } = message.body;
   if (round < progress.sinceRound) return;
-  recordReply(raft, progress, round);
+  recordFollowerHeartbeatRound(raft, progress, round);
   if (installed) {
     finish(raft, progress, lastIndex);
     return;
@@ -82,7 +87,7 @@ function finish(raft: RaftState, progress: ReplicationProgress, lastIndex: numbe
   if (progress.sending?.index === lastIndex) recordSnapshotStage(raft, progress, 'sent');
   if (lastIndex <= raft.log.lastIndex) updateMatchIndex(raft, progress, lastIndex);
   if (progress.state === 'snapshot' && progress.sending?.index === lastIndex) enterProbeState(progress);
-  recordProgress(raft, progress);
+  emitFollowerProgressTransition(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
   sendTimeoutNowIfCaughtUp(raft);

@@ -24,7 +24,7 @@ import type { RaftLog } from './log.ts';
 import type { RaftMessage } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { ReplicationProgress } from './progress.ts';
-import type { RaftRules } from './rules.ts';
+import type { RaftDecisionLogic } from './rules.ts';
 
 /** A disk write that has been requested but is not yet confirmed as durable. */
 export interface PendingDiskWrite {
@@ -68,7 +68,7 @@ export interface RaftState {
   readonly storageId: StorageId | undefined;
   /** The Raft options. A change at runtime replaces the whole object. */
   options: RaftOptions;
-  readonly rules: RaftRules;
+  readonly rules: RaftDecisionLogic;
   readonly random: () => number;
   /**
    * Functions that return the leader's replication state for a voter, which may be the leader itself. They

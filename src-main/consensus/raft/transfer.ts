@@ -23,7 +23,7 @@ export function transferLeadership(raft: RaftState, to: NodeId): void {
     recordRejection(raft, 'transfer-leadership', raft.id, refusal);
     return;
   }
-  if (raft.transfer !== null) endTransfer(raft, `transferring leadership to ${to} instead`);
+  if (raft.transfer !== null) endLeadershipTransfer(raft, `transferring leadership to ${to} instead`);
   raft.transfer = { to, startedAt: raft.now, sent: false };
   raft.leaseForfeited = true;
   raft.out.transitions.push({ kind: 'transfer', stage: 'started', to, reason: 'an operator requested it' });
@@ -63,12 +63,12 @@ export function abortTransferIfTimedOut(raft: RaftState): void {
   if (transfer === null) return;
   const { min } = raft.options.electionTimeoutMs;
   if (raft.now - transfer.startedAt >= min)
-    endTransfer(raft, `${transfer.to} did not take over within ${min} ms`);
+    endLeadershipTransfer(raft, `${transfer.to} did not take over within ${min} ms`);
   else if (!isVoter(getActiveConfiguration(raft), transfer.to))
-    endTransfer(raft, `${transfer.to} is no longer a voter`);
+    endLeadershipTransfer(raft, `${transfer.to} is no longer a voter`);
 }
 
-export function endTransfer(raft: RaftState, reason: string): void {
+export function endLeadershipTransfer(raft: RaftState, reason: string): void {
   const { transfer } = raft;
   if (transfer === null) return;
   raft.transfer = null;
@@ -89,7 +89,7 @@ export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
  * leader, or undefined if it may. The leader's lease may rely on this replica's support (Raft dissertation
  * §6.4.1).
  */
-export function checkLeaderLease(raft: RaftState): string | undefined {
+export function getLeaseRefusalReason(raft: RaftState): string | undefined {
   if (raft.options.reads !== 'lease' || !hasHeardFromLeaderRecently(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
   return `the leader's lease may depend on ${raft.id}, which heard from it ${agoMs} ms ago; wait ${raft.options.electionTimeoutMs.min} ms or transfer leadership instead`;

@@ -4,13 +4,13 @@
  */
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { HealResult } from '../../cluster/fault-manager.ts';
 import type { Workload } from '../../cluster/load-supervisor.ts';
-import type { OptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
-import { createAuditedDisk, type AuditedDisk, type LogContents } from '../../node/audit/disk.ts';
+import { createAuditedDisk, type AuditedDisk, type LogDatabaseContents } from '../../node/audit/disk.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type {
   CallResult,
@@ -39,7 +39,7 @@ import type { InjectedFault, Fault } from '../../trace/model/faults/fault.ts';
 import { formatUnknownNodeError } from '../../trace/model/faults/preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
-import type { ControlledNode } from '../../cluster/member.ts';
+import type { QueryableNodeState } from '../../cluster/member.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ControlClock } from '../control-clock.ts';
 import { SimulatedLoadGenerator } from './simulated-load.ts';
@@ -59,7 +59,7 @@ export interface SimulatedClusterConfig {
   readonly operationTimeoutMs: number;
 }
 
-export interface SimulatedEvents {
+export interface SimulatedClusterCallbacks {
   event(event: TraceEvent): void;
   /** Called when a caller that is waiting on the simulated cluster can continue. */
   woken(): void;
@@ -78,7 +78,7 @@ export class SimulatedCluster implements ControllableCluster {
   /** The removed nodes, by name. */
   readonly #removed = new Map<NodeId, SimNode>();
 
-  constructor(plan: SimulatedClusterConfig, events: SimulatedEvents) {
+  constructor(plan: SimulatedClusterConfig, events: SimulatedClusterCallbacks) {
     this.#simulation = new Simulation(
       scheduleOf(plan),
       toJournalListener((event) => events.event(event)),
@@ -126,7 +126,7 @@ export class SimulatedCluster implements ControllableCluster {
    * Returns an error message if the options cannot be changed at runtime, or undefined if they can. The
    * message starts with the option's name.
    */
-  validateOptionChanges(changes: OptionChanges): string | undefined {
+  validateOptionChanges(changes: AnyProtocolOptionChanges): string | undefined {
     return this.#simulation.protocol.options.validateChanges(this.options, changes);
   }
 
@@ -146,11 +146,11 @@ export class SimulatedCluster implements ControllableCluster {
       throw new Error('The simulation has no more scheduled events.');
   }
 
-  get nodes(): readonly ControlledNode[] {
+  get nodes(): readonly QueryableNodeState[] {
     return [...this.#simulation.nodes.values()].sort((a, b) => compareNodeIds(a.id, b.id));
   }
 
-  node(id: NodeId): ControlledNode {
+  node(id: NodeId): QueryableNodeState {
     return this.#node(id);
   }
 
@@ -179,7 +179,7 @@ export class SimulatedCluster implements ControllableCluster {
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     return attempt(() => {
       const missed = validateCrashPoint(this.protocol, fault);
-      if (missed !== undefined) throw new RejectedError(`This fault would never trigger: ${missed}.`);
+      if (missed !== undefined) throw new RequestRejectedError(`This fault would never trigger: ${missed}.`);
       return this.#book.inject(fault, cause, forMs === undefined ? undefined : forMs * MS);
     });
   }
@@ -207,7 +207,7 @@ export class SimulatedCluster implements ControllableCluster {
   copyDisk(id: NodeId, _cause?: EventId): Promise<void> {
     return attempt(() => {
       this.#node(id);
-      throw new RejectedError('Disks cannot be copied in the simulation.');
+      throw new RequestRejectedError('Disks cannot be copied in the simulation.');
     });
   }
 
@@ -222,13 +222,16 @@ export class SimulatedCluster implements ControllableCluster {
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {
     const node = this.#node(id);
     if (!node.running)
-      throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
+      throw new RequestRejectedError(
+        `${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`,
+      );
     node.operator(command, cause);
   }
 
   addNode(id: NodeId, cause?: EventId): Promise<unknown> {
     return attempt(() => {
-      if (this.#simulation.nodes.has(id)) throw new RejectedError(`This cluster already has a node ${id}.`);
+      if (this.#simulation.nodes.has(id))
+        throw new RequestRejectedError(`This cluster already has a node ${id}.`);
       const known = this.#removed.get(id);
       if (known === undefined) {
         this.#simulation.join(id, cause);
@@ -267,7 +270,7 @@ export class SimulatedCluster implements ControllableCluster {
     return attempt(() => ({ healed: this.#book.endAll(cause), refused: [] }));
   }
 
-  setOptions(changes: OptionChanges, cause: EventId): void {
+  setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void {
     this.#simulation.setOptions(changes, cause);
   }
 
@@ -294,11 +297,14 @@ export class SimulatedCluster implements ControllableCluster {
       .map((node) => {
         const { rows, store } = node.contents;
         const mark = rows.find(({ space }) => space === 'snapshot')?.value as
-          | { readonly index: number; readonly start: LogContents['start'] }
+          | { readonly index: number; readonly start: LogDatabaseContents['start'] }
           | undefined;
         const log = rows
           .filter(({ space }) => space === 'log')
-          .map(({ key: index, value }) => ({ index, value: value as LogContents['rows'][number]['value'] }));
+          .map(({ key: index, value }) => ({
+            index,
+            value: value as LogDatabaseContents['rows'][number]['value'],
+          }));
         return createAuditedDisk(
           node.id,
           {
@@ -319,8 +325,8 @@ export class SimulatedCluster implements ControllableCluster {
     const node = this.#simulation.nodes.get(id);
     if (node !== undefined) return node;
     const there = this.nodes.map((present) => present.id);
-    if (!this.#removed.has(id)) throw new RejectedError(formatUnknownNodeError(id, there));
-    throw new RejectedError(
+    if (!this.#removed.has(id)) throw new RequestRejectedError(formatUnknownNodeError(id, there));
+    throw new RequestRejectedError(
       `${id} was removed from this cluster. The remaining nodes are ${there.join(', ')}.`,
     );
   }

@@ -5,9 +5,9 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';
-import { excludeLinksOnHold } from '../../trace/model/faults/conflicts.ts';
+import { excludeLinksWithHoldFault } from '../../trace/model/faults/conflicts.ts';
 import { listAllLinks } from '../../trace/model/faults/links.ts';
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 
 export class SimulatedStepMode {
   readonly #simulation: Simulation;
@@ -19,9 +19,9 @@ export class SimulatedStepMode {
   }
 
   begin(cause?: EventId): void {
-    if (this.#isOn) throw new RejectedError('The cluster is already in step mode.');
+    if (this.#isOn) throw new RequestRejectedError('The cluster is already in step mode.');
     const { nodes, book } = this.#simulation;
-    const links = excludeLinksOnHold(listAllLinks([...nodes.keys()]), book.acting);
+    const links = excludeLinksWithHoldFault(listAllLinks([...nodes.keys()]), book.acting);
     this.#ids = [...nodes.values()].flatMap(({ id: node, alive }) => {
       const isFrozen = book.acting.some(({ fault }) => fault.type === 'clock-freeze' && fault.node === node);
       return alive && !isFrozen ? [book.inject({ type: 'clock-freeze', node }, cause)] : [];
@@ -30,7 +30,7 @@ export class SimulatedStepMode {
   }
 
   end(cause?: EventId): void {
-    if (!this.#isOn) throw new RejectedError('The cluster is not in step mode.');
+    if (!this.#isOn) throw new RequestRejectedError('The cluster is not in step mode.');
     const { book } = this.#simulation;
     for (const { id } of book.acting) if (this.#ids.includes(id)) book.end(id, cause);
     this.#ids = [];
@@ -42,7 +42,7 @@ export class SimulatedStepMode {
     let next: { readonly id: NodeId; readonly sinceNs: number } | undefined;
     for (const { id, heldSinceNs: sinceNs } of nodes.values())
       if (sinceNs !== undefined && (next === undefined || sinceNs < next.sinceNs)) next = { id, sinceNs };
-    if (next === undefined) throw new RejectedError('There are no held messages.');
+    if (next === undefined) throw new RequestRejectedError('There are no held messages.');
     book.release(next.id, 'next', 'deliver', cause);
     return next.id;
   }

@@ -3,7 +3,7 @@
  * API with no access to Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
-import { IPC_CHANNELS, type IpcReply, type SnapshotMessage } from '../channels.ts';
+import { IPC_CHANNELS, type IpcReply, type SubscriptionUpdateMessage } from '../channels.ts';
 
 /**
  * How long a hidden app window waits before acknowledging a state update. The delay limits how often a hidden
@@ -41,7 +41,7 @@ function end(subscription: number, reason: string): void {
   ended?.onEnd?.(reason);
 }
 
-ipcRenderer.on(IPC_CHANNELS.snapshot, (_event, { subscription, json }: SnapshotMessage) => {
+ipcRenderer.on(IPC_CHANNELS.snapshot, (_event, { subscription, json }: SubscriptionUpdateMessage) => {
   subscriptions.get(subscription)?.onSnapshot(json);
   whenTaken(() => ipcRenderer.send(IPC_CHANNELS.acknowledge, subscription));
 });

@@ -7,7 +7,7 @@ import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles
 import type { ExperimentGridPoint } from '../trials/grid-points.ts';
 import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { getSortedLowerBounds, getSortedMeasureValues } from '../trials/values.ts';
+import { getSortedValuesIncludingTimeouts, getSortedMeasureValues } from '../trials/values.ts';
 import {
   getRequiredMetricRange,
   matchesParameterLabels,
@@ -129,7 +129,7 @@ function estimateOf(
     const { low, high } = computeClopperPearsonInterval(within, values.length);
     return { value: share, least: share, low: 100 * low, high: 100 * high };
   }
-  const least = getSortedLowerBounds(trials, measure);
+  const least = getSortedValuesIncludingTimeouts(trials, measure);
   if (take === 'mean') return { ...UNKNOWN, value: mean(values), least: mean(least) };
   const share = SHARES[take];
   const found = { value: quantile(values, share), least: quantile(least, share) };

@@ -3,18 +3,19 @@
  * measure has no value.
  */
 import {
-  getCertaintyForRequirements,
-  MEASURE_REQUIREMENTS,
-  type MeasureRequirements,
+  getCertaintyFromTraceCoverage,
+  MEASURE_COVERAGE_REQUIREMENTS,
+  type MeasureCoverageRequirements,
 } from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 import type { MeasureId } from './definitions.ts';
 
-const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_REQUIREMENTS;
-const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_REQUIREMENTS;
+const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } =
+  MEASURE_COVERAGE_REQUIREMENTS;
+const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_COVERAGE_REQUIREMENTS;
 
-const EVIDENCE: Readonly<Record<MeasureId, MeasureRequirements>> = {
+const EVIDENCE: Readonly<Record<MeasureId, MeasureCoverageRequirements>> = {
   leaderless,
   election: detection,
   detection,
@@ -67,7 +68,7 @@ export function adjustForMissingTraceData(
   reading: MeasuredValue,
   coverage: Coverage,
 ): MeasuredValue {
-  const certainty = getCertaintyForRequirements(EVIDENCE[id], coverage);
+  const certainty = getCertaintyFromTraceCoverage(EVIDENCE[id], coverage);
   if (certainty === 'unknown') return null;
   return certainty === 'at-least' && typeof reading === 'number' ? { atLeast: reading } : reading;
 }

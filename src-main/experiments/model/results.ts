@@ -11,7 +11,7 @@ export const TRIALS_MAX = 1_000_000;
 export type TrialEngine = 'simulation' | 'process';
 export type ParameterValue = string | number | boolean;
 
-export interface MeasureSummary {
+export interface MeasureTitleAndUnit {
   readonly id: string;
   readonly title: string;
   /** One of `ms`, `count`, `bytes` and `per second`. */
@@ -32,14 +32,14 @@ export interface ExperimentSummary {
   readonly points: Readonly<Partial<Record<TrialEngine, number>>>;
   /** The maximum number of trials per grid point (parameter combination). */
   readonly trials: number;
-  readonly measures: readonly MeasureSummary[];
+  readonly measures: readonly MeasureTitleAndUnit[];
   readonly isOwn: boolean;
   /** The error that prevents the experiment from running, with line and column. Null if it is valid. */
   readonly flaw: string | null;
 }
 
 /** Describes one run of an experiment. */
-export interface ResultsSummary {
+export interface ExperimentRunSummary {
   readonly id: ResultsId;
   readonly title: string;
   readonly engine: TrialEngine;
@@ -179,13 +179,13 @@ export interface GridPointResults {
   readonly published: QuantileCurve | null;
 }
 
-export interface ExperimentResults extends ResultsSummary {
+export interface ExperimentResults extends ExperimentRunSummary {
   readonly description: string;
   readonly seed: number;
   /** The requested quantiles, in percent. */
   readonly quantiles: readonly number[];
   /** The reported measures. The first one is the primary measure. */
-  readonly measures: readonly MeasureSummary[];
+  readonly measures: readonly MeasureTitleAndUnit[];
   /** The results of each grid point (parameter combination) that has at least one trial. */
   readonly points: readonly GridPointResults[];
   /** The index of the grid point that the others are compared with. Null if there is only one. */
@@ -222,7 +222,7 @@ export interface ElectionTimeoutRange {
 export const ELECTION_TIMEOUT_LIMITS_MS = { min: 2, max: 10_000 } as const;
 
 /** Latency curves from a publication, for comparison with measured results. */
-export interface PublishedCurves {
+export interface PublishedLatencyCurves {
   readonly name: string;
   readonly title: string;
   readonly source: string;

@@ -1,15 +1,20 @@
 /** Computes an experiment's outcome from its results file alone, since its source files may have changed. */
 import { parse } from 'yaml';
 import { TRIALS_MAX } from '../model/results.ts';
-import type { MeasureSummary, GridPointResults, ResultsId, ExperimentResults } from '../model/results.ts';
+import type {
+  MeasureTitleAndUnit,
+  GridPointResults,
+  ResultsId,
+  ExperimentResults,
+} from '../model/results.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
-import { ReferenceSample } from '../trials/comparison.ts';
+import { BaselineGridPointTrials } from '../trials/comparison.ts';
 import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
 import { expandGrid } from '../trials/parameters.ts';
 import { readPublishedCurveSet, type PublishedCurveSet } from '../trials/published.ts';
 import { summarizeGridPoint } from '../trials/summary.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import type { SavedResults } from './saved-results.ts';
+import type { ExperimentResultsDatabase } from './saved-results.ts';
 
 /**
  * Returns the statistics of every grid point in a results file.
@@ -17,7 +22,7 @@ import type { SavedResults } from './saved-results.ts';
  * @param asked The index of the grid point to compare the others with. Defaults to the first that has trials.
  */
 export function computeExperimentResults(
-  results: SavedResults,
+  results: ExperimentResultsDatabase,
   id: ResultsId,
   asked?: number,
 ): ExperimentResults {
@@ -36,7 +41,7 @@ export function computeExperimentResults(
   const against =
     reference === null || progress.state !== 'complete'
       ? null
-      : new ReferenceSample(read(reference), measures);
+      : new BaselineGridPointTrials(read(reference), measures);
   const points = grid.flatMap(({ labels }, point): GridPointResults[] => {
     const trials = read(point);
     if (trials.length === 0) return [];
@@ -57,7 +62,7 @@ export function computeExperimentResults(
   };
 }
 
-export function getMeasureSummary(id: string): MeasureSummary {
+export function getMeasureSummary(id: string): MeasureTitleAndUnit {
   const { title, unit } = MEASURES_BY_ID.get(id) ?? { title: id, unit: 'count' };
   return { id, title, unit };
 }

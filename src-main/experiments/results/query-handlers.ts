@@ -2,7 +2,7 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { listClaimReports } from '../claims/reports.ts';
-import type { ExperimentSummary, ResultsId, ResultsSummary } from '../model/results.ts';
+import type { ExperimentSummary, ResultsId, ExperimentRunSummary } from '../model/results.ts';
 import {
   listBuiltInExperiments,
   getMaxTrialCount,
@@ -23,7 +23,7 @@ import {
   removeUserExperiment,
 } from './user-experiments.ts';
 import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
-import { SavedResults } from './saved-results.ts';
+import { ExperimentResultsDatabase } from './saved-results.ts';
 import { loadStoredExperiment } from './stored-experiment.ts';
 
 type QueryHandlers = {
@@ -96,7 +96,7 @@ function summaryOf(root: string, name: string): ExperimentSummary {
 }
 
 /** Summarizes a results file. An unreadable file is listed with its error. */
-function summaryOfResults(root: string, id: ResultsId): ResultsSummary {
+function summaryOfResults(root: string, id: ResultsId): ExperimentRunSummary {
   try {
     return withResults(root, id, (results) => results.summary(id));
   } catch (error) {
@@ -105,8 +105,8 @@ function summaryOfResults(root: string, id: ResultsId): ResultsSummary {
   }
 }
 
-function withResults<T>(root: string, id: ResultsId, look: (results: SavedResults) => T): T {
-  const results = new SavedResults(getResultsFilePath(getResultsFolder(root, id)));
+function withResults<T>(root: string, id: ResultsId, look: (results: ExperimentResultsDatabase) => T): T {
+  const results = new ExperimentResultsDatabase(getResultsFilePath(getResultsFolder(root, id)));
   try {
     return look(results);
   } finally {

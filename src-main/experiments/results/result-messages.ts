@@ -5,7 +5,7 @@ import type {
   GridPointTrials,
   ResultsId,
   ExperimentResults,
-  ResultsSummary,
+  ExperimentRunSummary,
   ElectionTimeoutRange,
   TrialEngine,
 } from '../model/results.ts';
@@ -20,7 +20,7 @@ export interface ResultsQueries {
   compareTimeouts: { params: { ranges: readonly ElectionTimeoutRange[] }; answer: ExperimentSummary };
   remove: { params: { name: string }; answer: object };
   /** Lists all results, newest first. */
-  results: { params: object; answer: ResultsSummary[] };
+  results: { params: object; answer: ExperimentRunSummary[] };
   /**
    * Returns an experiment's statistics. `reference` is the grid point that the others are compared with, by
    * default the first.

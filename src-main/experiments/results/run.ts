@@ -21,7 +21,7 @@ import { runExperiment, type ExperimentProgress } from '../trials/run-experiment
 import { getResultsFolder, getResultsIdFromFolder } from './folders.ts';
 import { loadExperimentByName } from './user-experiments.ts';
 import type { ExperimentRequest } from './result-messages.ts';
-import { SavedResults } from './saved-results.ts';
+import { ExperimentResultsDatabase } from './saved-results.ts';
 import { loadStoredExperiment } from './stored-experiment.ts';
 
 export interface ExperimentRequestOptions {
@@ -93,7 +93,7 @@ function planNewRun(
 /** Builds the plan for resuming an interrupted experiment with its original settings. */
 function planResume(root: string, id: ResultsId): Planned {
   const folder = getResultsFolder(root, id);
-  const saved = new SavedResults(getResultsFilePath(folder));
+  const saved = new ExperimentResultsDatabase(getResultsFilePath(folder));
   try {
     const experiment = { ...loadStoredExperiment(saved), ...saved.asked };
     return { experiment, text: saved.head.text, folder };

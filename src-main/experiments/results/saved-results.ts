@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import { TRIALS_MAX } from '../model/results.ts';
-import type { GridPointTrials, ResultsId, ResultsSummary } from '../model/results.ts';
+import type { GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
 import {
   experimentRunSettingsSchema,
   assertResultsDatabase,
@@ -33,7 +33,7 @@ const labelsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boo
  */
 const TRIALS_LISTED_MAX = 20_000;
 
-export class SavedResults {
+export class ExperimentResultsDatabase {
   readonly file: string;
   readonly head: z.infer<typeof headSchema>;
   /** The settings of the most recent run. Undefined in older files. */
@@ -83,7 +83,7 @@ export class SavedResults {
     return readTrials(this.#database, point, count);
   }
 
-  summary(id: ResultsId): ResultsSummary {
+  summary(id: ResultsId): ExperimentRunSummary {
     const { title, engine, started_at: startedAt, finished_at: finishedAt, pid, token } = this.head;
     const done = this.#database.prepare('SELECT count(*) FROM trial').pluck().get() as number;
     const state = finishedAt !== null ? 'complete' : isRecorderAlive(pid, token) ? 'running' : 'interrupted';

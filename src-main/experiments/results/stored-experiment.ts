@@ -5,7 +5,7 @@ import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
 import { getInitialProtocolAndOptions, type ExperimentGridPoint } from '../trials/grid-points.ts';
 import { expandGrid } from '../trials/parameters.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
-import type { SavedResults } from './saved-results.ts';
+import type { ExperimentResultsDatabase } from './saved-results.ts';
 
 /**
  * Returns the experiment with its recorded engine and seed. Throws a user-facing error if this version cannot
@@ -15,7 +15,7 @@ export function loadStoredExperiment({
   file,
   head,
   scenarios,
-}: Pick<SavedResults, 'file' | 'head' | 'scenarios'>): Experiment {
+}: Pick<ExperimentResultsDatabase, 'file' | 'head' | 'scenarios'>): Experiment {
   const { text, engine, seed } = head;
   const fields = readYaml(`the experiment in ${file}`, text, experimentFieldsSchema).value;
   const combinations = expandGrid(fields.grid ?? {});

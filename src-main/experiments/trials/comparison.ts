@@ -26,7 +26,7 @@ function medianOf({ values }: Sample): number | null {
 }
 
 /** The trials of the reference grid point: the baseline configuration that the others are compared with. */
-export class ReferenceSample {
+export class BaselineGridPointTrials {
   readonly #samples: ReadonlyMap<string, Sample>;
 
   constructor(trials: readonly TrialResult[], measures: readonly string[]) {

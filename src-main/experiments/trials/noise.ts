@@ -4,7 +4,7 @@ import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { sortAscending, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
-export interface MachineNoise {
+export interface MachineTimingNoise {
   /** How late the nodes' timers fired. Null if none fired. */
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
@@ -42,7 +42,7 @@ export class MachineNoiseMeter {
     this.#lateShares.push(lateMs / (this.#armedMs.get(event.source) ?? Infinity));
   }
 
-  read(): MachineNoise {
+  read(): MachineTimingNoise {
     const late = sortAscending(this.#lateMs);
     const at = (share: number): number | null => (late.length === 0 ? null : quantile(late, share));
     const share = late.length === 0 ? null : quantile(sortAscending(this.#lateShares), 0.5);
@@ -84,7 +84,7 @@ function readCpuTimes(): CpuTimes | undefined {
 function sharesSince(
   before: CpuTimes | undefined,
   now: CpuTimes | undefined,
-): Pick<MachineNoise, 'stolen' | 'busy'> {
+): Pick<MachineTimingNoise, 'stolen' | 'busy'> {
   const all = (now?.all ?? 0) - (before?.all ?? 0);
   if (before === undefined || now === undefined || all <= 0) return { stolen: null, busy: null };
   return { stolen: (now.stolen - before.stolen) / all, busy: 1 - (now.idle - before.idle) / all };
@@ -94,7 +94,7 @@ function sharesSince(
 const MAX = { late: 0.05, sync: 0.05, stolen: 0.05, busy: 0.9 } as const;
 
 /** The median noise over several trials, with a warning if it makes the results unreliable. */
-export interface NoiseSummary extends MachineNoise {
+export interface NoiseSummary extends MachineTimingNoise {
   readonly warning: string | null;
 }
 
@@ -105,7 +105,7 @@ export interface NoiseSummary extends MachineNoise {
 export function summarizeNoise(trials: readonly TrialResult[]): NoiseSummary | null {
   const noise = trials.flatMap((trial) => trial.noise ?? []);
   if (noise.length === 0) return null;
-  const middle = (of: (one: MachineNoise) => number | null): number | null =>
+  const middle = (of: (one: MachineTimingNoise) => number | null): number | null =>
     medianOf(noise.flatMap((one) => of(one) ?? []));
   return {
     timerLateMsP50: middle((one) => one.timerLateMsP50),
@@ -121,8 +121,8 @@ export function summarizeNoise(trials: readonly TrialResult[]): NoiseSummary | n
 }
 
 /** Returns a warning if the noise makes the results unreliable, and undefined otherwise. */
-export function getMachineNoiseWarning(noise: readonly MachineNoise[]): string | undefined {
-  const middle = (of: (one: MachineNoise) => number | null): number =>
+export function getMachineNoiseWarning(noise: readonly MachineTimingNoise[]): string | undefined {
+  const middle = (of: (one: MachineTimingNoise) => number | null): number =>
     quantile(sortAscending(noise.flatMap((one) => of(one) ?? [])), 0.5);
   const late = middle((one) => one.timerLateShare);
   const sync = middle((one) => one.syncShare);

@@ -10,7 +10,7 @@ import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { Experiment } from './experiment.ts';
 import { hashExperimentInputs, hasEquivalentScenarios } from './fingerprint.ts';
-import type { MachineNoise } from './noise.ts';
+import type { MachineTimingNoise } from './noise.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
 
 /** The SQLite `application_id` that identifies a results file: `QLex` in ASCII. */
@@ -275,7 +275,7 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
     ...{ point, number: trial, seed, failure, trace },
     readings: readings.get(trial) ?? {},
     unmet: JSON.parse(unmet) as string[],
-    noise: noise === null ? null : (JSON.parse(noise) as MachineNoise),
+    noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),
   }));
 }
 

@@ -10,7 +10,7 @@ import { selectTracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { runProcessTrial } from './process-trial.ts';
 import type { TrialBatch } from './worker-messages.ts';
-import { isMedianPrecise } from './stop-rule.ts';
+import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import { getTrialTracePath, type TrialKey, type TrialResult } from './trial.ts';
 
 export interface ExperimentRunOptions {
@@ -73,7 +73,11 @@ function nextStage(experiment: Experiment, results: ResultsFile, point: number, 
   const { trials, measures } = experiment;
   const most = getMaxTrialCount(experiment);
   if (typeof trials === 'number' || count >= most || count === 0) return count;
-  const isEnough = isMedianPrecise(results.read(point, count), measures[0] ?? '', trials.medianWithin);
+  const isEnough = isMedianConfidenceIntervalNarrow(
+    results.read(point, count),
+    measures[0] ?? '',
+    trials.medianWithin,
+  );
   return isEnough ? count : Math.min(most, Math.ceil(count * 1.5));
 }
 

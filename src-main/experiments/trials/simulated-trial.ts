@@ -5,12 +5,12 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { createScratchFolder } from '../../runtime/scratch.ts';
-import { SimulatedSpools } from '../../simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../simulation/spools.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { TraceRecording } from '../../trace/recorder/recording.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
-import { VirtualRun } from '../../scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import {
@@ -51,7 +51,7 @@ export async function recordSimulatedTrial(
 ): Promise<TrialResult> {
   const { folder: spoolFolder, remove } = createScratchFolder('trial', scratch);
   try {
-    const spools = new SimulatedSpools(spoolFolder);
+    const spools = new SimulatedEventSpoolWriter(spoolFolder);
     const readings = readingsOf(experiment, key);
     const result = await performTrial(experiment, key, readings, (event) => spools.take(event));
     spools.close();
@@ -82,7 +82,7 @@ async function performTrial(
   const point = getTrialGridPoint(experiment, key);
   const seed = getTrialSeed(experiment.seed, key);
   const { kinds } = readings;
-  const staged = new VirtualRun({ ...point, nodes: nodesOf(point), seed }, (event) => {
+  const staged = new VirtualTimeScenarioRun({ ...point, nodes: nodesOf(point), seed }, (event) => {
     keep?.(event);
     if (kinds.has(event.kind)) readings.feed(event);
   });

@@ -6,7 +6,11 @@ import type { TrialResult } from './trial.ts';
  * True if a measure's median is known precisely enough to stop: both ends of its 95% confidence interval
  * differ from it by at most the fraction `within`.
  */
-export function isMedianPrecise(trials: readonly TrialResult[], measure: string, within: number): boolean {
+export function isMedianConfidenceIntervalNarrow(
+  trials: readonly TrialResult[],
+  measure: string,
+  within: number,
+): boolean {
   const values = getSortedMeasureValues(trials, measure);
   const median = quantile(values, 0.5);
   const { low, high } = computeQuantileInterval(values, 0.5);

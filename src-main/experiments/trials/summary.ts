@@ -4,7 +4,7 @@ import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts'
 import type { ConfidenceInterval, MeasureStatistics } from '../model/results.ts';
 import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
 import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
-import { ReferenceSample } from './comparison.ts';
+import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
@@ -12,7 +12,7 @@ import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ParameterLabel } from './parameters.ts';
 import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
-import { isMedianPrecise } from './stop-rule.ts';
+import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
 import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 
@@ -63,7 +63,7 @@ export function summarizeExperiment(
 ): GridPointSummary[] {
   const { counted } = results;
   const read = (at: number): TrialResult[] => results.read(at, counted[at] ?? TRIALS_MAX);
-  const against = new ReferenceSample(read(reference), experiment.measures);
+  const against = new BaselineGridPointTrials(read(reference), experiment.measures);
   return experiment.points.flatMap((point, at) =>
     experiment.chosen.includes(at)
       ? [summarizeGridPoint(experiment, point, read(at), at === reference ? null : against)]
@@ -80,7 +80,7 @@ export function summarizeGridPoint(
   { measures, quantiles, trials: rule, closedForm }: SummarisedExperiment,
   { labels, values: parameters, published }: Pick<ExperimentGridPoint, 'labels' | 'values' | 'published'>,
   trials: readonly TrialResult[],
-  against: ReferenceSample | null,
+  against: BaselineGridPointTrials | null,
 ): GridPointSummary {
   const first = measures[0] ?? '';
   const values = getSortedMeasureValues(trials, first);
@@ -101,7 +101,7 @@ export function summarizeGridPoint(
   const isLoose =
     typeof rule === 'object' &&
     trials.length >= rule.atMost &&
-    !isMedianPrecise(trials, first, rule.medianWithin);
+    !isMedianConfidenceIntervalNarrow(trials, first, rule.medianWithin);
   return {
     labels,
     trials: values.length,

@@ -2,7 +2,7 @@ import type { MeasuredValue } from '../measures/metric-collector.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
-import type { MachineNoise } from './noise.ts';
+import type { MachineTimingNoise } from './noise.ts';
 
 /** Identifies one trial of one grid point (parameter combination) of an experiment. */
 export interface TrialKey {
@@ -21,7 +21,7 @@ export interface TrialResult extends TrialKey {
   /** The scenario expectations that were not met. */
   readonly unmet: readonly string[];
   /** Machine noise during the trial. Null in virtual time. */
-  readonly noise: MachineNoise | null;
+  readonly noise: MachineTimingNoise | null;
   /** The path of the trace, relative to the results folder. Null if none was kept. */
   readonly trace: string | null;
 }

@@ -13,7 +13,10 @@ export function getSortedMeasureValues(trials: readonly TrialResult[], measure: 
  * Like {@link getSortedMeasureValues}, but a trial that timed out contributes the value that it had reached
  * by then. Any quantile of the result is therefore a lower bound on the true quantile.
  */
-export function getSortedLowerBounds(trials: readonly TrialResult[], measure: string): Float64Array {
+export function getSortedValuesIncludingTimeouts(
+  trials: readonly TrialResult[],
+  measure: string,
+): Float64Array {
   return readingsOf(trials, measure, (atLeast) => atLeast);
 }
 

@@ -33,7 +33,7 @@ export interface DiskContents {
   stateFlaw: string | null;
 }
 
-export interface AuditResult {
+export interface DiskAuditResult {
   /**
    * False if the trace holds only part of the committed log. The disks are then compared only with each
    * other, and lost writes cannot be detected.
@@ -58,6 +58,8 @@ export interface AckTimesAndElectionTerms {
   /** The terms in which a node started an election. */
   contestedTerms: Term[];
 }
-export type AuditReport = AuditResult & AckTimesAndElectionTerms;
+export type DiskAuditResultWithRunActivity = DiskAuditResult & AckTimesAndElectionTerms;
 
-export type AuditResponse = { kind: 'audited'; result: AuditReport } | { kind: 'failed'; error: string };
+export type AuditResponse =
+  | { kind: 'audited'; result: DiskAuditResultWithRunActivity }
+  | { kind: 'failed'; error: string };

@@ -17,7 +17,7 @@ import { readProtocolSettings, usedClientSessions, readProtocol } from '../../ch
 import { hasBallots, getVocabulary } from '../../trace/model/protocols.ts';
 import { formsQuorum } from '../../trace/model/quorums.ts';
 import { readDisk, type AuditedDisk } from './disk.ts';
-import type { AuditResult } from './audit-messages.ts';
+import type { DiskAuditResult } from './audit-messages.ts';
 
 interface AcknowledgedWrite {
   id: OperationId;
@@ -41,12 +41,12 @@ interface DiskComparison {
  * Audits the disks against a trace. `disks` are the folders of all nodes that ever ran, and none of them may
  * be running. Throws if a file cannot be read.
  */
-export function auditDiskFolders(traceFile: string, disks: readonly string[]): AuditResult {
+export function auditDiskFolders(traceFile: string, disks: readonly string[]): DiskAuditResult {
   return auditDisks(traceFile, disks.map(readDisk));
 }
 
 /** Like {@link auditDiskFolders}, but for disks that have already been read. */
-export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): AuditResult {
+export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): DiskAuditResult {
   const trace = openDatabase(traceFile, { readonly: true });
   try {
     const isWhole = getDiscardedRangeEndNs(trace) === 0;
@@ -54,7 +54,7 @@ export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): Aud
     const compared = isWhole ? compare(trace, read, entry) : compareWithEachOther(read, entry);
     const configuration = lastConfiguration(trace);
     const quorum = readProtocolSettings(trace).quorums?.accept ?? 0;
-    const lost: AuditResult['lost'] = [];
+    const lost: DiskAuditResult['lost'] = [];
     let acknowledgedWrites = 0;
     for (const write of writesIn(trace)) {
       acknowledgedWrites++;

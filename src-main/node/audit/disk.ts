@@ -38,7 +38,11 @@ export function readDisk(folder: string): AuditedDisk {
 }
 
 /** Combines a node's log and key-value state into the object that the audit checks. */
-export function createAuditedDisk(node: NodeId, log: LogContents, state: StateContents): AuditedDisk {
+export function createAuditedDisk(
+  node: NodeId,
+  log: LogDatabaseContents,
+  state: StateDatabaseContents,
+): AuditedDisk {
   const compacted = log.start.index;
   const held: (Omit<Entry, 'index'> | undefined)[] = [];
   for (const { index, value } of log.rows) held[index - compacted - 1] = value;
@@ -58,18 +62,18 @@ export function createAuditedDisk(node: NodeId, log: LogContents, state: StateCo
 
 const LOG_START = { index: 0, hash: EMPTY_LOG_HASH };
 
-export interface LogContents {
+export interface LogDatabaseContents {
   readonly snapshot: LogIndex | null;
   readonly start: { readonly index: LogIndex; readonly hash: ChainHash };
   readonly rows: readonly { readonly index: LogIndex; readonly value: Omit<Entry, 'index'> }[];
 }
 
-export interface StateContents {
+export interface StateDatabaseContents {
   readonly applied: LogIndex;
   readonly pairs: ReadonlyMap<string, string>;
 }
 
-function readLog(log: SqliteDatabase): LogContents {
+function readLog(log: SqliteDatabase): LogDatabaseContents {
   const mark = log.prepare('SELECT value FROM snapshot WHERE key = 0').pluck().get() as string | undefined;
   const found = log.prepare('SELECT key, value FROM log ORDER BY key').all();
   const rows = (found as { key: number; value: string }[]).map(({ key, value }) => ({
@@ -77,11 +81,11 @@ function readLog(log: SqliteDatabase): LogContents {
     value: JSON.parse(value) as Omit<Entry, 'index'>,
   }));
   if (mark === undefined) return { snapshot: null, start: LOG_START, rows };
-  const { index, start } = JSON.parse(mark) as { index: LogIndex; start: LogContents['start'] };
+  const { index, start } = JSON.parse(mark) as { index: LogIndex; start: LogDatabaseContents['start'] };
   return { snapshot: index, start, rows };
 }
 
-function readState(state: SqliteDatabase): StateContents {
+function readState(state: SqliteDatabase): StateDatabaseContents {
   const applied = state.prepare('SELECT position FROM applied').pluck().get() as number;
   return {
     applied,

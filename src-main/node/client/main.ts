@@ -3,7 +3,7 @@
  * `MessageToLoadGenerator` and `MessageFromLoadGenerator` messages over IPC.
  */
 import { connectToParent } from '../child.ts';
-import { enableEarlyJitOptimization, runOnceWhenBusy } from '../early-optimization.ts';
+import { enableEarlyJitOptimization, runOnceOnHighOperationRate } from '../early-optimization.ts';
 import type { MessageFromLoadGenerator, MessageToLoadGenerator } from '../node-messages.ts';
 import { LoadGeneratorProcess } from './load-process.ts';
 
@@ -19,7 +19,7 @@ process.on('message', (message: MessageToLoadGenerator) => {
     case 'start':
       if (load !== undefined) throw new Error('this load process has already been started');
       load = new LoadGeneratorProcess(message);
-      runOnceWhenBusy(() => load?.begun ?? 0, enableEarlyJitOptimization);
+      runOnceOnHighOperationRate(() => load?.begun ?? 0, enableEarlyJitOptimization);
       load.run().then(() => say({ kind: 'ready' }), fail);
       return;
     case 'workload':

@@ -22,7 +22,7 @@ const tables = [
  * The changes to the key-value state since `state.db` was last written. A null value marks a deleted key or
  * session.
  */
-export interface StateChanges {
+export interface UnsavedKeyValueChanges {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string | null]>;
   readonly sessions: Iterable<readonly [client: string, session: SessionRecord | null]>;
@@ -87,7 +87,7 @@ export class StateFile {
    *
    * @throws Error if the write fails. Memory is then ahead of the disk, and the process must exit.
    */
-  store(changes: StateChanges, failpoints: Failpoints = NO_FAILPOINTS): void {
+  store(changes: UnsavedKeyValueChanges, failpoints: Failpoints = NO_FAILPOINTS): void {
     if (this.#apart) this.#inTransaction(() => this.#writeApplied(changes.applied));
     this.#inTransaction(() => {
       this.#write(changes);
@@ -117,7 +117,7 @@ export class StateFile {
     }
   }
 
-  #write({ applied, pairs, sessions }: StateChanges): void {
+  #write({ applied, pairs, sessions }: UnsavedKeyValueChanges): void {
     for (const [key, value] of pairs) {
       if (value === null) this.#removePair.run(key);
       else this.#putPair.run(key, value, pairChecksum(key, value));

@@ -2,7 +2,7 @@ import type { EventPayload, FaultId } from '../../trace/model/events.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 
 /** Tracks which faults act on a node, so that the node can record when each one really starts and ends. */
-export class FaultChangeTracker {
+export class FaultStartAndEndTracker {
   #acting: readonly FaultId[] = [];
 
   /** Takes the complete new list of faults, and returns an event for each change. */

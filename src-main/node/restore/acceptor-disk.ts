@@ -41,10 +41,10 @@ type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
  * For each snapshot, the highest ballot in which any of its slots was accepted, keyed by `node/index`. A node
  * that installs a snapshot takes this value from the sender.
  */
-export type SnapshotBallots = Map<string, Term>;
+export type HighestBallotBySnapshot = Map<string, Term>;
 
 export class AcceptorDiskReconstructor {
-  readonly #ballots: SnapshotBallots;
+  readonly #ballots: HighestBallotBySnapshot;
   #disk: AcceptorDiskContents = { slots: [], start: 0, chosenTo: null, snapshot: null, promises: new Map() };
   /** The contents that the disk will have once all pending writes have completed. */
   #memory: AcceptorDiskContents = copyOf(this.#disk);
@@ -59,7 +59,7 @@ export class AcceptorDiskReconstructor {
   promise: Term = 0;
 
   /** @param written The node's initial state, if this run was forked from another run. */
-  constructor(ballots: SnapshotBallots, promisesBySlot: boolean, written?: RestoredNode) {
+  constructor(ballots: HighestBallotBySnapshot, promisesBySlot: boolean, written?: RestoredNode) {
     this.#ballots = ballots;
     this.#promisesBySlot = promisesBySlot;
     if (written?.acceptor === undefined) return;

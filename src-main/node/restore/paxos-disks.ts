@@ -11,12 +11,12 @@ import { expandEntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { PAXOS_VOCABULARY } from '../../trace/model/protocol-vocabulary.ts';
 import type { NodeState } from '../../trace/model/state.ts';
-import { AcceptorDiskReconstructor, type SnapshotBallots } from './acceptor-disk.ts';
+import { AcceptorDiskReconstructor, type HighestBallotBySnapshot } from './acceptor-disk.ts';
 import {
   requireStorageId,
   createMissingEntryError,
   NODE_STATUS_AFTER_RESTORE,
-  type DiskReconstruction,
+  type ClusterDiskReconstructor,
   type ReconstructedNode,
 } from './reconstructed-node.ts';
 import { getLogPosition } from './raft-disks.ts';
@@ -45,9 +45,9 @@ export const BASIC_PAXOS_DISK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<Even
  * Reconstructs the disks of all Paxos nodes. Pass it every event whose kind is in `PAXOS_DISK_EVENT_KINDS` (or
  * `BASIC_PAXOS_DISK_EVENT_KINDS`), up to the time at which the run is forked.
  */
-export class PaxosDiskReconstruction implements DiskReconstruction {
+export class PaxosClusterDiskReconstructor implements ClusterDiskReconstructor {
   readonly #disks = new Map<NodeId, AcceptorDiskReconstructor>();
-  readonly #ballots: SnapshotBallots = new Map();
+  readonly #ballots: HighestBallotBySnapshot = new Map();
   /** All values proposed for each slot. */
   readonly #values: (readonly Entry[] | undefined)[] = [];
   /**

@@ -13,12 +13,12 @@ import {
   createMissingEntryError,
   NotRestorableError,
   NODE_STATUS_AFTER_RESTORE,
-  type DiskReconstruction,
+  type ClusterDiskReconstructor,
   type ReconstructedNode,
 } from './reconstructed-node.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
-export function reconstructRaftDisks(trace: SqliteDatabase): DiskReconstruction {
+export function reconstructRaftDisks(trace: SqliteDatabase): ClusterDiskReconstructor {
   const tree = readEntryTree(trace);
   return {
     of: (node, configuration) => nodeAtMoment(node, configuration, tree),

@@ -21,7 +21,7 @@ export interface ReconstructedNode {
 }
 
 /** The disks of a run's nodes at a point in time. Each protocol has its own implementation. */
-export interface DiskReconstruction {
+export interface ClusterDiskReconstructor {
   /**
    * Reconstructs a node's disk.
    *

@@ -7,7 +7,7 @@
  * Encoded rows: the concatenation of all string fields, and a list with one number per field. For a string
  * field, that number is the string's length.
  */
-export type FlatRows = readonly [text: string, numbers: readonly number[]];
+export type FlatEncodedRows = readonly [text: string, numbers: readonly number[]];
 
 /** The number that encodes null. It is unambiguous, because real lengths and values are never negative. */
 const NONE = -1;
@@ -29,7 +29,7 @@ export class FlatRowWriter {
    * The encoded rows. Lone surrogates are replaced, because one could decode as several characters and shift
    * all later strings.
    */
-  get rows(): FlatRows {
+  get rows(): FlatEncodedRows {
     return [this.#text.toWellFormed(), this.#numbers];
   }
 }

@@ -14,7 +14,7 @@ import type {
   ClientReadMode,
   IncomingClientRequest,
 } from '../host/ports.ts';
-import { FlatRowReader, FlatRowWriter, type FlatRows } from './flat-rows.ts';
+import { FlatRowReader, FlatRowWriter, type FlatEncodedRows } from './flat-rows.ts';
 import { frameHeaderBytes, writeFrameHeader } from './frame.ts';
 
 /** A frame that holds a serialized message. Its message id is filled in later, just before it is sent. */
@@ -51,7 +51,7 @@ export function packMessage({ type, term, body }: Message): TcpPackedMessage {
   return { frame, bytes: frame.length };
 }
 
-function flatEntries(entries: readonly WireEntry[]): FlatRows {
+function flatEntries(entries: readonly WireEntry[]): FlatEncodedRows {
   const writer = new FlatRowWriter();
   for (const { index, term, kind, data, id, ballot } of entries) {
     writer.number(index);

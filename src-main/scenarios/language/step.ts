@@ -351,7 +351,7 @@ export function leavesClusterRunning(steps: readonly ScenarioStep[]): boolean {
 }
 
 /** True if the steps contain a scripted attempt at an exercise. */
-export function hasScriptedAttempt(steps: readonly ScenarioStep[]): boolean {
+export function hasScriptedExerciseAttempt(steps: readonly ScenarioStep[]): boolean {
   return steps.some(({ handOver }) => handOver?.played !== undefined);
 }
 

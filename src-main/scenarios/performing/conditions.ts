@@ -1,12 +1,12 @@
 /** Evaluates conditions against the recorded state of a run. */
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
 import { countHeldMessages } from '../../trace/model/held-messages.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { Condition } from '../language/condition.ts';
 import type { TargetResolver } from './target-resolver.ts';
-import { isConnected } from './connected.ts';
+import { isConnectedToAllRunningNodes } from './connected.ts';
 import {
   findCommitIndex,
   findLeader,
@@ -14,19 +14,19 @@ import {
   type ObservedClusterState,
 } from '../../control/live-state.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
-import { EventReductionCache } from './event-fold-cache.ts';
+import { IncrementalEventFoldCache } from './event-fold-cache.ts';
 
 /**
  * The point in the run at which a wait started. A condition that waits for something to happen counts only
  * the events and acknowledged operations after this point.
  */
-export interface ConditionBaseline {
+export interface WaitStartPosition {
   /** An index into the list of events recorded so far. */
   readonly position: number;
   readonly acknowledged: number;
 }
 
-export function getCurrentBaseline(live: ClusterObserver): ConditionBaseline {
+export function captureWaitStartPosition(live: ClusterObserver): WaitStartPosition {
   return { position: live.position, acknowledged: live.latest?.state.operations.acknowledged ?? 0 };
 }
 
@@ -35,11 +35,11 @@ export function getCurrentBaseline(live: ClusterObserver): ConditionBaseline {
  * recorded `wait` event, if that is known. The count that was read when the wait started may be too low,
  * because updates of the cluster state arrive with a delay.
  */
-export function alignBaselineWithWaitEvent(
-  since: ConditionBaseline,
+export function alignWaitStartWithRecordedEvent(
+  since: WaitStartPosition,
   wait: EventId,
   { waits = [], state }: ObservedClusterState,
-): ConditionBaseline {
+): WaitStartPosition {
   const acknowledged = waits.find(({ event }) => event === wait)?.acknowledged;
   return acknowledged === undefined
     ? since
@@ -47,7 +47,7 @@ export function alignBaselineWithWaitEvent(
 }
 
 /** The source that conditions are evaluated against: a live run or a replayed trace. */
-export type ConditionSource = Pick<ClusterObserver, 'latest' | 'position' | 'eventsSince'>;
+export type ConditionEventSource = Pick<ClusterObserver, 'latest' | 'position' | 'eventsSince'>;
 
 /** A condition that a single event makes true. */
 type EventCondition = Extract<
@@ -64,23 +64,23 @@ interface Candidacies {
 }
 
 export class ConditionEvaluator {
-  readonly #live: ConditionSource;
+  readonly #live: ConditionEventSource;
   readonly #cast: Pick<TargetResolver, 'now'>;
   readonly #names: Pick<FaultNameRegistry, 'areOver'>;
-  readonly #happenings: EventReductionCache;
+  readonly #happenings: IncrementalEventFoldCache;
 
   constructor(
-    live: ConditionSource,
+    live: ConditionEventSource,
     cast: Pick<TargetResolver, 'now'>,
     names: Pick<FaultNameRegistry, 'areOver'>,
   ) {
     this.#live = live;
-    this.#happenings = new EventReductionCache(live);
+    this.#happenings = new IncrementalEventFoldCache(live);
     this.#cast = cast;
     this.#names = names;
   }
 
-  holds(condition: Condition, since: ConditionBaseline, seen: ObservedClusterState): boolean {
+  holds(condition: Condition, since: WaitStartPosition, seen: ObservedClusterState): boolean {
     const { nodes, operations } = seen.state;
     switch (condition.kind) {
       case 'elected':
@@ -141,7 +141,7 @@ export class ConditionEvaluator {
         const { node: who } = condition;
         const running = nodes.filter(({ status }) => status === 'running');
         const chosen = who === 'everybody' ? running : this.#chosen(nodes, who);
-        return chosen.length > 0 && chosen.every((node) => isConnected(node, nodes));
+        return chosen.length > 0 && chosen.every((node) => isConnectedToAllRunningNodes(node, nodes));
       }
       case 'joint':
         return nodes.some(({ configuration }) => (configuration?.configuration.outgoing.length ?? 0) > 0);
@@ -156,7 +156,7 @@ export class ConditionEvaluator {
    * True if an event that matches the condition has occurred since the wait started. The caller resolves
    * `node` again for every call, because a target such as `leader` can refer to different nodes over time.
    */
-  #happened(condition: EventCondition, { position }: ConditionBaseline, node: string | undefined): boolean {
+  #happened(condition: EventCondition, { position }: WaitStartPosition, node: string | undefined): boolean {
     const sources = this.#happenings.nodes(condition, position, (event) =>
       shows(event, condition) ? event.source : undefined,
     );
@@ -199,7 +199,7 @@ export class ConditionEvaluator {
 
   get #state(): ObservedClusterState['state'] {
     const { latest } = this.#live;
-    if (latest === undefined) throw new RejectedError('Nothing has been recorded yet.');
+    if (latest === undefined) throw new RequestRejectedError('Nothing has been recorded yet.');
     return latest.state;
   }
 }

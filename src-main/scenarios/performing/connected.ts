@@ -10,13 +10,13 @@ export function canAllNodesPropose(nodes: readonly NodeState[]): boolean {
   const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');
   return (
     present.length > nodes.length / 2 &&
-    present.every((node) => node.role === 'proposer' && isConnected(node, nodes))
+    present.every((node) => node.role === 'proposer' && isConnectedToAllRunningNodes(node, nodes))
   );
 }
 
 /** True if every node that should be running at the start is up and connected. */
 export function areAllNodesConnected(nodes: readonly NodeState[]): boolean {
-  return nodes.every((node) => startsInactive(node) || isConnected(node, nodes));
+  return nodes.every((node) => startsInactive(node) || isConnectedToAllRunningNodes(node, nodes));
 }
 
 /** True if the node is down or paused, which in a forked run can be the case from the start. */
@@ -29,7 +29,7 @@ function startsInactive({ status }: NodeState): boolean {
  * are lost, so a node that has just started briefly receives nothing. Simulated nodes have no port and need
  * no connections.
  */
-export function isConnected(node: NodeState, nodes: readonly NodeState[]): boolean {
+export function isConnectedToAllRunningNodes(node: NodeState, nodes: readonly NodeState[]): boolean {
   if (node.status !== 'running') return false;
   return nodes.every(
     (other) =>

@@ -13,7 +13,7 @@ interface Folded {
   readonly value: unknown;
 }
 
-export class EventReductionCache {
+export class IncrementalEventFoldCache {
   readonly #recording: Pick<ClusterObserver, 'position' | 'eventsSince'>;
   readonly #folded = new WeakMap<object, Folded>();
 

@@ -1,5 +1,5 @@
 /** Maps the names that steps give to faults (with the `as` field) to fault ids. */
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
@@ -19,10 +19,10 @@ export class FaultNameRegistry {
     this.#ever.set(name, [...(this.#ever.get(name) ?? []), ...ids]);
   }
 
-  /** Returns the active faults with this name. Throws {@link RejectedError} if the name was never assigned. */
+  /** Returns the active faults with this name. Throws {@link RequestRejectedError} if the name was never assigned. */
   acting(name: string): readonly FaultId[] {
     const ids = this.#ids.get(name);
-    if (ids === undefined) throw new RejectedError(`No fault is named "${name}".`);
+    if (ids === undefined) throw new RequestRejectedError(`No fault is named "${name}".`);
     return ids.filter((id) => this.#cluster.faults.some((fault) => fault.id === id));
   }
 

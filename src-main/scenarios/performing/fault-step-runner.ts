@@ -10,7 +10,7 @@ import {
   formatLinkName,
   listLinksBetween,
 } from '../../trace/model/faults/links.ts';
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { UnresolvedFault, PartitionShape } from '../language/faults.ts';
 import { resolveLinks } from '../language/links.ts';
 import type { ReleaseMessagesSpec } from '../language/step.ts';
@@ -64,7 +64,7 @@ export class FaultStepRunner {
   }
 
   /**
-   * Delivers, drops or duplicates held messages. Throws {@link RejectedError} if too few matching messages are
+   * Delivers, drops or duplicates held messages. Throws {@link RequestRejectedError} if too few matching messages are
    * held.
    */
   async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseMessagesSpec): Promise<void> {
@@ -85,7 +85,7 @@ export class FaultStepRunner {
         : held.slice(skip, skip + (count ?? held.length));
     const which = chosen.map(({ id }) => id);
     if (which.length < (count ?? 1))
-      throw new RejectedError(
+      throw new RequestRejectedError(
         `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
       );
     await this.#ask({ kind: 'release', node, which, how });
@@ -123,7 +123,7 @@ export class FaultStepRunner {
       case 'links': {
         await this.#settle(draft.on.flatMap(({ from, to }) => [from, to]));
         const links = resolveLinks(draft.on, this.#present, (target) => this.#cast.now(target));
-        if (links.length === 0) throw new RejectedError('No links currently match this selector.');
+        if (links.length === 0) throw new RequestRejectedError('No links currently match this selector.');
         return [{ ...draft.fault, links } as Fault];
       }
       case 'partition':
@@ -136,7 +136,7 @@ export class FaultStepRunner {
   async #partition(shape: PartitionShape): Promise<Fault> {
     const nodes = this.#present;
     const [label, links] = await this.#cuts(shape, nodes);
-    if (links.length === 0) throw new RejectedError('This partition does not separate any nodes.');
+    if (links.length === 0) throw new RequestRejectedError('This partition does not separate any nodes.');
     return { type: 'partition', links, shape: label };
   }
 

@@ -3,12 +3,12 @@
  * stable phase in which liveness can be checked.
  */
 import { isQuorum, listVoters } from '../../consensus/members.ts';
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import { listFaultsOnNode } from '../../trace/model/faults/active-faults.ts';
-import { findFaultConflict, isAlreadyBlocked } from '../../trace/model/faults/conflicts.ts';
+import { findFaultConflict, overlapsActiveBlockingFault } from '../../trace/model/faults/conflicts.ts';
 import { takesNodeDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
 import { listLinksBetween } from '../../trace/model/faults/links.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
@@ -145,7 +145,7 @@ export class Nemesis {
         if (id !== undefined) return { id, fault, endsMs: this.#live.clock.nowMs() + lastsMs };
       } catch (error) {
         // A node went down just as the action was issued. Try another action.
-        if (!(error instanceof RejectedError)) throw error;
+        if (!(error instanceof RequestRejectedError)) throw error;
       }
     }
     return undefined;
@@ -159,7 +159,7 @@ export class Nemesis {
     try {
       return (await this.#ask({ kind: 'inject', fault })).fault;
     } catch (error) {
-      if (!(error instanceof RejectedError)) throw error;
+      if (!(error instanceof RequestRejectedError)) throw error;
       return undefined;
     }
   }
@@ -182,7 +182,8 @@ export class Nemesis {
     const { fault } = drawn;
     const { faults } = this.#cluster;
     // Blocking a link that is already blocked would have no effect.
-    if (findFaultConflict(fault, faults) !== undefined || isAlreadyBlocked(fault, faults)) return false;
+    if (findFaultConflict(fault, faults) !== undefined || overlapsActiveBlockingFault(fault, faults))
+      return false;
     return isLinkFault(fault) || this.#isUp(fault.node);
   }
 

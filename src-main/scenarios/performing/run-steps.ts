@@ -1,6 +1,6 @@
 /** Runs a scenario's steps in order on a real or simulated cluster. */
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
@@ -9,11 +9,11 @@ import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../l
 import {
   leavesClusterRunning,
   getClientCallName,
-  hasScriptedAttempt,
+  hasScriptedExerciseAttempt,
   type RepeatBlock,
   type ScenarioStep,
 } from '../language/step.ts';
-import { getCurrentBaseline, type ConditionBaseline } from './conditions.ts';
+import { captureWaitStartPosition, type WaitStartPosition } from './conditions.ts';
 import { areAllNodesConnected, canAllNodesPropose } from './connected.ts';
 import { describeStep } from './describe-step.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
@@ -103,7 +103,7 @@ class StepSequencer {
       await this.#steps(scenario.steps, '');
       // Wait for client calls that are still in flight, unless the scenario is a scripted attempt at an
       // exercise, which ends with its last step.
-      if (!hasScriptedAttempt(scenario.steps)) await this.#actor.settled();
+      if (!hasScriptedExerciseAttempt(scenario.steps)) await this.#actor.settled();
     } catch (error) {
       if (!(error instanceof ScenarioFailedError)) throw error;
       failure = error.message;
@@ -141,7 +141,7 @@ class StepSequencer {
   /** Runs a list of steps and returns true if the run should end. */
   async #steps(steps: readonly ScenarioStep[], within: string): Promise<boolean> {
     const begunMs = this.#nowMs;
-    let since = getCurrentBaseline(this.#live);
+    let since = captureWaitStartPosition(this.#live);
     for (const [at, step] of steps.entries()) {
       const place = `${within}${at + 1}`;
       try {
@@ -154,7 +154,7 @@ class StepSequencer {
         // A step's conditions normally count only the events after the step starts. The exceptions are steps
         // that only observe and steps that start a client call without waiting: they also count the events
         // since the previous action, because that action may still be taking effect.
-        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = getCurrentBaseline(this.#live);
+        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = captureWaitStartPosition(this.#live);
         if (await this.#step(step, place, since)) return true;
       } catch (error) {
         if (this.#isOver) return true;
@@ -169,7 +169,7 @@ class StepSequencer {
   }
 
   /** Waits until the step is due. */
-  async #begin(step: ScenarioStep, begunMs: number, since: ConditionBaseline): Promise<void> {
+  async #begin(step: ScenarioStep, begunMs: number, since: WaitStartPosition): Promise<void> {
     const { signal } = this.#play;
     if (step.at !== undefined) await pause(this.#live.clock, begunMs + step.at - this.#nowMs, signal);
     if (step.when !== undefined)
@@ -183,7 +183,7 @@ class StepSequencer {
     return unit === 'ms' ? drawn : drawn * this.#actor.options.heartbeatMs;
   }
 
-  async #step(step: ScenarioStep, place: string, since: ConditionBaseline): Promise<boolean> {
+  async #step(step: ScenarioStep, place: string, since: WaitStartPosition): Promise<boolean> {
     if (step.repeat?.soak === true) return this.#soak(step.repeat.steps, place);
     if (step.repeat !== undefined) return this.#repeat(step.repeat, place);
     if (step.parallel !== undefined) {
@@ -221,12 +221,12 @@ class StepSequencer {
    * Runs a step and records any rejection. A rejection fails the step unless the step's `refused` field
    * permits it.
    */
-  async #attempt(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
+  async #attempt(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
     let refusal: string | undefined;
     try {
       await this.#actor.act(step, since);
     } catch (error) {
-      if (!(error instanceof RejectedError)) throw error;
+      if (!(error instanceof RequestRejectedError)) throw error;
       if (!this.#actor.hasRecorded(error))
         this.#cluster.recordOperator(
           { kind: 'scenario-step', step: describeStep(step) },

@@ -6,7 +6,7 @@ import { createSeededRandom } from '../../node/random.ts';
 import { deriveProcessSeed } from '../../node/stream-seed.ts';
 import type { Command, RecordedCommand, RequestedMembershipChange } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import type { RejectedError } from '../../trace/model/rejected-error.ts';
+import type { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { ParsedCondition } from '../language/condition.ts';
 import { describeCondition, describeAwaitedCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
@@ -25,9 +25,9 @@ import { ClientCallRunner } from './client-call-runner.ts';
 import { TargetResolver } from './target-resolver.ts';
 import {
   ConditionEvaluator,
-  getCurrentBaseline,
-  alignBaselineWithWaitEvent,
-  type ConditionBaseline,
+  captureWaitStartPosition,
+  alignWaitStartWithRecordedEvent,
+  type WaitStartPosition,
 } from './conditions.ts';
 import { StepExpectationChecker } from './step-expectation-checker.ts';
 import { FaultStepRunner } from './fault-step-runner.ts';
@@ -118,10 +118,10 @@ export class StepExecutor {
    */
   async waitForCondition(
     condition: ParsedCondition,
-    { position }: ConditionBaseline,
+    { position }: WaitStartPosition,
     msMax: number,
   ): Promise<void> {
-    const since = { ...getCurrentBaseline(this.#live), position };
+    const since = { ...captureWaitStartPosition(this.#live), position };
     const { signal } = this.#play;
     const { nowNs } = this.#cluster;
     const lookup = (alias: string): NodeId | undefined => this.#targets.now(alias)[0];
@@ -130,7 +130,7 @@ export class StepExecutor {
     const come = await this.#live.until(
       (seen) =>
         seen.atNs >= nowNs &&
-        this.conditions.holds(condition, alignBaselineWithWaitEvent(since, wait, seen), seen)
+        this.conditions.holds(condition, alignWaitStartWithRecordedEvent(since, wait, seen), seen)
           ? true
           : undefined,
       msMax,
@@ -142,8 +142,8 @@ export class StepExecutor {
       );
   }
 
-  /** Executes a step. Rejects with `RejectedError` or `CommandTimeoutError` and a user-facing message. */
-  async act(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
+  /** Executes a step. Rejects with `RequestRejectedError` or `CommandTimeoutError` and a user-facing message. */
+  async act(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
     const fault = getStepFault(step);
     if (fault !== undefined) return this.#faults.begin(fault.draft, step.for, step.as);
     const call = getClientCallName(step);
@@ -276,7 +276,7 @@ export class StepExecutor {
   }
 
   /** True if the given rejection of a command has already been recorded in the trace. */
-  hasRecorded(refusal: RejectedError): boolean {
+  hasRecorded(refusal: RequestRejectedError): boolean {
     return this.#performer.hasRecorded(refusal);
   }
 

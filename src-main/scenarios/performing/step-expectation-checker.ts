@@ -6,15 +6,15 @@ import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import { formatMilliseconds } from '../../trace/model/time-format.ts';
 import {
-  parseWriteExpectation,
+  parseWriteAvailabilityExpectation,
   IN_FLIGHT_GRACE_PERIOD_MS,
-  type WriteExpectation,
+  type WriteAvailabilityExpectation,
 } from '../expected-writes.ts';
 import { describeCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
-import { getCurrentBaseline, type ConditionEvaluator } from './conditions.ts';
+import { captureWaitStartPosition, type ConditionEvaluator } from './conditions.ts';
 import { findLeader, type ClusterObserver, type ObservedClusterState } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
@@ -59,7 +59,7 @@ export class StepExpectationChecker {
     if (leader !== undefined) return this.#leader(leader, withinMs ?? DEFAULT_TIMEOUT_MS);
     if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin);
     if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among);
-    const writes = parseWriteExpectation(expectation);
+    const writes = parseWriteAvailabilityExpectation(expectation);
     if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs);
     if (logsIdentical !== undefined) return this.#logsIdentical(withinMs ?? DEFAULT_TIMEOUT_MS);
     if (log !== undefined) return this.#log(log.node, log.terms, withinMs ?? DEFAULT_TIMEOUT_MS);
@@ -70,7 +70,7 @@ export class StepExpectationChecker {
     if (configuration !== undefined)
       return this.#configuration(configuration, withinMs ?? DEFAULT_TIMEOUT_MS);
     if (that !== undefined) {
-      const since = getCurrentBaseline(this.#live);
+      const since = captureWaitStartPosition(this.#live);
       const met = await this.#becomesTrue(
         (seen) => this.#conditions.holds(that, since, seen),
         withinMs ?? DEFAULT_TIMEOUT_MS,
@@ -119,7 +119,7 @@ export class StepExpectationChecker {
     return { text, met: found === undefined, measured: found === undefined ? whom : `${found} was leader` };
   }
 
-  async #writes(writes: WriteExpectation, forMs: number): Promise<ExpectationResult> {
+  async #writes(writes: WriteAvailabilityExpectation, forMs: number): Promise<ExpectationResult> {
     if (writes.mustStop) await this.#pause(writes.graceMs);
     const seen = await this.#observeInterval(forMs, writes.text);
     return seen === undefined ? notRecorded(writes.text) : writes.meet(seen.writes);
@@ -186,7 +186,7 @@ export class StepExpectationChecker {
 
   async #noLeaderChange(forMs: number): Promise<ExpectationResult> {
     const text = `no leader change for ${forMs} ms`;
-    const { position } = getCurrentBaseline(this.#live);
+    const { position } = captureWaitStartPosition(this.#live);
     const begunNs = this.#cluster.nowNs;
     const seen = await this.#observeInterval(forMs, text);
     if (seen === undefined) return notRecorded(text);
@@ -272,7 +272,7 @@ export class StepExpectationChecker {
     text: string,
     look: (seen: ObservedClusterState, elected: readonly NodeId[]) => T | undefined,
   ): Promise<{ readonly found: T | undefined; readonly afterMs: number } | undefined> {
-    const { position } = getCurrentBaseline(this.#live);
+    const { position } = captureWaitStartPosition(this.#live);
     const begunNs = this.#cluster.nowNs;
     const endNs = begunNs + forMs * 1e6;
     const find = (seen: ObservedClusterState) => {

@@ -1,5 +1,5 @@
 /** Resolves a scenario's node references, such as `leader` or `$old`, while it runs. */
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { NodeTarget } from '../language/names.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
@@ -43,11 +43,11 @@ export class TargetResolver {
 
   /**
    * Resolves a target to at least one node, waiting for a leader if the target depends on one. Rejects with
-   * {@link RejectedError} if no node matches.
+   * {@link RequestRejectedError} if no node matches.
    */
   async resolve(target: NodeTarget): Promise<NodeId[]> {
     const found = await this.#find(target);
-    if (found.length === 0) throw new RejectedError(`No node currently matches "${target}".`);
+    if (found.length === 0) throw new RequestRejectedError(`No node currently matches "${target}".`);
     return found;
   }
 

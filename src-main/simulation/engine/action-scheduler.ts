@@ -1,7 +1,7 @@
 /**
  * Executes a schedule's actions at their planned times, by injecting faults and sending operator commands.
  */
-import type { OptionChanges } from '../../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import type { EventId, EventPayload } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
@@ -18,7 +18,7 @@ import { resolveFaultTargets } from './resolve-fault-targets.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
-export interface ActionEnvironment {
+export interface ActionSchedulerDependencies {
   readonly timeline: VirtualTimeline;
   readonly book: SimulatedFaults;
   readonly oldFaults: LegacyFaults;
@@ -31,7 +31,7 @@ export interface ActionEnvironment {
   /** Starts a node that is not in any configuration. */
   readonly join: (id: NodeId, cause: EventId) => void;
   /** Changes the options of all nodes. */
-  readonly setOptions: (changes: OptionChanges, cause: EventId) => void;
+  readonly setOptions: (changes: AnyProtocolOptionChanges, cause: EventId) => void;
   /** Switches all random number generators to a new seed. */
   readonly reseed: (seed: number) => void;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
@@ -47,10 +47,10 @@ const ATTEMPTS_MAX = 8;
 const RETRY_NS = 40e6;
 
 export class ActionScheduler {
-  readonly #world: ActionEnvironment;
+  readonly #world: ActionSchedulerDependencies;
   #isClosed = false;
 
-  constructor(world: ActionEnvironment) {
+  constructor(world: ActionSchedulerDependencies) {
     this.#world = world;
   }
 

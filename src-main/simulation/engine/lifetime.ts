@@ -14,7 +14,7 @@ const DIED = new Died('the process has died');
  * Tracks whether a simulated process is running, paused or dead. Every task of the process is run through
  * this class. While the process is paused, its tasks queue up, as data would in its socket buffers.
  */
-export class ProcessLifetime {
+export class SimulatedProcessLifecycle {
   #alive = true;
   #paused = false;
   #stalled = false;

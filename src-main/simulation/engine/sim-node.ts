@@ -2,7 +2,7 @@ import type { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { Configuration, NodeId, OperatorInput, StorageRow, StorageId } from '../../consensus/replica.ts';
 import {
   getProtocol,
-  type ProtocolBug,
+  type AnyPlantedBugName,
   type ProtocolId,
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
@@ -22,11 +22,11 @@ import type { SimulatedEnvironment } from '../schedule/schedule.ts';
 import type { LegacyCrashPoint } from '../version-1/actions.ts';
 import { LegacyAwareCrashPoints } from '../version-1/points.ts';
 import type { EventJournal, ProcessEventJournal } from './journal.ts';
-import { ProcessLifetime } from './lifetime.ts';
+import { SimulatedProcessLifecycle } from './lifetime.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { RandomStreams } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
-import type { ConnectionTarget, ProcessObserver } from './virtual-client-connection.ts';
+import type { ConnectionTarget, NodeStartStopObserver } from './virtual-client-connection.ts';
 import { MachineClock, VirtualClock } from './virtual-clock.ts';
 import { VirtualDisk } from './virtual-disk.ts';
 import { PersistentStateMachineData, VirtualStateMachine } from './virtual-state-machine.ts';
@@ -45,7 +45,7 @@ export interface SimNodeEnvironment {
   readonly options: () => ProtocolOptions;
   /** True if the state machine uses client sessions. */
   readonly sessions: boolean;
-  readonly bug: ProtocolBug | undefined;
+  readonly bug: AnyPlantedBugName | undefined;
   readonly isNode: (id: NodeId) => boolean;
   readonly receive: MessageArrivalHandler;
   /**
@@ -60,7 +60,7 @@ export interface SimNodeEnvironment {
 
 /** The components of a node's process, which are recreated on every restart. */
 interface Incarnation {
-  readonly lifetime: ProcessLifetime;
+  readonly lifetime: SimulatedProcessLifecycle;
   readonly replica: InspectableReplica;
   readonly host: ReplicaRunner;
   readonly clock: VirtualClock;
@@ -73,7 +73,7 @@ interface Incarnation {
 /** A simulated node, with the disk and clock that persist across its restarts. */
 export class SimNode implements ConnectionTarget {
   readonly id: NodeId;
-  readonly callers = new Set<ProcessObserver>();
+  readonly callers = new Set<NodeStartStopObserver>();
   readonly clock: MachineClock;
   readonly #world: SimNodeEnvironment;
   readonly #configuration: Configuration;
@@ -167,7 +167,7 @@ export class SimNode implements ConnectionTarget {
     const { timeline, journal, streams, links, environment, protocol, options, bug, isNode, receive } =
       this.#world;
     const recorder = journal.source(this.id, of);
-    const lifetime = new ProcessLifetime((error) => this.#fail(error));
+    const lifetime = new SimulatedProcessLifecycle((error) => this.#fail(error));
     const turn = (): void => lifetime.run(() => host.turn());
     const shown = {
       now: () => this.#time.now(),

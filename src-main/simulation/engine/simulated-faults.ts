@@ -27,7 +27,7 @@ import {
   formatUnknownNodeError,
   checkFaultPrecondition,
 } from '../../trace/model/faults/preconditions.ts';
-import { RejectedError } from '../../trace/model/rejected-error.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import {
   applyNodeFault,
   toMessageLevelFault,
@@ -71,7 +71,7 @@ export class SimulatedFaults {
   }
 
   /**
-   * Starts a fault, which lasts for `forNs` if that is given. Throws {@link RejectedError}.
+   * Starts a fault, which lasts for `forNs` if that is given. Throws {@link RequestRejectedError}.
    *
    * @param from Whether the duration counts from the start of the fault, or from the death of the node if the
    *   fault kills it.
@@ -79,7 +79,7 @@ export class SimulatedFaults {
    */
   inject(fault: Fault, cause?: EventId, forNs?: Nanoseconds, from: 'start' | 'death' = 'start'): FaultId {
     const refusal = this.refusalOf(fault);
-    if (refusal !== undefined) throw new RejectedError(refusal);
+    if (refusal !== undefined) throw new RequestRejectedError(refusal);
     const acting = this.#begin(fault, cause, forNs, from === 'death' && takesNodeDown(fault));
     this.#notifyNodes([acting]);
     // A clock step is instantaneous.
@@ -95,10 +95,11 @@ export class SimulatedFaults {
     return (isLinkFault(fault) ? undefined : this.#refusalOn(fault)) ?? findFaultConflict(fault, this.acting);
   }
 
-  /** Ends a fault, restarting or resuming its node if necessary. Throws {@link RejectedError}. */
+  /** Ends a fault, restarting or resuming its node if necessary. Throws {@link RequestRejectedError}. */
   end(id: FaultId, cause?: EventId): void {
     const acting = this.#acting.get(id);
-    if (acting === undefined) throw new RejectedError(formatUnknownFaultError(id, [...this.#acting.keys()]));
+    if (acting === undefined)
+      throw new RequestRejectedError(formatUnknownFaultError(id, [...this.#acting.keys()]));
     const { fault } = acting;
     if (fault.type === 'pause') this.resume(fault.node, cause);
     else if (!isLinkFault(fault) && takesNodeDown(fault) && !this.#node(fault.node).alive)
@@ -127,13 +128,15 @@ export class SimulatedFaults {
   release(id: NodeId, which: HeldMessageSelector, how: HeldMessageAction, cause?: EventId): number {
     const node = this.#node(id);
     if (!node.running)
-      throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`);
+      throw new RequestRejectedError(
+        `${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`,
+      );
     return node.release(which, how, cause);
   }
 
   resume(id: NodeId, cause?: EventId): void {
     const node = this.#node(id);
-    if (!node.paused) throw new RejectedError(`${id} is not paused.`);
+    if (!node.paused) throw new RequestRejectedError(`${id} is not paused.`);
     node.resume(cause);
     for (const {
       id: fault,
@@ -277,7 +280,7 @@ export class SimulatedFaults {
   #node(id: NodeId): SimNode {
     const node = this.#world.nodes.get(id);
     if (node === undefined)
-      throw new RejectedError(formatUnknownNodeError(id, [...this.#world.nodes.keys()]));
+      throw new RequestRejectedError(formatUnknownNodeError(id, [...this.#world.nodes.keys()]));
     return node;
   }
 }

@@ -1,11 +1,11 @@
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../consensus/configuration.ts';
-import { findProtocolBug, mergeOptionChanges } from '../../consensus/protocol-definition.ts';
+import { getPlantedBugByName, mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import {
   getProtocol,
   type AnyProtocol,
-  type OptionChanges,
+  type AnyProtocolOptionChanges,
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
 import type { MessageEnvelope } from '../../node/host/ports.ts';
@@ -80,7 +80,7 @@ export class Simulation {
       options: () => this.#options,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       protocol: schedule.protocol,
-      bug: findProtocolBug(this.protocol, bug),
+      bug: getPlantedBugByName(this.protocol, bug),
       isNode: (id) => this.nodes.has(id),
       receive: this.#receive,
       record: this.record,
@@ -241,7 +241,7 @@ export class Simulation {
   }
 
   /** Changes the options of all nodes, including those that start later. */
-  setOptions(changes: OptionChanges, cause: EventId): void {
+  setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void {
     this.#options = mergeOptionChanges(this.#options, changes);
     for (const node of this.nodes.values()) node.operator({ kind: 'set-options', options: changes }, cause);
   }

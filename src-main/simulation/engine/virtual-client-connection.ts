@@ -10,11 +10,11 @@ export interface ConnectionTarget {
   readonly id: NodeId;
   readonly alive: boolean;
   /** The client connections to notify when the node's process starts or exits. */
-  readonly callers: Set<ProcessObserver>;
+  readonly callers: Set<NodeStartStopObserver>;
   request(request: IncomingClientRequest): void;
 }
 
-export interface ProcessObserver {
+export interface NodeStartStopObserver {
   nodeBegan(): void;
   nodeEnded(): void;
 }
@@ -32,7 +32,7 @@ const NOTICED_NS = 200_000;
  * A client's connection to a simulated node. It behaves like TCP when the process pauses, dies or restarts.
  * Its links may also lose or delay a request or a reply, which the client sees as no response.
  */
-export class VirtualClientConnection implements ClientConnection, ProcessObserver {
+export class VirtualClientConnection implements ClientConnection, NodeStartStopObserver {
   readonly #from: string;
   readonly #node: ConnectionTarget;
   readonly #timeline: VirtualTimeline;

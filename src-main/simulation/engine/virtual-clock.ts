@@ -49,7 +49,7 @@ export class MachineClock {
 }
 
 /** The clock that a simulated process reads, including the effect of any clock faults. */
-export interface ReadableClock {
+export interface SimulatedProcessClock {
   now(): Milliseconds;
   /**
    * Returns the earliest simulation time, now or later, at which the clock reads at least `at`. If the clock
@@ -65,7 +65,7 @@ export interface ReadableClock {
  */
 export class VirtualClock implements Clock {
   readonly #timeline: VirtualTimeline;
-  readonly #machine: ReadableClock;
+  readonly #machine: SimulatedProcessClock;
   readonly #turn: () => void;
   readonly #turnNs: Nanoseconds;
   #deadline: Milliseconds | undefined;
@@ -85,7 +85,12 @@ export class VirtualClock implements Clock {
    * @param turn Runs one iteration of the node's main loop, if the node is still alive.
    * @param turnNs The delay between the arrival of an input and the iteration that processes it.
    */
-  constructor(timeline: VirtualTimeline, machine: ReadableClock, turnNs: Nanoseconds, turn: () => void) {
+  constructor(
+    timeline: VirtualTimeline,
+    machine: SimulatedProcessClock,
+    turnNs: Nanoseconds,
+    turn: () => void,
+  ) {
     this.#timeline = timeline;
     this.#machine = machine;
     this.#turnNs = turnNs;

@@ -2,7 +2,7 @@ import type { PersistRequest } from '../../consensus/replica.ts';
 import type { Failpoints } from '../../node/host/failpoints.ts';
 import type { Disk, DurableStateSummary } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { ProcessLifetime } from './lifetime.ts';
+import type { SimulatedProcessLifecycle } from './lifetime.ts';
 import type { RandomStream } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
 import type { VirtualDisk } from './virtual-disk.ts';
@@ -28,7 +28,7 @@ export interface WriteLatencyRange {
 export class VirtualDiskWriter implements Disk {
   readonly #timeline: VirtualTimeline;
   readonly #disk: VirtualDisk;
-  readonly #lifetime: ProcessLifetime;
+  readonly #lifetime: SimulatedProcessLifecycle;
   readonly #random: RandomStream;
   readonly #time: () => WriteLatencyRange;
   readonly #failpoints: Failpoints;
@@ -38,7 +38,7 @@ export class VirtualDiskWriter implements Disk {
   constructor(
     timeline: VirtualTimeline,
     disk: VirtualDisk,
-    lifetime: ProcessLifetime,
+    lifetime: SimulatedProcessLifecycle,
     random: RandomStream,
     time: () => WriteLatencyRange,
     failpoints: Failpoints,

@@ -3,7 +3,11 @@
  * actions cannot affect earlier events, so the two runs are also identical up to that point.
  */
 import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
-import { getProtocol, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
+import {
+  getProtocol,
+  type AnyProtocolOptionChanges,
+  type ProtocolOptions,
+} from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
 import type { ScheduleAction, ForkOrigin, Schedule, LivenessCheckPhase } from '../schedule/schedule.ts';
@@ -13,7 +17,7 @@ import type { ScheduleAction, ForkOrigin, Schedule, LivenessCheckPhase } from '.
  * are unchanged.
  */
 export interface ForkChanges {
-  readonly options?: OptionChanges;
+  readonly options?: AnyProtocolOptionChanges;
   /**
    * The actions that replace the original run's actions after the fork point. Each one must be scheduled
    * after the fork point.
@@ -93,7 +97,7 @@ function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolO
 function stableAfter(
   { stable, options: before }: Schedule,
   lastNs: Nanoseconds,
-  changes: OptionChanges = {},
+  changes: AnyProtocolOptionChanges = {},
 ): LivenessCheckPhase | null {
   if (stable === null || lastNs >= stable.atNs) return null;
   const { electionTimeoutMs } = mergeOptionChanges(before, changes);

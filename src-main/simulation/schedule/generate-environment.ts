@@ -36,7 +36,7 @@ export function generateEnvironment(dice: RandomChoices, options: ProtocolOption
 }
 
 /** Overrides for how client calls are generated. */
-export interface CallOverrides {
+export interface ClientCallGenerationOverrides {
   /**
    * Overrides for client reads: `share` is the fraction of calls that are reads, and `anyNode` makes clients
    * often send calls to a random node.
@@ -51,7 +51,7 @@ export function generateClients(
   dice: RandomChoices,
   options: ProtocolOptions,
   durationNs: Nanoseconds,
-  { reads, clientTimeouts }: CallOverrides = {},
+  { reads, clientTimeouts }: ClientCallGenerationOverrides = {},
 ): ClientPlan[] {
   const clients = dice.integer(1, 4);
   const calls = Math.round(dice.between(16, 34) / clients);

@@ -14,7 +14,7 @@ type OptionGenerator = (
  * For each protocol, a function that picks random values for its options. All options that the caller does
  * not set are randomized, because defaults can hide bugs.
  */
-export const OPTION_GENERATORS: Readonly<Record<ProtocolId, OptionGenerator>> = {
+export const RANDOM_PROTOCOL_OPTION_GENERATORS: Readonly<Record<ProtocolId, OptionGenerator>> = {
   raft: generateRaftOptions,
   paxos: generatePaxosOptions,
   'basic-paxos': generateBasicPaxosOptions,

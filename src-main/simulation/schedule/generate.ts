@@ -25,7 +25,7 @@ import {
   generateMembershipChanges,
   generateDiskWipe,
 } from './generate-operator-actions.ts';
-import { OPTION_GENERATORS } from './generate-options.ts';
+import { RANDOM_PROTOCOL_OPTION_GENERATORS } from './generate-options.ts';
 import { generateClients, generateEnvironment } from './generate-environment.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
 import type { ScheduleAction, MinorityNodeFailureMode, Schedule, LivenessCheckPhase } from './schedule.ts';
@@ -68,7 +68,7 @@ export function generateSchedule(
   const dice = new RandomChoices(streams.of('draw options'));
   const count = nodes ?? dice.pick(bias.nodes ?? RANDOM_CLUSTER_SIZES);
   const voters = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-  const options = OPTION_GENERATORS[protocol](dice, voters, { ...bias.options, ...given });
+  const options = RANDOM_PROTOCOL_OPTION_GENERATORS[protocol](dice, voters, { ...bias.options, ...given });
   const environment = { ...generateEnvironment(dice, options), ...bias.environment };
   const timeoutNs = options.electionTimeoutMs.max * MS;
   const chaosNs = Math.round(timeoutNs * (bias.timeouts ?? dice.between(5, 9)));

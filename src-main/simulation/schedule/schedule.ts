@@ -3,7 +3,7 @@
  * timed actions and how the run ends. The same schedule always produces exactly the same trace.
  */
 import type { NodeId } from '../../consensus/replica.ts';
-import type { OptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { ClientReadMode } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
@@ -112,7 +112,7 @@ export type ScheduleAction = { readonly atNs: Nanoseconds } & (
   | { readonly kind: 'join'; readonly node: NodeId }
   | { readonly kind: 'operator'; readonly command: PlannedCommand }
   /** Changes the options of all nodes. Nodes that are down use them after they restart. */
-  | { readonly kind: 'options'; readonly options: OptionChanges }
+  | { readonly kind: 'options'; readonly options: AnyProtocolOptionChanges }
   /** Marks the point at which this run diverges from the run that it was forked from. */
   | {
       readonly kind: 'fork';

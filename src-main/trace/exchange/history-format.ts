@@ -6,7 +6,7 @@
  * A Jepsen process runs one operation at a time and cannot be reused after an unknown outcome, so the client
  * then continues under a new process number.
  */
-import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
+import { decodeCommand, isCommandDecodeFailure } from '../../consensus/kv/command.ts';
 import type { TraceEvent } from '../model/events.ts';
 import { InheritedEntries } from '../inherited-entries.ts';
 import { EdnKeyword, readEdn, writeEdn } from './edn.ts';
@@ -174,7 +174,7 @@ class InitialStoreWrites {
     processes.giveBack(BEFORE, process);
     for (const { data } of found.open) {
       const command = decodeCommand(data);
-      if (isBadCommand(command) || command.op === 'get') continue;
+      if (isCommandDecodeFailure(command) || command.op === 'get') continue;
       const { op: call } = command;
       const asked = { ...command, call };
       const op = {

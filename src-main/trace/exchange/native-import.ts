@@ -1,8 +1,8 @@
 /** Imports Quorum Lab's native NDJSON format without loss. See {@link writeNativeFormat}. */
-import { hasAssumedTerms, isTermAssumed } from '../migrate/assumed-terms.ts';
+import { mayHaveTermsGuessedByImporter, isTermAssumed } from '../migrate/assumed-terms.ts';
 import { readCoverage } from '../model/coverage.ts';
 import type { EventKind, EventPayload, TraceEvent } from '../model/events.ts';
-import { deriveCoverage } from '../model/format-coverage.ts';
+import { inferCoverageFromRunHeader } from '../model/format-coverage.ts';
 import { withReasonCode } from '../model/legacy-reasons.ts';
 import { EVENT_FIELD_SCHEMAS } from './event-field-schemas.ts';
 import { validateFields, isEventId } from './field-schema.ts';
@@ -44,7 +44,7 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
     if (ended) throw createLineError(file, line.number, 'found data after the end marker', EXPORT_AGAIN);
     if (header === undefined) {
       header = readHeader(file, line, fields);
-      marksTerms = header.run.coverage === undefined && hasAssumedTerms(header.run);
+      marksTerms = header.run.coverage === undefined && mayHaveTermsGuessedByImporter(header.run);
     } else if ('event' in fields) takeEvent(job, line, fields, marksTerms);
     else if ('table' in fields) {
       if (noted.length >= NOTED_ROWS_MAX)
@@ -77,7 +77,7 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
     throw error;
   }
   const { run } = header;
-  const coverage = run.coverage === undefined ? deriveCoverage(run) : readCoverage(run.coverage);
+  const coverage = run.coverage === undefined ? inferCoverageFromRunHeader(run) : readCoverage(run.coverage);
   return { header: { ...run, coverage }, ...closing(header), noted };
 }
 

@@ -4,7 +4,7 @@
  * the export, so values cannot be recovered by guessing.
  */
 import { createHmac, randomBytes } from 'node:crypto';
-import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
+import { decodeCommand, isCommandDecodeFailure } from '../../consensus/kv/command.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { RunHeader } from '../trace-messages.ts';
@@ -123,7 +123,7 @@ export class TraceRedactor {
   command(text: string): string {
     if (text === '') return '';
     const command = decodeCommand(text);
-    if (!isBadCommand(command)) {
+    if (!isCommandDecodeFailure(command)) {
       const { op, key } = command;
       const shown: Record<string, string> = { op, key: this.hash(key) };
       if ('value' in command) shown['value'] = this.hash(command.value);

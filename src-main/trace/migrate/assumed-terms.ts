@@ -3,7 +3,7 @@
  * version 6. Earlier importers did not flag them.
  */
 import type { EventPayload, SourceId } from '../model/events.ts';
-import { deriveCoverage } from '../model/format-coverage.ts';
+import { inferCoverageFromRunHeader } from '../model/format-coverage.ts';
 import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
@@ -12,9 +12,9 @@ import type { SqliteDatabase } from '../sqlite.ts';
  * etcd logs do not, because etcd logs every term. A redacted trace no longer shows which system wrote the
  * logs, so it is always assumed to contain guessed terms.
  */
-export function hasAssumedTerms(run: { options: object; versions: object }): boolean {
+export function mayHaveTermsGuessedByImporter(run: { options: object; versions: object }): boolean {
   const { imported } = run.options as { imported?: { written?: unknown } };
-  return deriveCoverage(run).terms === 'partial' && !String(imported?.written).startsWith('etcd');
+  return inferCoverageFromRunHeader(run).terms === 'partial' && !String(imported?.written).startsWith('etcd');
 }
 
 /**
@@ -28,7 +28,10 @@ export function isTermAssumed(payload: EventPayload, source: SourceId): boolean 
 
 export function markAssumedTerms(database: SqliteDatabase): void {
   if (
-    !hasAssumedTerms({ options: readRunOptions(database), versions: readRunJsonColumn(database, 'versions') })
+    !mayHaveTermsGuessedByImporter({
+      options: readRunOptions(database),
+      versions: readRunJsonColumn(database, 'versions'),
+    })
   )
     return;
   database.function('is_term_assumed', (body: unknown, source: unknown) =>

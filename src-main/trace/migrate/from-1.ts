@@ -9,7 +9,7 @@ import { TIMELINE_MARKER_EVENT_KINDS } from '../model/lane-marks.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import { EventDensityWriter } from '../recorder/density.ts';
 import { TimelineLaneWriter } from '../recorder/lanes.ts';
-import { indexStatementsByName } from '../schema.ts';
+import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { countAppendEvents } from './from-2.ts';
 import { SCHEMA_V3 } from './from-3.ts';
@@ -21,8 +21,8 @@ export function migrateFromVersion1(database: SqliteDatabase): void {
   const bookmarks = database.prepare('SELECT at_ns, event, text FROM bookmark ORDER BY key').all();
   database.exec('DROP TABLE bookmark');
   database.exec('DELETE FROM density');
-  const known = indexStatementsByName(SCHEMA_V1);
-  for (const [name, statement] of indexStatementsByName(SCHEMA_V3)) {
+  const known = mapSchemaStatementsByName(SCHEMA_V1);
+  for (const [name, statement] of mapSchemaStatementsByName(SCHEMA_V3)) {
     if (known.get(name) !== statement) database.exec(statement);
   }
   keepBookmarks(database, bookmarks as OldBookmark[]);

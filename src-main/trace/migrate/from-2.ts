@@ -5,7 +5,7 @@
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../model/events.ts';
 import { EventDensityWriter } from '../recorder/density.ts';
-import { indexStatementsByName } from '../schema.ts';
+import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { SCHEMA_V3 } from './from-3.ts';
 
@@ -26,7 +26,7 @@ export const SCHEMA_V2: readonly string[] = SCHEMA_V3.map((statement) =>
  * may have been discarded.
  */
 export function migrateFromVersion2(database: SqliteDatabase): void {
-  database.exec(indexStatementsByName(SCHEMA_V3).get('log_density') ?? '');
+  database.exec(mapSchemaStatementsByName(SCHEMA_V3).get('log_density') ?? '');
   database.exec(
     `INSERT INTO log_density (slot_ns, slot, appended, committed) SELECT slot_ns, slot, '{}', reached FROM commit_density`,
   );

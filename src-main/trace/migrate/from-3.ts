@@ -2,7 +2,7 @@
  * Migrates a trace from version 3, which had no `leaderless` table and did not always measure an election
  * from the time at which the leader was lost.
  */
-import { indexStatementsByName } from '../schema.ts';
+import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { SCHEMA_V4 } from './from-4.ts';
 
@@ -13,5 +13,5 @@ export const SCHEMA_V3: readonly string[] = SCHEMA_V4.filter(
 
 /** Creates the empty `leaderless` table. The later migration from version 5 fills it. */
 export function migrateFromVersion3(database: SqliteDatabase): void {
-  database.exec(indexStatementsByName(SCHEMA_V4).get('leaderless') ?? '');
+  database.exec(mapSchemaStatementsByName(SCHEMA_V4).get('leaderless') ?? '');
 }

@@ -4,7 +4,7 @@
  */
 import { EntryTableWriter } from '../recorder/log-entries.ts';
 import { readRunProtocol } from '../run-row.ts';
-import { indexStatementsByName } from '../schema.ts';
+import { mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { SCHEMA_V5 } from './from-5.ts';
 
@@ -20,7 +20,9 @@ export const SCHEMA_V4: readonly string[] = SCHEMA_V5.map((statement) =>
 );
 
 export function migrateFromVersion4(database: SqliteDatabase): void {
-  const made = [...indexStatementsByName(SCHEMA_V5)].filter(([, statement]) => isEntryStatement(statement));
+  const made = [...mapSchemaStatementsByName(SCHEMA_V5)].filter(([, statement]) =>
+    isEntryStatement(statement),
+  );
   for (const [name] of made) if (name !== 'entry') database.exec(`DROP INDEX ${name}`);
   database.exec('ALTER TABLE entry RENAME TO entry_before');
   for (const [, statement] of made) database.exec(statement);

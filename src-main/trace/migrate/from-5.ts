@@ -3,10 +3,10 @@
  * on the nodes. Elections and leaderless periods are recomputed with the current definitions.
  */
 import { insertCoverage } from '../coverage-rows.ts';
-import { deriveCoverage } from '../model/format-coverage.ts';
+import { inferCoverageFromRunHeader } from '../model/format-coverage.ts';
 import { ElectionTableWriter } from '../recorder/election-rows.ts';
 import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
-import { SCHEMA_STATEMENTS, indexStatementsByName } from '../schema.ts';
+import { SCHEMA_STATEMENTS, mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { addReasonCodes } from './reason-codes.ts';
 import { markAssumedTerms } from './assumed-terms.ts';
@@ -23,14 +23,17 @@ export const SCHEMA_V5: readonly string[] = SCHEMA_STATEMENTS.filter(
  * gone.
  */
 export function migrateFromVersion5(database: SqliteDatabase): void {
-  database.exec(indexStatementsByName(SCHEMA_STATEMENTS).get('coverage') ?? '');
+  database.exec(mapSchemaStatementsByName(SCHEMA_STATEMENTS).get('coverage') ?? '');
   insertCoverage(
     database,
-    deriveCoverage({ options: readRunOptions(database), versions: readRunJsonColumn(database, 'versions') }),
+    inferCoverageFromRunHeader({
+      options: readRunOptions(database),
+      versions: readRunJsonColumn(database, 'versions'),
+    }),
   );
   markAssumedTerms(database);
   database.exec('ALTER TABLE fault RENAME TO fault_before');
-  database.exec(indexStatementsByName(SCHEMA_STATEMENTS).get('fault') ?? '');
+  database.exec(mapSchemaStatementsByName(SCHEMA_STATEMENTS).get('fault') ?? '');
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');
   database.exec('DROP TABLE fault_before');
   addReasonCodes(database);

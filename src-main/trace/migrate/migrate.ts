@@ -1,5 +1,5 @@
 /** Migrates a trace from an earlier version to the current one. */
-import { APPLICATION_ID, SCHEMA_VERSION, SCHEMA_STATEMENTS, indexStatementsByName } from '../schema.ts';
+import { APPLICATION_ID, SCHEMA_VERSION, SCHEMA_STATEMENTS, mapSchemaStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { migrateFromVersion1 } from './from-1.ts';
 import { SCHEMA_V2, migrateFromVersion2 } from './from-2.ts';
@@ -30,7 +30,7 @@ const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => vo
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
 export function getSchemaForVersion(version: number): ReadonlyMap<string, string> | undefined {
   const statements = VERSIONS.get(version);
-  return statements && indexStatementsByName(statements);
+  return statements && mapSchemaStatementsByName(statements);
 }
 
 /**

@@ -7,7 +7,7 @@ import { formatLinkName } from './faults/links.ts';
 import { blocksLink, type RecordedFaultEffect } from './faults/blocking.ts';
 import { formsQuorum } from './quorums.ts';
 
-export interface CommitConditions {
+export interface CommitAbilityInputs {
   /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
   termIfRunning(node: NodeId): Term | undefined;
   readonly faults: readonly (RecordedFaultEffect & { readonly targets: readonly string[] })[];
@@ -26,7 +26,7 @@ const REPLIES = ['AppendEntriesReply', 'Accepted'];
  * True if the leader can commit entries. It must be running, and be able to exchange messages in both
  * directions with a quorum of running voters whose terms are not higher than its own.
  */
-export function canCommit(leader: NodeId, conditions: CommitConditions): boolean {
+export function canCommit(leader: NodeId, conditions: CommitAbilityInputs): boolean {
   const { faults, configuration, nodes, quorum } = conditions;
   const term = conditions.termIfRunning(leader);
   if (term === undefined) return false;

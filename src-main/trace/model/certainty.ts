@@ -3,12 +3,12 @@
  * that, it determines whether a metric's value is exact, a lower bound or unknown. This module does no I/O.
  */
 import type { CoverageAspect, Coverage } from './coverage.ts';
-import type { RunCosts } from './run-metrics.ts';
+import type { ConsensusCosts } from './run-metrics.ts';
 import type { ElectionRow } from './rows.ts';
 
 export type MeasureCertainty = 'exact' | 'at-least' | 'unknown';
 
-export interface MeasureRequirements {
+export interface MeasureCoverageRequirements {
   /**
    * The metric is unknown if the trace records nothing about one of these aspects of the run (such as votes
    * or faults).
@@ -28,7 +28,7 @@ export interface MeasureRequirements {
   readonly timed?: true;
 }
 
-function countNeeds(aspect: CoverageAspect): MeasureRequirements {
+function countNeeds(aspect: CoverageAspect): MeasureCoverageRequirements {
   return { some: [aspect], exact: [aspect] };
 }
 
@@ -36,7 +36,7 @@ function countNeeds(aspect: CoverageAspect): MeasureRequirements {
  * The aspects that a trace must record for each metric. For example, if faults are not recorded, the loss of
  * a leader is visible only when another node reacts, so some durations become lower bounds.
  */
-export const MEASURE_REQUIREMENTS = {
+export const MEASURE_COVERAGE_REQUIREMENTS = {
   duration: { timed: true },
   seed: { some: ['setup'] },
   nodes: { some: ['roles'] },
@@ -60,11 +60,11 @@ export const MEASURE_REQUIREMENTS = {
   syncCost: { all: ['syncs', 'commits'] },
   roundTrips: { all: ['messages', 'clients'] },
   recoveredEntries: { all: ['roles', 'logs'] },
-} as const satisfies Record<string, MeasureRequirements>;
-export type RunMeasure = keyof typeof MEASURE_REQUIREMENTS;
+} as const satisfies Record<string, MeasureCoverageRequirements>;
+export type RunMeasure = keyof typeof MEASURE_COVERAGE_REQUIREMENTS;
 
-/** Maps each cost metric to the entry in `MEASURE_REQUIREMENTS` that determines whether it is exact. */
-export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
+/** Maps each cost metric to the entry in `MEASURE_COVERAGE_REQUIREMENTS` that determines whether it is exact. */
+export const COST_MEASURES: Readonly<Record<keyof ConsensusCosts, RunMeasure>> = {
   messages: 'messageCost',
   bytes: 'byteCost',
   syncs: 'syncCost',
@@ -76,8 +76,8 @@ export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
   noOps: 'recoveredEntries',
 };
 
-export function getCertaintyForRequirements(
-  { some = [], all = [], exact = [], timed }: MeasureRequirements,
+export function getCertaintyFromTraceCoverage(
+  { some = [], all = [], exact = [], timed }: MeasureCoverageRequirements,
   coverage: Coverage,
 ): MeasureCertainty {
   const isFull = (aspect: CoverageAspect): boolean => coverage[aspect] === 'full';
@@ -102,7 +102,7 @@ export function getMeasureCertainty(
   coverage: Coverage,
   value: number | null = null,
 ): MeasureCertainty {
-  const certainty = getCertaintyForRequirements(MEASURE_REQUIREMENTS[measure], coverage);
+  const certainty = getCertaintyFromTraceCoverage(MEASURE_COVERAGE_REQUIREMENTS[measure], coverage);
   return certainty === 'at-least' && value !== null && value < BOUND_MIN ? 'unknown' : certainty;
 }
 

@@ -2,7 +2,7 @@
  * The commands that the UI, a scenario or a nemesis can send to a running cluster. Each command is recorded
  * as an `operator` event.
  */
-import type { OptionChanges } from '../../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges } from '../../consensus/protocols.ts';
 import type { ChainHash, LogIndex, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
 import type { EventId, FaultId, MessageId, Nanoseconds } from './events.ts';
 import type { Fault } from './faults/fault.ts';
@@ -75,7 +75,7 @@ export type Command =
   /** Makes a follower forget its leader, so that it can vote for another node immediately. */
   | { kind: 'forget-leader'; node: NodeId }
   /** Changes the timers and options of every node. */
-  | { kind: 'set-options'; options: OptionChanges }
+  | { kind: 'set-options'; options: AnyProtocolOptionChanges }
   /** Injects a fault that lasts for `forMs`, or until it is healed. Returns once the fault is active. */
   | { kind: 'inject'; fault: Fault; forMs?: number }
   | { kind: 'end-fault'; fault: FaultId }

@@ -24,7 +24,7 @@ export function addBomIfNeeded(text: string): string {
 }
 
 /** Makes CSV safe to print to a terminal by replacing control characters. Line endings are preserved. */
-export function toPrintableCsv(text: string): string {
+export function toTerminalSafeCsv(text: string): string {
   return text.split('\r\n').map(replaceUnprintable).join('\r\n');
 }
 

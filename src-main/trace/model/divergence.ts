@@ -150,7 +150,7 @@ async function findSourceDifference(
 }
 
 /** Describes what the source did in each run, labelled with the runs' names. */
-export function describeSourceDifference(
+export function describeEventSourceDivergence(
   { source, a, b }: EventSourceDivergence,
   names: { a: string; b: string },
 ): string {

@@ -6,10 +6,10 @@ import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { AcknowledgementTracker } from './acknowledgements.ts';
 import { formatEventId } from './events.ts';
 import type { EventHeader, EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
-import { LEADERLESS_TIME_EVENT_KINDS, LeaderlessTracker } from './leaderless.ts';
+import { LEADERLESS_TIME_EVENT_KINDS, LeaderlessTimeTracker } from './leaderless.ts';
 import { LeaderlessPeriods } from './leaderless-periods.ts';
 import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type QuorumSizes } from './quorums.ts';
-import type { ElectionRow, LeaderlessRow } from './rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from './rows.ts';
 
 /** The kinds of events that the election detector processes. */
 export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -61,7 +61,7 @@ interface Leadership {
  */
 export interface StoredElectionRows {
   readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
   /**
    * The time up to which the stored rows are complete. Elections and leaderless periods that started earlier
    * are taken from these rows instead of being recomputed.
@@ -101,7 +101,7 @@ export class ElectionDetector {
   #candidacies: Candidacy[] = [];
   #preCandidacies: PreCandidacy[] = [];
   readonly #leaderships: Leadership[] = [];
-  readonly #leaderless: LeaderlessTracker;
+  readonly #leaderless: LeaderlessTimeTracker;
   readonly #quorums: QuorumSizes;
   readonly #votes = new Map<string, NodeId[]>();
   readonly #acknowledged = new AcknowledgementTracker();
@@ -129,7 +129,7 @@ export class ElectionDetector {
     quorums: QuorumSizes = MAJORITY_QUORUMS,
   ) {
     this.#quorums = quorums;
-    this.#leaderless = new LeaderlessTracker(quorums.accept);
+    this.#leaderless = new LeaderlessTimeTracker(quorums.accept);
     this.#finalized = new Map(elections.map((row) => [row.term, row]));
     this.#periods = new LeaderlessPeriods(leaderless, beforeNs);
   }
@@ -204,7 +204,7 @@ export class ElectionDetector {
    * Returns the periods in which no leader could commit, in order. The same array is returned until something
    * changes.
    */
-  leaderless(): LeaderlessRow[] {
+  leaderless(): LeaderlessPeriodRow[] {
     const elections = this.elections();
     const newest = this.#leaderships.findLast(({ term }) => term === elections.at(-1)?.term);
     return this.#periods.rows(elections, this.#leaderless, newest !== undefined && isCommitPending(newest));

@@ -62,7 +62,13 @@ export function getImportFormatCoverage(format: ExternalFormat, hasTimestamps: b
  * Infers from the run header which aspects of the run a trace records. This is needed for traces and exports
  * from before trace version 6, which do not store that information.
  */
-export function deriveCoverage({ options, versions }: { options: object; versions: object }): Coverage {
+export function inferCoverageFromRunHeader({
+  options,
+  versions,
+}: {
+  options: object;
+  versions: object;
+}): Coverage {
   const inOptions = getImportFormat(options);
   if (inOptions === undefined) return FULL_COVERAGE;
   // Redaction hashes the format name in `options`, so fall back to the copy in `versions`, which is not

@@ -3,8 +3,8 @@
  * no I/O.
  */
 import type { Nanoseconds } from './events.ts';
-import type { LeaderlessTracker } from './leaderless.ts';
-import type { ElectionRow, LeaderlessRow } from './rows.ts';
+import type { LeaderlessTimeTracker } from './leaderless.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from './rows.ts';
 
 /**
  * Returns the time from the loss of the leader until the new leader's first commit or, if it had nothing to commit, until its
@@ -18,13 +18,13 @@ export function getLeaderlessTimeMs({
   return detectionMs + campaignMs + (firstCommitMs ?? 0);
 }
 
-const STILL_OPEN = { toNs: null, endedBy: null } as const satisfies Partial<LeaderlessRow>;
+const STILL_OPEN = { toNs: null, endedBy: null } as const satisfies Partial<LeaderlessPeriodRow>;
 
 export class LeaderlessPeriods {
-  readonly #stored: readonly LeaderlessRow[];
+  readonly #stored: readonly LeaderlessPeriodRow[];
   readonly #beforeNs: Nanoseconds;
   #madeOf: readonly unknown[] = [];
-  #rows: LeaderlessRow[] = [];
+  #rows: LeaderlessPeriodRow[] = [];
 
   /**
    * Creates the list, starting with the leaderless periods that were already computed.
@@ -32,7 +32,7 @@ export class LeaderlessPeriods {
    * @param stored The periods that started before `beforeNs`, in order. They cannot be recomputed, because
    *   their events may have been discarded.
    */
-  constructor(stored: readonly LeaderlessRow[], beforeNs: Nanoseconds) {
+  constructor(stored: readonly LeaderlessPeriodRow[], beforeNs: Nanoseconds) {
     this.#stored = stored.filter(
       ({ election, fromNs, toNs }) => election === null && fromNs < beforeNs && toNs !== null,
     );
@@ -47,9 +47,9 @@ export class LeaderlessPeriods {
    */
   rows(
     elections: readonly ElectionRow[],
-    clock: LeaderlessTracker,
+    clock: LeaderlessTimeTracker,
     isCommitPending: boolean,
-  ): LeaderlessRow[] {
+  ): LeaderlessPeriodRow[] {
     const { interruptions, sinceNs } = clock;
     const madeOf = [elections, interruptions.length, sinceNs, isCommitPending];
     if (madeOf.some((part, at) => part !== this.#madeOf[at])) {
@@ -63,17 +63,17 @@ export class LeaderlessPeriods {
 
   #join(
     elections: readonly ElectionRow[],
-    { interruptions, sinceNs, lost }: LeaderlessTracker,
-  ): LeaderlessRow[] {
+    { interruptions, sinceNs, lost }: LeaderlessTimeTracker,
+  ): LeaderlessPeriodRow[] {
     const ended = elections.slice(1).map(periodEndedBy);
     const knownNs = this.#stored.at(-1)?.toNs ?? 0;
-    const others: LeaderlessRow[] = interruptions
+    const others: LeaderlessPeriodRow[] = interruptions
       .filter(({ fromNs, toNs }) => fromNs >= knownNs && (toNs ?? Infinity) >= this.#beforeNs)
       .map((interruption) => ({ ...interruption, election: null }));
     if (sinceNs !== null)
       others.push({ leader: lost, fromNs: sinceNs, toNs: null, endedBy: null, election: null });
     // If a new leader loses its quorum before its first commit, that time counts as part of the election.
-    const isApart = ({ fromNs }: LeaderlessRow): boolean =>
+    const isApart = ({ fromNs }: LeaderlessPeriodRow): boolean =>
       !ended.some((one) => one.fromNs < fromNs && fromNs < (one.toNs ?? Infinity));
     const rows = [...this.#stored, ...ended, ...others.filter(isApart)];
     // If a new leader could not commit either, the period continues, so keep only the last row for each start
@@ -83,7 +83,7 @@ export class LeaderlessPeriods {
   }
 }
 
-function periodEndedBy(election: ElectionRow): LeaderlessRow {
+function periodEndedBy(election: ElectionRow): LeaderlessPeriodRow {
   const { number, previousLeader: leader, startedNs: fromNs, firstCommitMs } = election;
   const toNs = fromNs + Math.round(getLeaderlessTimeMs(election) * 1e6);
   return { leader, fromNs, toNs, endedBy: firstCommitMs === null ? 'election' : 'commit', election: number };

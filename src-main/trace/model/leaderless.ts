@@ -7,7 +7,7 @@
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
 import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-ability.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from './events.ts';
-import type { LeaderlessRow } from './rows.ts';
+import type { LeaderlessPeriodRow } from './rows.ts';
 
 /** The kinds of events that occur in steady state: client operations, appends and commits. */
 export const STEADY_STATE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -38,9 +38,9 @@ const RELEASING: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** A leaderless period that ended because the same leader could commit again. */
-export type LeaderInterruption = Omit<LeaderlessRow, 'election'>;
+export type LeaderlessPeriodWithoutElection = Omit<LeaderlessPeriodRow, 'election'>;
 
-export class LeaderlessTracker {
+export class LeaderlessTimeTracker {
   readonly #ability: CommitAbilityTracker;
   /** The last time a leader could commit. Null while one can, and before the first leader. */
   #sinceNs: Nanoseconds | null = null;
@@ -64,7 +64,7 @@ export class LeaderlessTracker {
   #committed: LogIndex = 0;
   /** The writes that clients are waiting for. */
   readonly #waiting = new Set<OperationId>();
-  readonly #interruptions: LeaderInterruption[] = [];
+  readonly #interruptions: LeaderlessPeriodWithoutElection[] = [];
 
   /**
    * Creates a tracker for a run that has no leader yet.
@@ -95,7 +95,7 @@ export class LeaderlessTracker {
   }
 
   /** The leaderless periods that ended without an election, in order. */
-  get interruptions(): readonly LeaderInterruption[] {
+  get interruptions(): readonly LeaderlessPeriodWithoutElection[] {
     return this.#interruptions;
   }
 

@@ -7,7 +7,7 @@ type Issue = z.core.$ZodIssue | z.core.$ZodRawIssue;
  * Returns the limit that a zod validation issue reports, such as "at most 10,000". Returns undefined if the
  * issue is not about a limit.
  */
-export function describeLimit(issue: Issue): string | undefined {
+export function describeViolatedSchemaLimit(issue: Issue): string | undefined {
   if (issue.code !== 'too_big' && issue.code !== 'too_small') return undefined;
   // For an integer, zod first reports the safe integer range, so use the schema's own, narrower limits
   // instead.
@@ -28,7 +28,7 @@ export function describeLimit(issue: Issue): string | undefined {
 export function createRangeErrorOptions(what: string): { error: (issue: z.core.$ZodRawIssue) => string } {
   return {
     error: (issue) => {
-      const limit = describeLimit(issue);
+      const limit = describeViolatedSchemaLimit(issue);
       return limit === undefined ? `expected ${what}` : `expected ${what} (${limit})`;
     },
   };

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds } from './events.ts';
 import type { OperationBucket } from './timeline-rows.ts';
-import type { ElectionRow, EventDetail, FindingRow, LeaderlessRow, MessageRow } from './rows.ts';
+import type { ElectionRow, EventDetail, FindingRow, LeaderlessPeriodRow, MessageRow } from './rows.ts';
 import type { ClusterState } from './state.ts';
 
 /**
@@ -57,7 +57,7 @@ export interface LiveSnapshot {
   /** Up to 20 of the latest elections, newest last. */
   elections: ElectionRow[];
   /** Up to 20 of the latest leaderless periods, newest last. */
-  leaderless: LeaderlessRow[];
+  leaderless: LeaderlessPeriodRow[];
   events: number;
   messages: number;
   /** All events up to this time have been written to the trace. */

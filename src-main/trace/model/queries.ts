@@ -18,7 +18,7 @@ import type {
   SourceId,
   TraceEvent,
 } from './events.ts';
-import type { RunCosts, RunMetrics } from './run-metrics.ts';
+import type { ConsensusCosts, RunMetrics } from './run-metrics.ts';
 import type { NodeLogsSlice } from './log-window.ts';
 import type {
   BookmarkRow,
@@ -26,7 +26,7 @@ import type {
   EventDetail,
   FaultRow,
   FindingRow,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   MessageDetail,
   MessageDeliveryOutcome,
   MessageRow,
@@ -168,7 +168,7 @@ export interface RunHighlights {
   /** The first loss of a leader, and the resulting election. Always null in basic Paxos. */
   leaderLost: { atNs: Nanoseconds; leader: NodeId | null; election: number | null } | null;
   /**
-   * How the leaderless period after `leaderLost` ended (see {@link LeaderlessRow}). `elected` is the new
+   * How the leaderless period after `leaderLost` ended (see {@link LeaderlessPeriodRow}). `elected` is the new
    * leader, if an election ended it.
    */
   recovered: {
@@ -196,7 +196,7 @@ export interface TraceQueries {
   info: { params: object; answer: TraceInfo };
   totals: { params: object; answer: TraceTotals };
   figures: { params: object; answer: RunMetrics };
-  costs: { params: object; answer: RunCosts };
+  costs: { params: object; answer: ConsensusCosts };
   stateAt: { params: { atNs: Nanoseconds }; answer: ClusterState };
   lanes: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds };
@@ -291,7 +291,7 @@ export interface TraceQueries {
   elections: { params: object; answer: { elections: ElectionRow[] } };
   keyMoments: { params: object; answer: RunHighlights };
   /** Returns every period in which no leader could commit, in order. */
-  leaderless: { params: object; answer: { leaderless: LeaderlessRow[] } };
+  leaderless: { params: object; answer: { leaderless: LeaderlessPeriodRow[] } };
   /**
    * Returns the basic Paxos ballots that overlap the time range. If there are more than `limit`, the query
    * returns the first ones or, if `buckets` is set, only the counts per time bucket (in `crowds`). `total` is

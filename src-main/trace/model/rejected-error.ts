@@ -1,2 +1,2 @@
 /** Thrown when a request cannot be carried out right now. The message gives the reason in one sentence. */
-export class RejectedError extends Error {}
+export class RequestRejectedError extends Error {}

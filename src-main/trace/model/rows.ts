@@ -105,7 +105,7 @@ export interface ElectionRow {
  * A leaderless period, which runs from the last time a leader was able to commit until the next commit by any
  * leader.
  */
-export interface LeaderlessRow {
+export interface LeaderlessPeriodRow {
   /** The leader that was lost, or null if unknown. */
   leader: NodeId | null;
   fromNs: Nanoseconds;

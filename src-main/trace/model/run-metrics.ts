@@ -27,7 +27,7 @@ export interface RunMetrics {
 }
 
 /** The cost of reaching consensus. A metric is null if the trace lacks the data for it. */
-export interface RunCosts {
+export interface ConsensusCosts {
   /**
    * Messages between servers per acknowledged command, excluding heartbeats and elections. `bytes` and
    * `syncs` are also per command.

@@ -142,7 +142,7 @@ export interface NodeState {
   appliedUntold?: true;
   /**
    * Set if the trace does not record appends and commits. The log indexes are then meaningless, so use
-   * `getRecordedIndex` to display them.
+   * `getLogIndexIfRecorded` to display them.
    */
   logUntold?: true;
   /** The node's latest ballot. Present only in basic Paxos, once the node has proposed. */
@@ -163,7 +163,7 @@ export function getAppliedIndex({ applied, appliedUntold, logUntold }: NodeState
 }
 
 /** Returns one of the node's log indexes, or null if the trace does not record it. */
-export function getRecordedIndex(
+export function getLogIndexIfRecorded(
   node: Pick<NodeState, 'lastIndex' | 'commit' | 'durableIndex' | 'logUntold'>,
   name: 'lastIndex' | 'commit' | 'durableIndex',
 ): LogIndex | null {

@@ -43,7 +43,7 @@ export function formatDuration(ns: number): string {
 }
 
 /** Formats an estimated duration, rounded to whole seconds: `12 s`, `3 min 20 s`. */
-export function formatEstimate(ns: number): string {
+export function formatEstimatedDuration(ns: number): string {
   return formatSeconds(ns, 0);
 }
 

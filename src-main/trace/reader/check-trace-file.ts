@@ -97,7 +97,7 @@ export function createDamagedTraceError(file: string, what: string): TraceOpenEr
   );
 }
 
-export function createOlderRecorderError(file: string): TraceOpenError {
+export function createInUseByOlderVersionError(file: string): TraceOpenError {
   return new TraceOpenError(
     `${file} is being recorded by an earlier version of Quorum Lab. Open it after the run has ended.`,
   );

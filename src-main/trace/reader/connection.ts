@@ -14,7 +14,7 @@ import { readRunProtocol } from '../run-row.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { checkExternalTrace } from './check-external-trace.ts';
-import { checkTraceHeader, createOlderRecorderError, toTraceOpenError } from './check-trace-file.ts';
+import { checkTraceHeader, createInUseByOlderVersionError, toTraceOpenError } from './check-trace-file.ts';
 import { checkTraceSchema } from './check-schema.ts';
 
 export interface ConnectionOptions {
@@ -111,7 +111,7 @@ function openMigrated(file: string, foreign: boolean): Opened {
   try {
     checkTraceSchema(opened.database, file);
     if (foreign) checkExternalTrace(opened.database, file);
-    else if (isBeingRecorded(opened.database)) throw createOlderRecorderError(file);
+    else if (isBeingRecorded(opened.database)) throw createInUseByOlderVersionError(file);
   } finally {
     opened.database.close();
     opened.temporary?.remove();

@@ -4,7 +4,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { QueryName, QueryParams } from '../model/queries.ts';
 import type { MessageFromReader, MessageToReader } from '../trace-messages.ts';
 import { openTrace } from './open.ts';
-import type { OpenTrace } from './open.ts';
+import type { TraceHandle } from './open.ts';
 import { queryHandlers } from './queries/index.ts';
 import { verifyTrace } from './verify.ts';
 
@@ -15,7 +15,7 @@ import { verifyTrace } from './verify.ts';
 const IDLE_MS = 1;
 
 const { say, leave } = connectToSupervisor<MessageFromReader>();
-let trace: OpenTrace | undefined;
+let trace: TraceHandle | undefined;
 let idle: NodeJS.Timeout | undefined;
 
 /**
@@ -28,7 +28,7 @@ function collectGarbage(): void {
 }
 
 function answer(
-  trace: OpenTrace | undefined,
+  trace: TraceHandle | undefined,
   message: Extract<MessageToReader, { kind: 'query' }>,
 ): MessageFromReader {
   const { id, query, params } = message;

@@ -10,7 +10,7 @@ import { readTraceStatus } from './status.ts';
 /** How long an idle connection to a truncated trace stays open. */
 const IDLE_MS = 1_000;
 
-export interface OpenTrace {
+export interface TraceHandle {
   readonly file: string;
   /**
    * Runs a query.
@@ -26,11 +26,11 @@ export interface OpenTrace {
  *
  * @throws TraceOpenError with a message that names the file and says what to do.
  */
-export function openTrace(file: string, options: { foreign?: boolean } = {}): OpenTrace {
+export function openTrace(file: string, options: { foreign?: boolean } = {}): TraceHandle {
   return new TraceReader(file, options.foreign ?? false);
 }
 
-class TraceReader implements OpenTrace {
+class TraceReader implements TraceHandle {
   readonly file: string;
   readonly #foreign: boolean;
   #connection: TraceConnection | undefined;

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../model/rows.ts';
 import { STATE_CHANGING_EVENT_KINDS, upgradeStoredState } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -62,7 +62,7 @@ const STATE_KIND_LIST = [...STATE_CHANGING_EVENT_KINDS].map((kind) => `'${kind}'
  * Yields the state-changing events in order, from just past the given position (`after`) up to and including
  * `toNs`.
  */
-export function* readStateEvents(
+export function* readStateChangingEvents(
   database: SqliteDatabase,
   after: TracePosition,
   toNs: Nanoseconds,
@@ -121,13 +121,13 @@ export function readElections(database: SqliteDatabase, limit: number): Election
 }
 
 /** Reads up to `limit` leaderless periods, in order. */
-export function readLeaderlessPeriods(database: SqliteDatabase, limit: number): LeaderlessRow[] {
+export function readLeaderlessPeriods(database: SqliteDatabase, limit: number): LeaderlessPeriodRow[] {
   return database
     .prepare(
       `SELECT leader, from_ns AS fromNs, to_ns AS toNs, ended_by AS endedBy, election
       FROM leaderless ORDER BY from_ns LIMIT ?`,
     )
-    .all(limit) as LeaderlessRow[];
+    .all(limit) as LeaderlessPeriodRow[];
 }
 
 /**

@@ -5,7 +5,7 @@ import { ELECTION_EVENT_KINDS, ElectionDetector } from '../model/elections.ts';
 import { STEADY_STATE_EVENT_KINDS } from '../model/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections.ts';
 import type { QuorumSizes } from '../model/quorums.ts';
-import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../model/rows.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { readElections, readEventsOfKinds, readLeaderlessPeriods } from '../reader/rows.ts';
 import { readRunQuorums } from '../run-row.ts';
@@ -35,7 +35,7 @@ export class ElectionTableWriter {
   #turnNs = 0;
   readonly #detecting = new ThrottledTask(() => this.#recompute());
   #written: ElectionRow[] = [];
-  #writtenPeriods: LeaderlessRow[] = [];
+  #writtenPeriods: LeaderlessPeriodRow[] = [];
   readonly #database: SqliteDatabase;
   readonly #write: SqliteStatement;
   readonly #removeAbove: SqliteStatement;
@@ -64,7 +64,7 @@ export class ElectionTableWriter {
   }
 
   /** Returns the leaderless periods so far, in order. */
-  leaderless(): LeaderlessRow[] {
+  leaderless(): LeaderlessPeriodRow[] {
     this.#correct();
     return this.#detector.leaderless();
   }
@@ -146,7 +146,7 @@ export class ElectionTableWriter {
    * Writes the leaderless periods. The start time of the last period can change, so the affected rows are
    * deleted and inserted again.
    */
-  #writePeriods(periods: LeaderlessRow[], from: number): void {
+  #writePeriods(periods: LeaderlessPeriodRow[], from: number): void {
     const changing = periods.slice(Math.max(0, from));
     this.#removePeriods.run(from > 0 ? (changing[0]?.fromNs ?? 0) : 0);
     for (const { fromNs, toNs, leader, endedBy, election } of changing)

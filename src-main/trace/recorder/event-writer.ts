@@ -5,9 +5,9 @@
 import { workerData } from 'node:worker_threads';
 import { createDeferredIndexes, createTables, dropDeferredIndexes } from '../schema.ts';
 import { EventTableWriter } from './event-rows.ts';
-import { GapTracker, serializeGapEvent } from './gaps.ts';
+import { RecordingGapTracker, serializeGapEvent } from './gaps.ts';
 import type { GapEvent } from './gaps.ts';
-import { openForBuild } from './trace-builder.ts';
+import { openDatabaseForBulkLoad } from './trace-builder.ts';
 import type { EventWriterTask } from './trace-builder.ts';
 import { extractColumnsFromJson, extractColumnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
@@ -15,7 +15,7 @@ import { SpoolFolder } from './spool-folder.ts';
 writeEvents(workerData as EventWriterTask);
 
 function writeEvents({ file, spoolFolder, gapsSpooled }: EventWriterTask): void {
-  const database = openForBuild(file);
+  const database = openDatabaseForBulkLoad(file);
   try {
     createTables(database);
     dropDeferredIndexes(database);
@@ -28,7 +28,7 @@ function writeEvents({ file, spoolFolder, gapsSpooled }: EventWriterTask): void 
 
 function insertEvents(rows: EventTableWriter, spoolFolder: string, gapsSpooled: boolean): void {
   const spools = new SpoolFolder(spoolFolder, new Map());
-  const gaps = new GapTracker({ spooled: gapsSpooled });
+  const gaps = new RecordingGapTracker({ spooled: gapsSpooled });
   for (let caughtUp = false; !caughtUp;) {
     const round = spools.round(true);
     for (const spooled of round.events) {

@@ -5,7 +5,7 @@
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
-import type { DamagedSpoolEnd, SpoolProgress } from './spool-folder.ts';
+import type { SpoolWithCorruptTail, SpoolProgress } from './spool-folder.ts';
 
 export type GapEvent = Extract<TraceEvent, { kind: 'gap' }>;
 
@@ -16,7 +16,7 @@ interface GapsKnown {
   spooled?: boolean;
 }
 
-export class GapTracker {
+export class RecordingGapTracker {
   /** The total number of gaps in the trace. */
   count: number;
   /** The sequence number of the latest event that the recorder itself created. */
@@ -59,7 +59,7 @@ export class GapTracker {
    * Returns a `gap` event for each spool (per-process event file) that ends in corrupt data. It follows the
    * last readable event.
    */
-  atEnds(ends: readonly DamagedSpoolEnd[]): GapEvent[] {
+  atEnds(ends: readonly SpoolWithCorruptTail[]): GapEvent[] {
     return ends.map(({ source, incarnation, nextSeq }) => {
       const atNs = this.#lastNs.get(spoolFileName(source, incarnation)) ?? 0;
       return this.#gap(source, incarnation, nextSeq, nextSeq, atNs);

@@ -11,7 +11,7 @@ import {
 } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
-import { readKeyframe, readStateEvents } from '../reader/rows.ts';
+import { readKeyframe, readStateChangingEvents } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
 import { compareEvents } from './spool-folder.ts';
@@ -118,7 +118,7 @@ export class KeyframeWriter {
     this.#stateEvents = 0;
     this.#events = 0;
     const keyframes: [Nanoseconds, string, number, number, string][] = [];
-    for (const event of readStateEvents(this.#database, this.#last, Number.MAX_SAFE_INTEGER)) {
+    for (const event of readStateChangingEvents(this.#database, this.#last, Number.MAX_SAFE_INTEGER)) {
       const { atNs, source, incarnation, seq } = event;
       this.#last = { atNs, source, incarnation, seq };
       reduceClusterState(this.#state, event);

@@ -44,7 +44,7 @@ interface Bucket {
   summary: OperationBucket | undefined;
 }
 
-export class LiveView implements RecordingListener {
+export class LiveActivityTracker implements RecordingListener {
   readonly #protocol: string;
   /** The number of messages delivered on each directed link, per 100 ms time bucket. */
   readonly #links = new Map<string, { from: string; to: string; slots: Map<number, number> }>();

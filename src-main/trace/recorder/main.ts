@@ -17,10 +17,10 @@ import type {
 } from '../trace-messages.ts';
 import { recoverFromSpools } from '../repair.ts';
 import { TraceLimitChecker, getTraceSizeBytes } from './limits.ts';
-import { LiveView } from './live-view.ts';
+import { LiveActivityTracker } from './live-view.ts';
 import { getNextPollDelayMs, BACKGROUND_POLLING_POLICY, LIVE_VIEW_POLLING_POLICY } from './polling.ts';
 import { TraceRecording } from './recording.ts';
-import { StarvationDetector } from './starvation.ts';
+import { CpuStarvationDetector } from './starvation.ts';
 
 const ELECTIONS_MAX = 20;
 /**
@@ -58,9 +58,9 @@ function fail(error: unknown): void {
 class Recorder {
   readonly #recording: TraceRecording;
   readonly #runId: string;
-  readonly #view: LiveView;
+  readonly #view: LiveActivityTracker;
   /** Detects CPU starvation. Set only if the recorder runs at low process priority. */
-  readonly #starvation: StarvationDetector | undefined;
+  readonly #starvation: CpuStarvationDetector | undefined;
   readonly #limits: TraceLimitChecker;
   #hasReportedLimit = false;
   #timer: NodeJS.Timeout | undefined;
@@ -80,8 +80,8 @@ class Recorder {
     windows,
   }: RecorderStartMessage) {
     this.#runId = header.runId;
-    this.#view = new LiveView(header.protocol);
-    this.#starvation = givesWay ? new StarvationDetector() : undefined;
+    this.#view = new LiveActivityTracker(header.protocol);
+    this.#starvation = givesWay ? new CpuStarvationDetector() : undefined;
     this.#limits = new TraceLimitChecker(traceFile, limits);
     this.#recording = TraceRecording.start(traceFile, spoolFolder, header, { windows });
     this.#recording.listener = this.#view;

@@ -20,7 +20,7 @@ export function getMessagePriority(type: string, body: object): number {
 }
 
 /** For a reply, returns 1 if the request was granted and 0 if not. Returns null if not applicable. */
-export function getGrantedColumnValue(type: string, body: object): number | null {
+export function getReplyGrantedFlag(type: string, body: object): number | null {
   const form = getMessageTypeInfo(type);
   const granted = form === undefined ? grantedIn(body) : (form.granted?.(body) ?? null);
   return granted === null ? null : Number(granted);

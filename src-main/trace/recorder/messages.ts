@@ -13,7 +13,7 @@ import {
 } from './tracked-message.ts';
 import type { TrackedMessage, TrackedMessageRow } from './tracked-message.ts';
 import { countEntriesInMessage } from '../model/message-type-info.ts';
-import { getGrantedColumnValue, getMessagePriority, classifyTimeInFlight } from './message-facts.ts';
+import { getReplyGrantedFlag, getMessagePriority, classifyTimeInFlight } from './message-facts.ts';
 
 type SendEvent = Extract<TraceEvent, { kind: 'send' }>;
 type ReceiptEvent = Extract<TraceEvent, { kind: 'arrive' | 'deliver' }>;
@@ -107,7 +107,7 @@ export class MessageTableWriter {
     copy.sentNs = event.atNs;
     copy.bytes = event.bytes;
     copy.entries = countEntriesInMessage(event.body);
-    copy.granted = getGrantedColumnValue(event.type, event.body);
+    copy.granted = getReplyGrantedFlag(event.type, event.body);
     copy.rank = getMessagePriority(event.type, event.body);
     this.sent++;
     this.#density.sent(event.source, event.to, copy.rank, event.atNs);

@@ -3,7 +3,7 @@
  * in the recorder process, but the class also works in the caller's own process.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
-import { changeBookmarks } from '../bookmarks.ts';
+import { applyBookmarkChange } from '../bookmarks.ts';
 import { writeFindings } from '../findings.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { BookmarkChange, NewFinding } from '../model/rows.ts';
@@ -17,7 +17,7 @@ import { ElectionTableWriter } from './election-rows.ts';
 import { EventTableWriter, toTraceEvent } from './event-rows.ts';
 import { RetentionEnforcer } from './retention.ts';
 import { DerivedTables } from './derived-tables.ts';
-import { GapTracker, serializeGapEvent } from './gaps.ts';
+import { RecordingGapTracker, serializeGapEvent } from './gaps.ts';
 import { KeyframeWriter } from './keyframes.ts';
 import { TimelineLaneWriter } from './lanes.ts';
 import { TraceBuilder } from './trace-builder.ts';
@@ -68,7 +68,7 @@ export class TraceRecording {
   readonly #spools: SpoolFolder;
   /** Undefined if a separate thread writes the events. */
   readonly #events: EventTableWriter | undefined;
-  readonly #gaps: GapTracker;
+  readonly #gaps: RecordingGapTracker;
   readonly #gathered: DerivedTables;
   readonly #lanes: TimelineLaneWriter;
   readonly #begin: SqliteStatement;
@@ -118,7 +118,12 @@ export class TraceRecording {
       'UPDATE run SET duration_ns = ?, events = ?, messages = ?, operations = ?, gaps = ?, recorder_seq = ?',
     );
     const { positions, lastNs } = readProgress(database);
-    this.#gaps = new GapTracker({ count: run.gaps, seq: run.recorder_seq, lastNs, spooled: gapsSpooled });
+    this.#gaps = new RecordingGapTracker({
+      count: run.gaps,
+      seq: run.recorder_seq,
+      lastNs,
+      spooled: gapsSpooled,
+    });
     this.#spools = new SpoolFolder(spoolFolder, positions);
     this.#forgetting =
       windows === undefined
@@ -224,7 +229,7 @@ export class TraceRecording {
    * @throws With a user-facing message.
    */
   bookmark(change: BookmarkChange): void {
-    this.#transaction(() => changeBookmarks(this.#database, change));
+    this.#transaction(() => applyBookmarkChange(this.#database, change));
   }
 
   /** Writes findings from the live checks to the trace. */

@@ -32,7 +32,7 @@ export interface SpoolProgress extends SpoolPosition {
  * Identifies a spool (per-process event file) that ends in corrupt data. A last frame that is merely
  * incomplete because of a crash does not count as corrupt.
  */
-export interface DamagedSpoolEnd {
+export interface SpoolWithCorruptTail {
   source: string;
   incarnation: number;
   nextSeq: number;
@@ -131,8 +131,8 @@ export class SpoolFolder {
   }
 
   /** Returns the spools that end in corrupt data. */
-  damagedEnds(): DamagedSpoolEnd[] {
-    const ends: DamagedSpoolEnd[] = [];
+  damagedEnds(): SpoolWithCorruptTail[] {
+    const ends: SpoolWithCorruptTail[] = [];
     for (const { reader } of this.#streams.values()) {
       if (reader.tail !== 'damaged') continue;
       ends.push({ source: reader.source, incarnation: reader.incarnation, nextSeq: reader.nextSeq });

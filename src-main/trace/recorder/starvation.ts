@@ -12,7 +12,7 @@ const SHARE_MIN = 0.05;
  * Detects whether a low-priority process is starved, by comparing its CPU time with the time for which it
  * wanted to run.
  */
-export class StarvationDetector {
+export class CpuStarvationDetector {
   readonly #clock: () => Milliseconds;
   /** Returns the CPU time that this process has used. */
   readonly #usedMs: () => Milliseconds;

@@ -94,7 +94,7 @@ export class TraceBuilder {
     this.#claim = registerFilesForCleanup(this.#whole);
     let database: SqliteDatabase | undefined;
     try {
-      database = openForBuild(this.#gathered);
+      database = openDatabaseForBulkLoad(this.#gathered);
       initializeTrace(database, header);
       this.run = claimTraceForRecording(database, this.#gathered, header.runId);
     } catch (error) {
@@ -160,7 +160,7 @@ export class TraceBuilder {
 }
 
 /** Opens a new database for exclusive use by this process, without a journal. */
-export function openForBuild(file: string): SqliteDatabase {
+export function openDatabaseForBulkLoad(file: string): SqliteDatabase {
   const database = openDatabase(file);
   database.pragma('locking_mode = EXCLUSIVE');
   writeWithoutJournal(database, 'main');

@@ -4,12 +4,12 @@
  */
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { writeFindings } from '../findings.ts';
-import type { MessageFromWriter, MessageToWriter } from '../trace-messages.ts';
+import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace-messages.ts';
 import { migrateExternalTrace } from './migrate-external.ts';
 import { writeBookmark } from './write-bookmark.ts';
 import { updateSavedTrace } from './write-trace.ts';
 
-handleSingleRequest<MessageToWriter, MessageFromWriter>(
+handleSingleRequest<MessageToTraceWriter, MessageFromTraceWriter>(
   (message) => {
     write(message);
     return { kind: 'done' };
@@ -17,7 +17,7 @@ handleSingleRequest<MessageToWriter, MessageFromWriter>(
   (error) => ({ kind: 'refused', error }),
 );
 
-function write(message: MessageToWriter): void {
+function write(message: MessageToTraceWriter): void {
   if (message.kind === 'migrate') {
     migrateExternalTrace(message.traceFile);
     return;

@@ -1,4 +1,4 @@
-import { changeBookmarks } from '../bookmarks.ts';
+import { applyBookmarkChange } from '../bookmarks.ts';
 import type { BookmarkChange } from '../model/rows.ts';
 import { updateSavedTrace } from './write-trace.ts';
 
@@ -8,5 +8,5 @@ import { updateSavedTrace } from './write-trace.ts';
  * @throws With a message that names the file and says what to do.
  */
 export function writeBookmark(file: string, runId: string, change: BookmarkChange): void {
-  updateSavedTrace(file, runId, 'bookmarks', (database) => changeBookmarks(database, change));
+  updateSavedTrace(file, runId, 'bookmarks', (database) => applyBookmarkChange(database, change));
 }

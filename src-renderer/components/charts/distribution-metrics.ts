@@ -1,5 +1,5 @@
 /** The metrics of a run that the distribution chart can show. */
-import type { ElectionRow, LeaderlessRow, ProtocolVocabulary } from '../../../src-main/api/index.ts';
+import type { ElectionRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { capitalize } from '../../wording/format.ts';
 
 export const DISTRIBUTION_METRICS = [
@@ -28,7 +28,7 @@ export function getMetricLabel(
  * Returns the length in milliseconds of each completed period without a leader, whether it ended with an
  * election or with the old leader recovering.
  */
-export function listLeaderlessDurationsMs(periods: readonly LeaderlessRow[]): number[] {
+export function listLeaderlessDurationsMs(periods: readonly LeaderlessPeriodRow[]): number[] {
   return periods.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : [(toNs - fromNs) / 1e6]));
 }
 

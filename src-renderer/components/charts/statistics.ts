@@ -1,6 +1,6 @@
 /** Summary statistics and axis ranges for the charts of a run. */
 import { sortAscending, quantile } from '../../../src-main/api/index.ts';
-import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../../../src-main/api/index.ts';
 import { listLeaderlessDurationsMs } from './distribution-metrics.ts';
 
 export interface ElectionSummary {
@@ -16,7 +16,7 @@ export interface ElectionSummary {
 
 export function summarizeElections(
   elections: readonly ElectionRow[],
-  leaderless: readonly LeaderlessRow[],
+  leaderless: readonly LeaderlessPeriodRow[],
 ): ElectionSummary {
   const downtimes = elections.flatMap((row) => (row.downtimeMs === null ? [] : [row.downtimeMs]));
   return {

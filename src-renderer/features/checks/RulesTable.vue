@@ -5,20 +5,20 @@ import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatCount } from '../../wording/format.ts';
 import { listRuleIdsForProtocol, getRuleHelpAnchor, getRuleDescription } from '../../wording/verdicts.ts';
-import type { RuleRow } from './check-rows.ts';
+import type { RuleStatusRow } from './check-rows.ts';
 import VerdictMark from './VerdictMark.vue';
 
 /**
  * Lists every rule with its verdict, its description and how many times it was checked. The rules have no
  * verdict until a check has run.
  */
-const props = defineProps<{ rules: readonly RuleRow[] }>();
+const props = defineProps<{ rules: readonly RuleStatusRow[] }>();
 const emit = defineEmits<{ findings: [rule: string] }>();
 
 const run = useRunStore();
 const view = useViewStore();
 const rows = computed(() => {
-  const known: readonly RuleRow[] = props.rules;
+  const known: readonly RuleStatusRow[] = props.rules;
   if (known.length > 0)
     return known.map((rule) => ({
       ...rule,

@@ -3,11 +3,11 @@ import { computed } from 'vue';
 import { countOutcomes } from '../../../src-main/api/index.ts';
 import { pluralize } from '../../wording/format.ts';
 import { RULE_OUTCOMES } from '../../wording/verdicts.ts';
-import type { RuleRow } from './check-rows.ts';
+import type { RuleStatusRow } from './check-rows.ts';
 import VerdictMark from './VerdictMark.vue';
 
 /** Shows the number of rules with each outcome. */
-const props = defineProps<{ rules: readonly RuleRow[] }>();
+const props = defineProps<{ rules: readonly RuleStatusRow[] }>();
 const counts = computed(() => {
   const byOutcome = countOutcomes(props.rules);
   return RULE_OUTCOMES.map((outcome) => ({ outcome, rules: byOutcome[outcome] })).filter(

@@ -20,7 +20,7 @@ import {
 import type { SelectedItem } from '../../stores/selection.ts';
 import { RULE_OUTCOMES, RULE_IDS } from '../../wording/verdicts.ts';
 
-export interface RuleRow extends LiveRuleStatus {
+export interface RuleStatusRow extends LiveRuleStatus {
   /** Why the verdict is unknown. */
   readonly reason: string | null;
   /** A sentence with additional measurements, such as staleness. */
@@ -44,12 +44,12 @@ export function getSelectionForFinding({ event, operation }: FindingListItem): S
  * Returns one row per rule, with violated rules first and otherwise in documentation order. Results from the
  * live checker take precedence, because they are newer than any check of the whole trace.
  */
-export function buildRuleRows(
+export function buildRuleStatusRows(
   check: TraceCheckResult | null,
   live: LiveCheckResults | null,
-): readonly RuleRow[] {
+): readonly RuleStatusRow[] {
   const reasons = new Map(check?.rules.map(({ id, reason }) => [id, reason]));
-  const known: readonly RuleRow[] = live?.rules.map((rule) => ({
+  const known: readonly RuleStatusRow[] = live?.rules.map((rule) => ({
     ...rule,
     reason: rule.reason ?? reasons.get(rule.id) ?? null,
   })) ?? [...(check?.rules ?? []), ...(check === null ? [] : [linearizabilityRow(check)])];
@@ -59,12 +59,12 @@ export function buildRuleRows(
       ? { ...rule, measured: describeStaleness(staleness, getVocabulary(check?.protocol ?? 'raft')) }
       : rule,
   );
-  const place = (rule: RuleRow): number =>
+  const place = (rule: RuleStatusRow): number =>
     RULE_OUTCOMES.indexOf(getRuleOutcome(rule)) * RULE_IDS.length + RULE_IDS.indexOf(rule.id);
   return rows.toSorted((a, b) => place(a) - place(b));
 }
 
-function linearizabilityRow({ linearizability }: TraceCheckResult): RuleRow {
+function linearizabilityRow({ linearizability }: TraceCheckResult): RuleStatusRow {
   const { verdict, operations, reason } = linearizability;
   const isViolated = verdict === 'not-linearizable';
   return {

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckProgress, FindingRow, TraceCheckResult } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { mergeFindings, buildRuleRows } from './check-rows.ts';
+import { mergeFindings, buildRuleStatusRows } from './check-rows.ts';
 
 /**
  * The check results for the open run: the findings (rule violations) stored in its trace, those reported by
@@ -22,7 +22,7 @@ export const useChecksStore = defineStore('checks', () => {
   const recorded = shallowRef<readonly FindingRow[]>([]);
   /** The status from the live checker, or null if the run is not being checked live. */
   const live = computed(() => run.snapshot?.checks ?? null);
-  const rules = computed(() => buildRuleRows(check.value, live.value));
+  const rules = computed(() => buildRuleStatusRows(check.value, live.value));
   const findings = computed(() => mergeFindings(check.value, recorded.value));
   /** The number of known violations. */
   const violations = computed(() => {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { findCompetingProposers } from '../../wording/ballots.ts';
@@ -11,7 +11,7 @@ import { formatList } from '../../wording/format.ts';
  * is the highest.
  */
 const run = useRunStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 const contest = computed(() => findCompetingProposers(displayed.nodes));
 </script>

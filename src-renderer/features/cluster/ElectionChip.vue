@@ -2,9 +2,9 @@
 import { computed } from 'vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { formatElectionBanner, describeLeaderlessPeriod } from '../../stores/elections.ts';
-import { useRunHistoryStore } from '../../stores/history.ts';
+import { useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { replayElection } from '../../stores/replays.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -14,10 +14,10 @@ import { formatElectionBreakdown } from '../../wording/election-times.ts';
  * Summarizes the latest election before the playback cursor, with a button to replay it. If the leader
  * temporarily lost its quorum without being replaced, shows that instead.
  */
-const history = useRunHistoryStore();
+const history = useElectionsAndFaultsStore();
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 const election = computed(() => history.latest);
 const parts = computed(() => {

@@ -9,7 +9,7 @@ import {
 import type { NodeState } from '../../../src-main/api/index.ts';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeNodeBallot } from '../../wording/ballots.ts';
@@ -24,7 +24,7 @@ import { collectLinkFaults } from './topology/links.ts';
  * A tabular alternative to the cluster diagram: one table of nodes, and one of links with their current
  * message rates.
  */
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const run = useRunStore();
 const sides = usePartitionSidesStore();
 const selection = useSelectionStore();

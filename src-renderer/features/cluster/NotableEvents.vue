@@ -4,7 +4,7 @@ import type { EventDetail, EventKind, Role } from '../../../src-main/api/index.t
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
@@ -14,7 +14,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
  */
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 const loaded = shallowRef<EventDetail[]>([]);
 const SHOWN = 30;

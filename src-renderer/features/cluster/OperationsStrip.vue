@@ -5,7 +5,7 @@ import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
 import { buildOperationSeries } from '../../components/charts/operation-series.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { useRunHistoryStore } from '../../stores/history.ts';
+import { useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { formatFaultTitle } from '../../wording/faults.ts';
 import { formatCount } from '../../wording/format.ts';
 import { useRecentOperations } from './recent-operations.ts';
@@ -17,7 +17,7 @@ import type { FaultTimeRange } from './topology/throughput-chart.ts';
  * It is redrawn only when something changes.
  */
 const appearance = useAppearanceStore();
-const history = useRunHistoryStore();
+const history = useElectionsAndFaultsStore();
 const visibility = useDocumentVisibility();
 const room = useTemplateRef('room');
 const canvas = useTemplateRef('canvas');

@@ -3,18 +3,18 @@ import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { parseLinkName, formatLinkName } from '../../../src-main/api/index.ts';
 import type { LinkName } from '../../../src-main/api/index.ts';
-import { getAnimationContext } from '../../components/surface.ts';
+import { getDesynchronizedCanvasContext } from '../../components/surface.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
-import { formatGroups } from '../faults/partitions.ts';
+import { formatPartitionGroups } from '../faults/partitions.ts';
 import { usePartitionSidesStore } from '../faults/sides-store.ts';
-import { useLinkRates } from './link-rates.ts';
+import { useLinkMessageRates } from './link-rates.ts';
 import { useMessagesInFlight } from './messages-in-flight.ts';
 import { useNodeDrag } from './node-drag.ts';
 import NodeBox from './NodeBox.vue';
@@ -32,7 +32,7 @@ import { LiveVoteAnimator } from './topology/live-votes.ts';
 const run = useRunStore();
 const cursor = useCursorStore();
 const cluster = useClusterState();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 const faults = useFaultsStore();
 const sides = usePartitionSidesStore();
@@ -80,7 +80,7 @@ const nodeFaults = computed(() =>
   ),
 );
 const hovered = ref<LinkName | null>(null);
-const rates = useLinkRates();
+const rates = useLinkMessageRates();
 let frame = 0;
 let drawnAtMs = 0;
 /** A key that changes whenever the appearance of the links changes, to trigger a redraw. */
@@ -112,7 +112,7 @@ function currentFlights(nowMs: number): MessageInFlight[] {
 
 function draw(nowMs: number): void {
   const element = canvas.value;
-  const context = element && getAnimationContext(element);
+  const context = element && getDesynchronizedCanvasContext(element);
   if (!element || !context || width.value === 0) return;
   const scale = window.devicePixelRatio;
   const pixels = { width: Math.round(width.value * scale), height: Math.round(height.value * scale) };
@@ -124,7 +124,7 @@ function draw(nowMs: number): void {
   const flights = currentFlights(nowMs);
   // Expose what was drawn as data attributes, because tests cannot inspect a canvas.
   element.dataset['flights'] = String(flights.length);
-  element.dataset['sides'] = formatGroups(sides.sides);
+  element.dataset['sides'] = formatPartitionGroups(sides.sides);
   element.dataset['stopped'] = [...linkFaults.value]
     .flatMap(([link, { stopped }]) => (stopped ? link : []))
     .join();

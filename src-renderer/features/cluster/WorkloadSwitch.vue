@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { runCommand } from '../../commands/registry.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { pluralize } from '../../wording/format.ts';
 import { WORKLOAD_PRESETS } from './workloads.ts';
 
@@ -11,7 +11,7 @@ import { WORKLOAD_PRESETS } from './workloads.ts';
  * Selects the client workload. A workload that matches no preset, such as one set by a scenario, is shown
  * next to the presets.
  */
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const control = useClusterControlStore();
 const clients = computed(() => displayed.state?.clients ?? 0);
 const perSecond = computed(() => displayed.state?.perSecond);

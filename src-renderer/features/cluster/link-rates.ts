@@ -2,7 +2,7 @@ import { shallowRef, watch } from 'vue';
 import type { Ref } from 'vue';
 import type { LinkName } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 const RATES_MS_MIN = 500;
@@ -12,10 +12,10 @@ const NONE: ReadonlyMap<LinkName, number> = new Map();
  * Tracks the messages per second on each link while the view follows a live run. Updates are throttled so
  * that the numbers stay readable.
  */
-export function useLinkRates(): Readonly<Ref<ReadonlyMap<LinkName, number>>> {
+export function useLinkMessageRates(): Readonly<Ref<ReadonlyMap<LinkName, number>>> {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const displayed = useDisplayedStateStore();
+  const displayed = useThrottledClusterStateStore();
   const rates = shallowRef(NONE);
   let atMs = 0;
 

@@ -2,7 +2,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { ComputedRef } from 'vue';
 import type { Nanoseconds, OperationBucket } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 const BUCKET_NS = 250e6;
@@ -22,7 +22,7 @@ export interface RecentOperations {
 export function useRecentOperations(): ComputedRef<RecentOperations> {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const displayed = useDisplayedStateStore();
+  const displayed = useThrottledClusterStateStore();
   const loaded = shallowRef<Omit<RecentOperations, 'atNs'>>({
     fromNs: 0,
     toNs: BUCKET_NS * BUCKETS,

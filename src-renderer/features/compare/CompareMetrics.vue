@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { RunDivergence, EventSourceDivergence, RunCosts } from '../../../src-main/api/index.ts';
+import type { RunDivergence, EventSourceDivergence, ConsensusCosts } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../wording/format.ts';
@@ -17,7 +17,7 @@ import {
 const props = defineProps<{
   a: Omit<RunMetricsInput, 'costs'>;
   b: Omit<RunMetricsInput, 'costs'>;
-  costs: Record<'a' | 'b', RunCosts | null>;
+  costs: Record<'a' | 'b', ConsensusCosts | null>;
   /** Messages that explain why cost metrics are missing. */
   untold: readonly string[];
   divergence: RunDivergence | null;

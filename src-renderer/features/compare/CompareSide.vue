@@ -10,8 +10,8 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { formatDateTime } from '../../wording/format.ts';
 import CursorInspector from '../inspector/CursorInspector.vue';
 import { createPlaybackCommands } from '../playback/playback-commands.ts';
-import type { TimelineViewState, TimelineScope } from '../timeline/scope.ts';
-import { provideTimelineScope, useTimelineScope } from '../timeline/scope.ts';
+import type { TimelineViewState, TimelineDependencies } from '../timeline/scope.ts';
+import { provideTimelineDependencies, useTimelineDependencies } from '../timeline/scope.ts';
 import { useTimelineData } from '../timeline/timeline-data.ts';
 import TimelineCanvas from '../timeline/TimelineCanvas.vue';
 import { formatAlignmentChoice } from './alignment.ts';
@@ -41,8 +41,8 @@ const compare = useCompareStore();
 const plotPx = ref(0);
 // In a comparison, each ruler shows the time relative to the event at which the runs are aligned, regardless
 // of the ruler mode chosen in the Timeline view.
-const own = useTimelineScope();
-const scope: TimelineScope = {
+const own = useTimelineDependencies();
+const scope: TimelineDependencies = {
   ...own,
   timeline: {
     ...pickActions(own.timeline),
@@ -65,7 +65,7 @@ const scope: TimelineScope = {
     },
   },
 };
-provideTimelineScope(scope);
+provideTimelineDependencies(scope);
 const { data, error } = useTimelineData(scope, plotPx);
 
 function pickActions({ viewAt, look, zoom, pan, show }: TimelineViewState) {

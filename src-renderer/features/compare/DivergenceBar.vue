@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { RunDivergence } from '../../../src-main/api/index.ts';
-import { describeSourceDifference } from '../../../src-main/api/index.ts';
+import { describeEventSourceDivergence } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { formatCount } from '../../wording/format.ts';
 
@@ -19,7 +19,7 @@ const words = computed(() => {
   if (props.unlike !== null) return props.unlike;
   if (props.searched !== null)
     return `Searching for the first difference: ${formatCount(props.searched)} identical events so far.`;
-  if (props.divergence) return describeSourceDifference(props.divergence.first, { a: 'A', b: 'B' });
+  if (props.divergence) return describeEventSourceDivergence(props.divergence.first, { a: 'A', b: 'B' });
   return props.ready ? 'No differences found in the compared events.' : '';
 });
 </script>

@@ -10,8 +10,8 @@ import type {
   RunDivergence,
   ElectionRow,
   FaultRow,
-  LeaderlessRow,
-  RunCosts,
+  LeaderlessPeriodRow,
+  ConsensusCosts,
   RunMetrics,
   RunId,
   TraceInfo,
@@ -32,7 +32,7 @@ export interface ComparedRunData {
   readonly runId: RunId;
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
   readonly figures: RunMetrics;
@@ -47,7 +47,7 @@ export interface ComparedRuns {
    * Each run's cost metrics, such as messages and bytes per command. Null while they are loading, or if they
    * are unavailable.
    */
-  readonly costs: ShallowRef<Record<ComparisonSide, RunCosts | null>>;
+  readonly costs: ShallowRef<Record<ComparisonSide, ConsensusCosts | null>>;
   /** Messages that explain why a run's cost metrics are unavailable. */
   readonly untold: Ref<readonly string[]>;
   readonly divergence: ShallowRef<RunDivergence | null>;
@@ -127,7 +127,7 @@ export function useComparedRuns(
    */
   async function loadCosts(number: number, ids: Record<ComparisonSide, RunId>): Promise<void> {
     const problems: string[] = [];
-    const of = (side: ComparisonSide): Promise<RunCosts | null> =>
+    const of = (side: ComparisonSide): Promise<ConsensusCosts | null> =>
       queryTrace(bridge, ids[side], 'costs', {}).catch((cause: unknown) => {
         problems.push(
           `Could not compute the cost metrics of run ${side.toUpperCase()}: ${getErrorMessage(cause)}`,

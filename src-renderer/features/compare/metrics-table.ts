@@ -10,28 +10,28 @@ import type {
   BallotOutcomeCounts,
   MeasureCertainty,
   ElectionRow,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   OperationMetrics,
   ProtocolVocabulary,
-  RunCosts,
+  ConsensusCosts,
   RunMetrics,
   RunMeasure,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { median } from '../../components/charts/statistics.ts';
 import { listLeaderlessDurationsMs } from '../../components/charts/distribution-metrics.ts';
-import { formatElectionTermWithName } from '../../wording/election-times.ts';
+import { formatLabelledElectionTerm } from '../../wording/election-times.ts';
 import { formatCount } from '../../wording/format.ts';
 
 export interface RunMetricsInput {
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
   readonly figures: RunMetrics;
   /** The ballot counts. Only present for basic Paxos. */
   readonly ballots?: readonly BallotOutcomeCounts[] | undefined;
   /** Null until the cost metrics have loaded. */
-  readonly costs: RunCosts | null;
+  readonly costs: ConsensusCosts | null;
 }
 
 export interface MetricRow {
@@ -189,8 +189,8 @@ function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
     );
 }
 
-/** The cost metrics: label, key in `RunCosts`, and unit. */
-const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricRow['unit']])[] = [
+/** The cost metrics: label, key in `ConsensusCosts`, and unit. */
+const COSTS: readonly (readonly [name: string, of: keyof ConsensusCosts, unit: MetricRow['unit']])[] = [
   ['messages per command', 'messages', 'mean'],
   ['bytes per command', 'bytes', 'mean'],
   ['round trips per write', 'roundTrips', 'mean'],
@@ -222,7 +222,7 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
   const qualify = qualifier(runA, runB);
   const who = ({ info }: RunMetricsInput, row: ElectionRow | undefined): string => {
     const words = getVocabulary(info.protocol);
-    return row ? `${row.leader} in ${formatElectionTermWithName(row, words)}` : 'none';
+    return row ? `${row.leader} in ${formatLabelledElectionTerm(row, words)}` : 'none';
   };
   const shown = Math.min(Math.max(a.length, b.length), ELECTIONS_SHOWN);
   return Array.from({ length: shown }, (_, at) => {

@@ -4,7 +4,7 @@
  */
 import type {
   RunHighlights,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   Nanoseconds,
   NodeId,
   ProtocolVocabulary,
@@ -40,7 +40,7 @@ export function describeKeyEvents(
   { leaderLost, recovered, unanswered, firstFinding }: RunHighlights,
   verdict: ScenarioVerdict | undefined,
   words: ProtocolVocabulary,
-  later: readonly LeaderlessRow[] = [],
+  later: readonly LeaderlessPeriodRow[] = [],
 ): LabelledKeyEvent[] {
   const moments: LabelledKeyEvent[] = [];
   const item = (kind: SelectedItem['kind'], id: string | number | null): Pick<LabelledKeyEvent, 'item'> =>

@@ -8,8 +8,8 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { describeTransferProgress, EXPORT_METHODS } from '../../wording/export-options.ts';
-import { copyLink } from '../places/copy-link.ts';
+import { describeImportExportProgress, EXPORT_METHODS } from '../../wording/export-options.ts';
+import { copyLinkToClipboard } from '../places/copy-link.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useImportExportStore } from './exchange-store.ts';
 
@@ -51,7 +51,7 @@ async function copyRunLink(): Promise<void> {
   if (runId === undefined) return;
   const link = (runId === run.runId ? place.link() : null) ?? formatLink({ runId, view: 'timeline' });
   exchange.forget();
-  await copyLink(link).then(() => (exchange.done = `Copied: ${link}`), exchange.fail);
+  await copyLinkToClipboard(link).then(() => (exchange.done = `Copied: ${link}`), exchange.fail);
 }
 
 /** Opens the run and then the report dialog, because a report is rendered from the open run. */
@@ -138,7 +138,7 @@ async function goToReport(): Promise<void> {
         </button>
       </div>
       <p v-else class="text-t2">
-        <template v-if="exchange.exporting">{{ describeTransferProgress(exchange.exporting) }}</template>
+        <template v-if="exchange.exporting">{{ describeImportExportProgress(exchange.exporting) }}</template>
         <template v-else-if="exchange.busy">Choose where to save the file.</template>
         <template v-else>&nbsp;</template>
       </p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { describeTransferProgress } from '../../wording/export-options.ts';
+import { describeImportExportProgress } from '../../wording/export-options.ts';
 import { useImportExportStore } from './exchange-store.ts';
 
 /** Shows a progress bar for each file that is being imported. */
@@ -14,7 +14,7 @@ const exchange = useImportExportStore();
     role="status"
   >
     <span class="min-w-0 flex-1 truncate">
-      Importing {{ transfer.name }}: <span class="mono">{{ describeTransferProgress(transfer) }}</span>
+      Importing {{ transfer.name }}: <span class="mono">{{ describeImportExportProgress(transfer) }}</span>
     </span>
     <progress class="h-1.5 w-40" :value="transfer.share" max="1" :aria-label="`Import of ${transfer.name}`" />
     <button type="button" class="button !min-h-6" @click="exchange.cancel(transfer)">Cancel</button>

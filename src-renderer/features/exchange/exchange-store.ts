@@ -5,13 +5,13 @@ import type {
   ExportTable,
   RunId,
   TextFormat,
-  FileTransfer,
+  ImportExportInProgress,
 } from '../../../src-main/api/index.ts';
 import { formatSupportsProtocol } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { EXPORT_FORMAT_DESCRIPTIONS } from '../../wording/export-options.ts';
-import type { ExportMethod } from '../../wording/export-options.ts';
+import type { RunExportMethod } from '../../wording/export-options.ts';
 import { bytes, formatCount, getErrorMessage } from '../../wording/format.ts';
 
 const SHOWN_AFTER_MS = 300;
@@ -28,7 +28,7 @@ export const useImportExportStore = defineStore('exchange', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const target = shallowRef<ExportTarget | null>(null);
-  const way = ref<ExportMethod>('qlab');
+  const way = ref<RunExportMethod>('qlab');
   const format = ref<TextFormat>('ndjson');
   /** The formats that support the run's protocol. */
   const formats = computed(() =>
@@ -46,7 +46,7 @@ export const useImportExportStore = defineStore('exchange', () => {
    * An opaque id for the exported file, which is passed back to the backend to reveal the file in its folder.
    */
   const shownAs = ref<string | null>(null);
-  const transfers = shallowRef<FileTransfer[]>([]);
+  const transfers = shallowRef<ImportExportInProgress[]>([]);
   const known = new Set<number>();
   /** The imports and exports that have been running long enough to get a progress bar. */
   const slowTransfers = reactive(new Set<number>());
@@ -117,7 +117,7 @@ export const useImportExportStore = defineStore('exchange', () => {
     await bridge.call('showExport', { shownAs: shownAs.value }).catch(fail);
   }
 
-  function cancel(transfer: FileTransfer): void {
+  function cancel(transfer: ImportExportInProgress): void {
     bridge.call('cancelTransfer', { id: transfer.id }).catch(() => undefined);
   }
 

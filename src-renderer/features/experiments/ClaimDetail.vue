@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import {
   CLAIM_VERDICT_STYLES,
-  getVerdictWarning,
+  getUnreliableVerdictWarning,
   explainClaimVerdict,
   describeClaimVerdict,
 } from '../../wording/claims.ts';
@@ -53,7 +53,9 @@ function showResults(id: string): void {
         {{ describeClaimVerdict(claim) }}
       </p>
       <p v-if="explainClaimVerdict(claim)" class="mt-1 text-t2">{{ explainClaimVerdict(claim) }}</p>
-      <p v-if="getVerdictWarning(claim)" class="mt-1 text-leader">{{ getVerdictWarning(claim) }}</p>
+      <p v-if="getUnreliableVerdictWarning(claim)" class="mt-1 text-leader">
+        {{ getUnreliableVerdictWarning(claim) }}
+      </p>
       <p v-if="claim.comment" class="mt-1">{{ claim.comment }}</p>
       <ClaimRun class="mt-2" :claim="claim.id" />
     </InspectorSection>

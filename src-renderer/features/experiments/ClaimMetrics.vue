@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { ClaimMetric } from '../../../src-main/api/index.ts';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { formatRequiredRange, formatMetricWithUnit } from '../../wording/claims.ts';
+import { formatExpectedMetricRange, formatMetricWithUnit } from '../../wording/claims.ts';
 import { pluralize } from '../../wording/format.ts';
 
 /** Lists a claim's metrics. Values of the same metric are grouped, with bars on a common scale. */
@@ -67,14 +67,14 @@ const share = (value: number | null, most: number): string =>
     <div v-for="group in groups" :key="group.text" class="mb-3 last:mb-0">
       <div class="mb-1 flex flex-wrap justify-between gap-x-3 text-t2">
         <p>{{ group.text }}</p>
-        <p v-if="group.demand">{{ formatRequiredRange(group.demand) }}</p>
+        <p v-if="group.demand">{{ formatExpectedMetricRange(group.demand) }}</p>
       </div>
       <ul class="grid gap-1.5">
         <li v-for="(figure, at) in group.figures" :key="at">
           <div class="flex items-baseline gap-2">
             <span class="min-w-0 truncate">{{ figure.at || pluralize(figure.trials, 'trial') }}</span>
             <span v-if="figure.wanted !== null && group.demand === null" class="text-small text-t2">{{
-              formatRequiredRange(figure.wanted)
+              formatExpectedMetricRange(figure.wanted)
             }}</span>
             <span class="mono ml-auto whitespace-nowrap">{{ formatMetricWithUnit(figure) }}</span>
             <span

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { CLAIMS_SOURCE_NOTICE } from '../../../src-main/api/index.ts';
 import {
   CLAIM_VERDICT_STYLES,
-  formatRequiredRange,
+  formatExpectedMetricRange,
   formatMetricWithUnit,
   pickHeadlineMetric,
   describeClaimVerdict,
@@ -66,7 +66,7 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: pickHe
                     >!</span
                   >
                   <span v-if="figure.wanted" class="text-small text-t2">{{
-                    formatRequiredRange(figure.wanted)
+                    formatExpectedMetricRange(figure.wanted)
                   }}</span>
                 </p>
                 <p class="text-small text-t2">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatEstimate, type ResultsId } from '../../../src-main/api/index.ts';
+import { formatEstimatedDuration, type ResultsId } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
@@ -19,7 +19,7 @@ const share = computed(() => (at.value.wanted ? Math.min(1, at.value.done / at.v
 const left = computed(() => {
   if (running.value?.stopping) return 'stopping…';
   const seconds = running.value?.secondsLeft;
-  if (typeof seconds === 'number') return `${formatEstimate(Math.ceil(seconds) * 1e9)} left`;
+  if (typeof seconds === 'number') return `${formatEstimatedDuration(Math.ceil(seconds) * 1e9)} left`;
   return running.value ? 'starting…' : (summary.value?.state ?? '');
 });
 const isWhole = computed(() => summary.value?.state === 'complete' && !running.value);

@@ -15,7 +15,7 @@ import { formatCount, pluralize } from '../../wording/format.ts';
 import FailureNote from './FailureNote.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
-import { describeComparison } from './conclusion.ts';
+import { describeExperimentConclusion } from './conclusion.ts';
 import { buildTrialsTable } from './trials-table.ts';
 import {
   formatGridPointName,
@@ -94,7 +94,7 @@ const figures = computed(() => {
   ];
 });
 
-const conclusion = computed(() => describeComparison(store.points, store.measure, store.unit));
+const conclusion = computed(() => describeExperimentConclusion(store.points, store.measure, store.unit));
 const shownPoints = computed(() => store.points.filter(({ point }) => colourOf(point) !== null));
 /** With more curves than this, the confidence bands would overlap too much. */
 const BANDS_MAX = 3;

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import type { ResultsSummary } from '../../../src-main/api/index.ts';
+import type { ExperimentRunSummary } from '../../../src-main/api/index.ts';
 import { bytes, formatCount, formatDateTime } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
 /** Lists all experiment runs on this machine, newest first. */
 const experiments = useExperimentsStore();
 
-const STATE: Record<ResultsSummary['state'], { text: string; tone: string }> = {
+const STATE: Record<ExperimentRunSummary['state'], { text: string; tone: string }> = {
   running: { text: 'running', tone: 'text-ok' },
   interrupted: { text: 'interrupted', tone: 'text-leader' },
   complete: { text: 'complete', tone: 'text-t2' },
@@ -14,7 +14,7 @@ const STATE: Record<ResultsSummary['state'], { text: string; tone: string }> = {
 };
 const ENGINE = { simulation: 'simulation', process: 'processes' } as const;
 
-function trials({ id, done, wanted }: ResultsSummary): string {
+function trials({ id, done, wanted }: ExperimentRunSummary): string {
   const { running } = experiments;
   const [now, of] =
     running?.id === id && running.wanted > 0 ? [running.done, running.wanted] : [done, wanted];

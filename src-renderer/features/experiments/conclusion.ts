@@ -13,7 +13,7 @@ const SIGNIFICANCE_LEVEL = 0.05;
  * Returns the summary text, or null unless the experiment has exactly two configurations and their comparison
  * is complete.
  */
-export function describeComparison(
+export function describeExperimentConclusion(
   points: readonly GridPointResults[],
   measure: string,
   unit: string,

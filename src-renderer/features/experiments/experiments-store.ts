@@ -4,7 +4,7 @@ import { EXPERIMENT_FILE_CHARS_MAX } from '../../../src-main/api/index.ts';
 import type {
   ExperimentSummary,
   ResultsId,
-  ResultsSummary,
+  ExperimentRunSummary,
   RunningExperiment,
   ElectionTimeoutRange,
   TrialEngine,
@@ -31,7 +31,7 @@ export const useExperimentsStore = makeStoreAppWide(
     const announcer = useAnnouncer();
     const view = useViewStore();
     const experiments = shallowRef<readonly ExperimentSummary[]>([]);
-    const results = shallowRef<readonly ResultsSummary[]>([]);
+    const results = shallowRef<readonly ExperimentRunSummary[]>([]);
     const running = shallowRef<RunningExperiment | null>(null);
     const loaded = ref(false);
     /** `error` holds the last failed action's message, or the reason why an experiment ended early. */

@@ -4,7 +4,7 @@ import type { FaultType } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import AboutFault from './AboutFault.vue';
-import { findFaultEntry, acceptsDuration } from './catalogue.ts';
+import { findFaultCatalogueEntry, hasConfigurableDuration } from './catalogue.ts';
 import type { FaultFormResult, FaultParameters } from './draft.ts';
 import { defaultFaultParameters, buildFaultFromForm } from './draft.ts';
 import FaultFields from './FaultFields.vue';
@@ -19,7 +19,7 @@ const emit = defineEmits<{ begun: [] }>();
 
 const control = useClusterControlStore();
 const faults = useFaultsStore();
-const entry = computed(() => findFaultEntry(props.type));
+const entry = computed(() => findFaultCatalogueEntry(props.type));
 const parameters = ref<FaultParameters>({});
 const seconds = ref<number | ''>('');
 const refusal = ref<string | null>(null);
@@ -79,7 +79,7 @@ async function begin(): Promise<void> {
     <p class="text-t2">{{ entry.does }} <AboutFault :type="type" /></p>
     <div class="grid grid-cols-[minmax(4rem,auto)_1fr] items-center gap-x-2 gap-y-1.5">
       <FaultFields v-model="parameters" :entry="entry" />
-      <template v-if="acceptsDuration(type)">
+      <template v-if="hasConfigurableDuration(type)">
         <label :for="`${type}-length`" class="text-t2">for</label>
         <div class="flex items-center gap-1.5">
           <input

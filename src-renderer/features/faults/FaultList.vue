@@ -3,7 +3,7 @@ import { X } from '@lucide/vue';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatFaultTitle, getFaultExpiry } from '../../wording/faults.ts';
 import { useFaultsStore } from './faults-store.ts';
@@ -12,7 +12,7 @@ import { useFaultsStore } from './faults-store.ts';
 defineProps<{ faults: readonly ActiveFault[] }>();
 const control = useClusterControlStore();
 const store = useFaultsStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 
 function left(fault: ActiveFault): string {

@@ -5,14 +5,14 @@ import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { predictDeliveryEffect } from '../../wording/held-message.ts';
 import {
   PLACEHOLDER_ROW_DURATION_MS,
-  mergeRowsInPlace,
+  mergeHeldRowsKeepingPositions,
   type LinkWithHeldMessages,
   type HeldMessageRow,
 } from './held-rows.ts';
@@ -26,7 +26,7 @@ import { useHeldMessagesStore } from './held-store.ts';
 const held = useHeldMessagesStore();
 const run = useRunStore();
 const control = useClusterControlStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 const ready = computed(() => control.ready === true);
 /** The id of the message that the Step button would deliver next. */
@@ -49,7 +49,7 @@ const closeUp = useTimeoutFn(
 watch(
   () => held.links,
   (now) => {
-    links.value = mergeRowsInPlace(links.value, now, performance.now(), isHovered.value);
+    links.value = mergeHeldRowsKeepingPositions(links.value, now, performance.now(), isHovered.value);
     closeUp.start();
   },
 );

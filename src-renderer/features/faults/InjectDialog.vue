@@ -17,7 +17,7 @@ import type { FaultCatalogueEntry } from './catalogue.ts';
 import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,
-  findFaultEntry,
+  findFaultCatalogueEntry,
   getFullFaultTitle,
   getFaultScope,
 } from './catalogue.ts';
@@ -33,7 +33,9 @@ const faults = useFaultsStore();
 const query = ref('');
 const details = useTemplateRef('details');
 
-const entry = computed(() => (faults.dialogType === null ? undefined : findFaultEntry(faults.dialogType)));
+const entry = computed(() =>
+  faults.dialogType === null ? undefined : findFaultCatalogueEntry(faults.dialogType),
+);
 const groups = computed(() => {
   const found = rankMatches(
     query.value,

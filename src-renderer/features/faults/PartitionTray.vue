@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useFaultsStore } from './faults-store.ts';
-import { describePartition, formatGroups } from './partitions.ts';
+import { describePartition, formatPartitionGroups } from './partitions.ts';
 
 /**
  * The drop zones that appear while a node is dragged: one for each side of the network partition, and one to
@@ -26,7 +26,7 @@ const sentence = computed(() => {
   if (!cut)
     return over.value ? `${node} is already in this group.` : `Drop ${node} on a group or on another node.`;
   if (cut.links.length === 0) return 'Reconnects all nodes and ends the partition.';
-  return `${formatGroups(faults.groupsAfter ?? [])}. ${describePartition(cut, faults.nodes, faults.voters)}`;
+  return `${formatPartitionGroups(faults.groupsAfter ?? [])}. ${describePartition(cut, faults.nodes, faults.voters)}`;
 });
 const ZONE = 'grid min-w-24 flex-1 place-items-center rounded border border-dashed px-2 text-center';
 </script>

@@ -247,7 +247,7 @@ const BY_TYPE = new Map<string, FaultCatalogueEntry>(FAULT_CATALOGUE.map((one) =
  * Returns the catalogue entry of a fault type, or undefined if the UI does not offer it (for example, a type
  * from an external trace).
  */
-export function findFaultEntry(type: string): FaultCatalogueEntry | undefined {
+export function findFaultCatalogueEntry(type: string): FaultCatalogueEntry | undefined {
   return BY_TYPE.get(type);
 }
 
@@ -298,6 +298,6 @@ export function getFaultButtonTitle({ title, type }: FaultCatalogueEntry): strin
  * Returns true if the user can set a duration for this fault type. Other faults are instantaneous, or last
  * until the node is restarted.
  */
-export function acceptsDuration(type: FaultType): boolean {
+export function hasConfigurableDuration(type: FaultType): boolean {
   return type !== 'clock-step' && !NODE_DOWN_FAULT_TYPES.some((down) => down === type);
 }

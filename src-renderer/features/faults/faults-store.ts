@@ -15,14 +15,14 @@ import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { isClusterFrozen } from '../../wording/faults.ts';
 import { getClusterConfiguration } from '../../wording/membership.ts';
-import { findFaultEntry, getFaultScope } from './catalogue.ts';
+import { findFaultCatalogueEntry, getFaultScope } from './catalogue.ts';
 import { toInjectedFault } from './draft.ts';
 import type { PartitionPlan, DropTarget, NodeGroups } from './partitions.ts';
 import {
   getLinksCutByPartitions,
   createPartitionFromGroups,
   findConnectedGroups,
-  formatGroups,
+  formatPartitionGroups,
   isSingleGroup,
   moveNodeToGroup,
 } from './partitions.ts';
@@ -73,7 +73,7 @@ export const useFaultsStore = defineStore('faults', () => {
   }
 
   function suggestedTargets(type: FaultType | null): readonly string[] {
-    const entry = type === null ? undefined : findFaultEntry(type);
+    const entry = type === null ? undefined : findFaultCatalogueEntry(type);
     const node = selection.nodeId;
     if (entry && getFaultScope(entry) === 'node') return node ? [node] : [];
     if (selection.links.length > 0) return selection.links;
@@ -126,7 +126,7 @@ export const useFaultsStore = defineStore('faults', () => {
     const drag = dragged.value;
     if (!drag?.over) return null;
     const after = moveNodeToGroup(groups.value, drag.node, drag.over);
-    return formatGroups(after) === formatGroups(groups.value) ? null : after;
+    return formatPartitionGroups(after) === formatPartitionGroups(groups.value) ? null : after;
   });
   const cutAfter = computed<PartitionPlan | null>(() => {
     const after = groupsAfter.value;

@@ -3,13 +3,13 @@ import { getMessageTypeInfo } from '../../../src-main/api/index.ts';
 import type { HeldMessage, MessageDetail, MessageId, NodeId } from '../../../src-main/api/index.ts';
 
 /** A message that a fault is holding back, together with its destination node. */
-export interface AddressedHeldMessage extends HeldMessage {
+export interface HeldMessageWithDestination extends HeldMessage {
   to: NodeId;
 }
 
 export interface HeldMessageRow {
   /** One message, or several equivalent heartbeats. */
-  readonly messages: readonly AddressedHeldMessage[];
+  readonly messages: readonly HeldMessageWithDestination[];
   /** The details of the first message. Undefined until they have loaded from the trace. */
   readonly detail: MessageDetail | undefined;
   readonly isFolded: boolean;
@@ -33,11 +33,11 @@ export interface LinkWithHeldMessages {
  * that order.
  */
 export function groupHeldByLink(
-  messages: readonly AddressedHeldMessage[],
+  messages: readonly HeldMessageWithDestination[],
   details: ReadonlyMap<MessageId, MessageDetail>,
   unfolded: ReadonlySet<string>,
 ): LinkWithHeldMessages[] {
-  const links = new Map<string, AddressedHeldMessage[]>();
+  const links = new Map<string, HeldMessageWithDestination[]>();
   for (const message of messages) {
     const link = `${message.from}>${message.to}`;
     const there = links.get(link);
@@ -51,14 +51,17 @@ export function groupHeldByLink(
 }
 
 function rowsOf(
-  waiting: readonly AddressedHeldMessage[],
+  waiting: readonly HeldMessageWithDestination[],
   details: ReadonlyMap<MessageId, MessageDetail>,
   isUnfolded: boolean,
 ): HeldMessageRow[] {
-  const rows: { messages: AddressedHeldMessage[]; detail: MessageDetail | undefined; isFolded: boolean }[] =
-    [];
+  const rows: {
+    messages: HeldMessageWithDestination[];
+    detail: MessageDetail | undefined;
+    isFolded: boolean;
+  }[] = [];
   /** Heartbeats of the same type share one row. */
-  const heartbeats = new Map<string, AddressedHeldMessage[]>();
+  const heartbeats = new Map<string, HeldMessageWithDestination[]>();
   for (const message of waiting) {
     const detail = details.get(message.id);
     const isHeartbeat =
@@ -87,7 +90,7 @@ export const PLACEHOLDER_ROW_DURATION_MS = 1_000;
  *
  * @param isHovered True while the pointer is over the list, in which case no placeholder is removed.
  */
-export function mergeRowsInPlace(
+export function mergeHeldRowsKeepingPositions(
   before: readonly LinkWithHeldMessages[],
   now: readonly LinkWithHeldMessages[],
   atMs: number,

@@ -3,9 +3,9 @@ import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import { countHeldMessages } from '../../../src-main/api/index.ts';
 import type { MessageDetail, MessageId } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import type { AddressedHeldMessage } from './held-rows.ts';
+import type { HeldMessageWithDestination } from './held-rows.ts';
 import { groupHeldByLink } from './held-rows.ts';
 
 export type MessageReleaseAction = 'deliver' | 'drop' | 'twice';
@@ -16,11 +16,11 @@ const RETRY_MS = 400;
 
 /** The messages that are held on links, oldest first, and their total count. */
 export const useHeldMessagesStore = defineStore('held', () => {
-  const displayed = useDisplayedStateStore();
+  const displayed = useThrottledClusterStateStore();
   const control = useClusterControlStore();
   const run = useRunStore();
 
-  const messages = computed<AddressedHeldMessage[]>(() =>
+  const messages = computed<HeldMessageWithDestination[]>(() =>
     displayed.nodes
       .flatMap(({ id, held }) => held.map((message) => ({ ...message, to: id })))
       .sort((a, b) => a.sinceNs - b.sinceNs),
@@ -80,7 +80,7 @@ export const useHeldMessagesStore = defineStore('held', () => {
   );
 
   async function release(
-    released: readonly AddressedHeldMessage[],
+    released: readonly HeldMessageWithDestination[],
     how: MessageReleaseAction,
   ): Promise<void> {
     const [first] = released;

@@ -70,7 +70,7 @@ export function createPartitionFromPreset(
 }
 
 export function createPartitionFromGroups(groups: NodeGroups, nodes: readonly NodeId[]): PartitionPlan {
-  return { links: listLinksBetweenGroups(groups, nodes), shape: formatGroups(groups) };
+  return { links: listLinksBetweenGroups(groups, nodes), shape: formatPartitionGroups(groups) };
 }
 
 /** Splits the nodes into a minority that contains `chosen`, and the rest. */
@@ -84,7 +84,7 @@ function halves(nodes: readonly NodeId[], chosen: NodeId): NodeGroups {
 }
 
 /** Formats groups as `n1 n2 | n3 n4 n5`. */
-export function formatGroups(groups: NodeGroups): string {
+export function formatPartitionGroups(groups: NodeGroups): string {
   return groups.map((group) => group.join(' ')).join(' | ');
 }
 

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { ActiveFault, LinkName, NodeId, NodeState } from '../../../src-main/api/index.ts';
 import { canCommit, MAJORITY_QUORUMS, readQuorums, blocksLink } from '../../../src-main/api/index.ts';
 import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import type { NodeGroups } from './partitions.ts';
 import { findConnectedGroups, isSingleGroup } from './partitions.ts';
@@ -39,7 +39,7 @@ export function findLeadersWithoutQuorum(
 
 /** The sides of the current partition, and the leaders that can no longer commit, at the displayed time. */
 export const usePartitionSidesStore = defineStore('sides', () => {
-  const displayed = useDisplayedStateStore();
+  const displayed = useThrottledClusterStateStore();
   const run = useRunStore();
   const stopped = computed(() => findBlockedLinks(displayed.faults));
   const inForce = computed(() => getClusterConfiguration(displayed.nodes));

@@ -22,7 +22,7 @@ import type {
   Term,
 } from '../../../src-main/api/index.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
-import { stripPadding } from '../../wording/values.ts';
+import { stripWorkloadValuePadding } from '../../wording/values.ts';
 import type { EntryOutcome } from './entry-outcome.ts';
 import { summarizeEntryOutcome, summarizeOperationOutcome } from './entry-outcome.ts';
 import type { FollowTarget } from './follow-target.ts';
@@ -123,7 +123,7 @@ export function buildFollowedEntry(
     ...collectMessages([story]),
     moments: moments.map((moment) => toStep(moment, words)),
     missing,
-    note: command === null ? null : stripPadding(command),
+    note: command === null ? null : stripWorkloadValuePadding(command),
     fates: [summarizeEntryOutcome(story, words)],
     outcome: null,
     others: otherTerms.map((other) => ({ index, term: other })),
@@ -161,7 +161,9 @@ export function formatOperation({
   value,
   expected,
 }: Pick<OperationLifecycle['operation'], 'call' | 'key' | 'value'> & { expected?: string | null }): string {
-  return stripPadding([call, key, expected ?? null, value].filter((word) => word !== null).join(' '));
+  return stripWorkloadValuePadding(
+    [call, key, expected ?? null, value].filter((word) => word !== null).join(' '),
+  );
 }
 
 /** Sorts steps by time. Simultaneous steps on one node keep their recorded order. */

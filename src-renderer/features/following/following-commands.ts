@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../commands/registry.ts';
-import { useRunHistoryStore } from '../../stores/history.ts';
+import { useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import type { FollowTarget } from './follow-target.ts';
@@ -13,7 +13,7 @@ export function createFollowCommands(): CommandDefinition[] {
   const run = useRunStore();
   const selection = useSelectionStore();
   const following = useFollowedItemStore();
-  const history = useRunHistoryStore();
+  const history = useElectionsAndFaultsStore();
   const open = (): boolean => run.runId !== null && run.endNs > 0;
 
   /**

@@ -10,7 +10,7 @@ import {
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { getClusterConfiguration } from '../../wording/membership.ts';
@@ -19,7 +19,7 @@ import ForkOrigin from '../fork/ForkOrigin.vue';
 import MemberList from './MemberList.vue';
 
 /** Shows a summary of the whole cluster when nothing is selected. */
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const control = useClusterControlStore();
 const run = useRunStore();
 /** The quorum size is hidden while an exercise question is open, because it may be the answer. */

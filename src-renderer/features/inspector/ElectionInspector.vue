@@ -23,8 +23,8 @@ import {
   formatElectionHeadline,
   formatElectionPhases,
   formatElectionTerm,
-  formatElectionTermWithName,
-  formatFirstCommit,
+  formatLabelledElectionTerm,
+  formatTimeToFirstCommit,
   formatVoters,
 } from '../../wording/election-times.ts';
 import BallotPhases from './BallotPhases.vue';
@@ -75,7 +75,7 @@ const phases = computed(() => {
   const texts = [
     formatMeasure('detection', coverage, row.detectionMs, () => `${detection} ms`),
     formatMeasure('campaign', coverage, row.campaignMs, () => `${campaign} ms`),
-    formatFirstCommit(row, `${commit} ms`, words, coverage),
+    formatTimeToFirstCommit(row, `${commit} ms`, words, coverage),
   ];
   const from = [row.startedNs, Math.max(row.firstCandidacyNs, row.startedNs), row.electedNs];
   return ['detection', 'campaign', words.firstCommit].map((name, at) => ({
@@ -234,7 +234,7 @@ const story = computed(() => {
     getMeasureCertainty('voters', run.coverage) === 'exact'
       ? ` with ${row.voters.length} ${words.votes}`
       : '';
-  return `${describeLoss(row)}${split} ${row.leader} won ${formatElectionTermWithName(row, words)}${votes}.`;
+  return `${describeLoss(row)}${split} ${row.leader} won ${formatLabelledElectionTerm(row, words)}${votes}.`;
 });
 </script>
 

@@ -6,7 +6,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { listEventFields, getMessageIdOfEvent, listTechnicalEventFields } from '../../wording/events.ts';
+import { listEventFields, getMessageIdOfEvent, listInternalEventFields } from '../../wording/events.ts';
 import { getEventBallot } from './find-ballot.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
@@ -50,7 +50,7 @@ const technicalFacts = computed(() =>
   detail.value
     ? [
         { name: 'event id', value: detail.value.id },
-        ...listTechnicalEventFields(detail.value.event, run.words),
+        ...listInternalEventFields(detail.value.event, run.words),
       ]
     : [],
 );

@@ -6,14 +6,14 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../drawing/spans.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatFaultTitle, listFaultParameters } from '../../wording/faults.ts';
 import { formatFaultTargets } from '../../wording/targets.ts';
 import AboutFault from '../faults/AboutFault.vue';
-import { findFaultEntry } from '../faults/catalogue.ts';
+import { findFaultCatalogueEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import CauseAndEffects from './CauseAndEffects.vue';
 
@@ -25,7 +25,7 @@ const run = useRunStore();
 const views = useViewStore();
 const timeline = useTimelineStore();
 const control = useClusterControlStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const faults = useFaultsStore();
 const { answer, error } = useTraceQuery(
   'faults',
@@ -76,7 +76,7 @@ function show(): void {
           Heal
         </button>
         <button type="button" class="button" @click="show">Show in the Timeline</button>
-        <AboutFault v-if="findFaultEntry(fault.type)" :type="fault.type" class="px-1" />
+        <AboutFault v-if="findFaultCatalogueEntry(fault.type)" :type="fault.type" class="px-1" />
       </div>
     </template>
     <p v-else class="text-t3">This fault is not in the trace.</p>

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { countHeldMessages, parseLinkName, formatLinkName } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount } from '../../wording/format.ts';
@@ -17,7 +17,7 @@ import LinkMatrix from '../faults/LinkMatrix.vue';
  * Shows the selected directed links: their traffic, their active faults, and the faults that can be injected.
  */
 const selection = useSelectionStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const cursor = useCursorStore();
 const run = useRunStore();
 const faults = useFaultsStore();

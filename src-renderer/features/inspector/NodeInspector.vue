@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
 import { listNodeDetails } from '../../wording/node-facts.ts';
@@ -21,7 +21,7 @@ import MemberList from './MemberList.vue';
 
 /** Shows one node at the cursor: its process, term and log and, for a leader, its view of the followers. */
 const props = defineProps<{ node: string }>();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const run = useRunStore();
 const sides = usePartitionSidesStore();
 const state = computed(() => displayed.nodes.find((candidate) => candidate.id === props.node) ?? null);

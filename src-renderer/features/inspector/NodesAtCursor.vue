@@ -5,7 +5,7 @@ import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeNodeBallot } from '../../wording/ballots.ts';
@@ -16,7 +16,7 @@ import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
 const run = useRunStore();
 const cursor = useCursorStore();
 const clusterState = useClusterState();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 
 const isNow = computed(() => cursor.atEdge && run.live);

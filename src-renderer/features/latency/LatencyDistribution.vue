@@ -10,8 +10,8 @@ import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import type { LatencyData } from './latency-data.ts';
-import { locateLatencySample, useShowLatencySample } from './latency-samples.ts';
-import { useRunDistributions } from './run-distributions.ts';
+import { findPeriodWithClosestDuration, useShowLatencySample } from './latency-samples.ts';
+import { useRunLatencyCurves } from './run-distributions.ts';
 import { buildDistributionSql } from './trace-sql.ts';
 
 /** The latency distribution of a run, optionally overlaid with other runs and published curves. */
@@ -32,7 +32,7 @@ const subject = computed<DistributionMetric>({
   },
   set: (next) => (wanted.value = next),
 });
-const series = useRunDistributions(
+const series = useRunLatencyCurves(
   () => props.data,
   () => subject.value,
 );
@@ -76,7 +76,7 @@ async function choose(at: number, ms: number): Promise<void> {
     await show(subject.value, ms);
     return;
   }
-  const there = locateLatencySample(chosen.run, subject.value, ms);
+  const there = findPeriodWithClosestDuration(chosen.run, subject.value, ms);
   await place.go({ runId: chosen.run.runId, view: there ? 'timeline' : 'latency', ...there });
 }
 </script>

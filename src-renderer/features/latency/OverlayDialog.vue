@@ -4,10 +4,10 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize, formatDateTime } from '../../wording/format.ts';
-import { MAX_OVERLAID_CURVES, useOverlayStore } from './overlay-store.ts';
+import { MAX_OVERLAID_CURVES, useOverlaidCurvesStore } from './overlay-store.ts';
 
 /** The dialog for choosing the runs and published curves to overlay on the open run. */
-const overlay = useOverlayStore();
+const overlay = useOverlaidCurvesStore();
 const run = useRunStore();
 const runs = useRunsStore();
 const others = computed(() =>

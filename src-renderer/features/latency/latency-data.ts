@@ -5,7 +5,7 @@ import type {
   BallotOutcomeCounts,
   ElectionRow,
   FaultRow,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   OperationBucket,
   QueryResult,
 } from '../../../src-main/api/index.ts';
@@ -17,7 +17,7 @@ import { getErrorMessage } from '../../wording/format.ts';
 export interface LatencyData {
   readonly endNs: number;
   readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
   /** The ballot counts per proposer in basic Paxos. Null for other protocols. */
   readonly ballots: readonly BallotOutcomeCounts[] | null;
   readonly faults: readonly FaultRow[];

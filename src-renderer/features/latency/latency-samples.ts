@@ -1,4 +1,4 @@
-import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../../../src-main/api/index.ts';
 import { findNearestIndex } from '../../components/charts/curves.ts';
 import type { ElectionMetric, DistributionMetric } from '../../components/charts/distribution-metrics.ts';
 import {
@@ -26,9 +26,9 @@ function findElectionByDuration(
 
 /** Returns the leaderless period whose length is closest to `ms`. */
 function findLeaderlessByDuration(
-  leaderless: readonly LeaderlessRow[],
+  leaderless: readonly LeaderlessPeriodRow[],
   ms: number,
-): LeaderlessRow | undefined {
+): LeaderlessPeriodRow | undefined {
   const over = leaderless.filter(({ toNs }) => toNs !== null);
   return over[findNearestIndex(listLeaderlessDurationsMs(over), ms)];
 }
@@ -38,7 +38,7 @@ function findLeaderlessByDuration(
  * to `ms`. Returns undefined if the metric is operation latency, because operations can be looked up only in
  * the open run.
  */
-export function locateLatencySample(
+export function findPeriodWithClosestDuration(
   { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,
   subject: DistributionMetric,
   ms: number,
@@ -85,7 +85,7 @@ export function useShowLatencySample(
     view.show('timeline');
   }
 
-  function showLeaderlessPeriod({ fromNs, toNs, election }: LeaderlessRow): void {
+  function showLeaderlessPeriod({ fromNs, toNs, election }: LeaderlessPeriodRow): void {
     const row = data()?.elections.find(({ number }) => number === election);
     if (row) {
       timeline.showElection(row);

@@ -2,8 +2,8 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type {
   ElectionRow,
-  LeaderlessRow,
-  PublishedCurves,
+  LeaderlessPeriodRow,
+  PublishedLatencyCurves,
   QueryResult,
   RunId,
 } from '../../../src-main/api/index.ts';
@@ -17,7 +17,7 @@ export interface OverlaidRun {
   readonly runId: RunId;
   readonly title: string;
   readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
   readonly classes: QueryResult<'latencies'>['classes'];
 }
 
@@ -25,12 +25,12 @@ export interface OverlaidRun {
 export const MAX_OVERLAID_CURVES = 5;
 
 /** The other runs and published curves that are overlaid on the latency distribution of the open run. */
-export const useOverlayStore = defineStore('overlay', () => {
+export const useOverlaidCurvesStore = defineStore('overlay', () => {
   const bridge = useBridge();
   const run = useRunStore();
   const dialogOpen = ref(false);
   const runs = shallowRef<readonly OverlaidRun[]>([]);
-  const published = shallowRef<readonly PublishedCurves[]>([]);
+  const published = shallowRef<readonly PublishedLatencyCurves[]>([]);
   /** The keys of the selected published curves, such as `election-latency/150-300`. */
   const curves = ref<string[]>([]);
   const error = ref<string | null>(null);

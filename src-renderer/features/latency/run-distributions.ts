@@ -15,11 +15,11 @@ import {
 } from '../../components/charts/distribution-metrics.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { LatencyData } from './latency-data.ts';
-import { useOverlayStore } from './overlay-store.ts';
+import { useOverlaidCurvesStore } from './overlay-store.ts';
 import type { OverlaidRun } from './overlay-store.ts';
 
 /** One curve of the distribution chart, with the statistics for its table row. */
-export interface RunDistribution {
+export interface RunLatencyCurve {
   readonly name: string;
   readonly colour: string;
   readonly curve: CdfCurve;
@@ -55,11 +55,11 @@ function measured(of: Measured, subject: DistributionMetric): { curve: CdfCurve;
 }
 
 /** Computes the distribution of the open run, followed by those of the overlays. */
-export function useRunDistributions(
+export function useRunLatencyCurves(
   data: () => LatencyData | null,
   subject: () => DistributionMetric,
-): ComputedRef<RunDistribution[]> {
-  const overlay = useOverlayStore();
+): ComputedRef<RunLatencyCurve[]> {
+  const overlay = useOverlaidCurvesStore();
   const appearance = useAppearanceStore();
   return computed(() => {
     const own = data();

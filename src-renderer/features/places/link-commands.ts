@@ -2,11 +2,11 @@ import type { CommandDefinition } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { copyLink } from './copy-link.ts';
+import { copyLinkToClipboard } from './copy-link.ts';
 import { useLocationStore } from './location-store.ts';
 
 /** Returns the commands that copy and open links. */
-export function createLinkCommands(): CommandDefinition[] {
+export function createDeepLinkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const view = useViewStore();
   const place = useLocationStore();
@@ -22,7 +22,7 @@ export function createLinkCommands(): CommandDefinition[] {
       run: async () => {
         const link = place.link();
         if (link === null) return;
-        await copyLink(link);
+        await copyLinkToClipboard(link);
         announcer.announce(`Copied: ${link}`);
       },
     },

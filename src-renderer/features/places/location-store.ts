@@ -5,7 +5,7 @@ import {
   parseLink,
   writeRunLocation,
   readRunLocation,
-  VIEWS,
+  RUN_VIEW_NAMES,
 } from '../../../src-main/api/links.ts';
 import type { RunLocation } from '../../../src-main/api/links.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -143,7 +143,11 @@ export const useLocationStore = defineStore('place', () => {
   function link(): string | null {
     const { runId, view: name, ...place } = here.value;
     if (runId === null) return null;
-    return formatLink({ runId, view: VIEWS.find((known) => known === name) ?? 'timeline', ...place });
+    return formatLink({
+      runId,
+      view: RUN_VIEW_NAMES.find((known) => known === name) ?? 'timeline',
+      ...place,
+    });
   }
 
   return { going, awaited, here, go, goToLink, link };

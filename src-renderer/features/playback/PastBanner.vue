@@ -4,7 +4,7 @@ import { formatDuration } from '../../../src-main/api/index.ts';
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 /**
@@ -13,7 +13,7 @@ import { useRunStore } from '../../stores/run.ts';
  */
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const key = computed(() => getCommandShortcut('playback.end'));
 const behind = computed(() => formatDuration(Math.max(0, (displayed.snapshot?.atNs ?? 0) - displayed.atNs)));
 </script>

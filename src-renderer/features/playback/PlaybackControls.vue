@@ -13,7 +13,7 @@ import { formatEventTimestamp, formatTimestamp } from '../../../src-main/api/ind
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getDecimalsForPlaybackSpeed } from '../../wording/format.ts';
@@ -21,7 +21,7 @@ import { usePlayButtonFocus } from './play-focus.ts';
 
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 
 const running = computed(() => cursor.playing || cursor.atEdge);
 const digits = computed(() =>

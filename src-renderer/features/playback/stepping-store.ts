@@ -8,7 +8,7 @@ import type {
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useRunHistoryStore } from '../../stores/history.ts';
+import { useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
@@ -25,7 +25,7 @@ export const useSteppingStore = defineStore('stepping', () => {
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const announcer = useAnnouncer();
-  const history = useRunHistoryStore();
+  const history = useElectionsAndFaultsStore();
   const filter = useTimelineFilterStore();
   const checks = useChecksStore();
   /** The item that the user last stepped to. It is shown next to the playback cursor. */

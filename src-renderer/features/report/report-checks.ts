@@ -12,7 +12,7 @@ import type { RuleFindings, TraceCheckResult, TraceInfo } from '../../../src-mai
 import { formatSelection } from '../../stores/selection.ts';
 import { pluralize } from '../../wording/format.ts';
 import { getRuleName, getRuleDescription } from '../../wording/verdicts.ts';
-import { buildRuleRows, getSelectionForFinding } from '../checks/check-rows.ts';
+import { buildRuleStatusRows, getSelectionForFinding } from '../checks/check-rows.ts';
 import { renderViolationDiagram } from './violation-diagram.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
@@ -66,7 +66,7 @@ function verdicts(check: TraceCheckResult, redacted: boolean): Markup {
         </tr>
       </thead>
       <tbody>
-        ${buildRuleRows(check, null).map(({ id, verdict, checked, reason, measured }) => {
+        ${buildRuleStatusRows(check, null).map(({ id, verdict, checked, reason, measured }) => {
           const { name, says, source } = getRuleDescription(id, check.protocol);
           const outcome = getRuleOutcome({ verdict, checked });
           const showsReason = reason !== null && (!redacted || RULES_WITHOUT_CLIENT_DATA.has(id));
@@ -140,7 +140,7 @@ function renderFinding(
 }
 
 function renderNoFindings({ gaps }: TraceInfo, check: TraceCheckResult | null): Markup {
-  const { unknown } = countOutcomes(buildRuleRows(check, null));
+  const { unknown } = countOutcomes(buildRuleStatusRows(check, null));
   return html`<p class="muted">
     ${
       gaps > 0

@@ -84,7 +84,7 @@ export interface ReportData {
 }
 
 /** Runs a query on the trace of the run that the report is about. */
-export type QueryRunTrace = <Q extends QueryName>(
+export type ReportTraceQueryFunction = <Q extends QueryName>(
   query: Q,
   params: QueryParams<Q>,
 ) => Promise<QueryResult<Q>>;
@@ -95,7 +95,7 @@ export interface TimelineImageRange extends Pick<BookmarkRow, 'atNs' | 'fromNs' 
 }
 
 export interface ReportContext {
-  readonly ask: QueryRunTrace;
+  readonly ask: ReportTraceQueryFunction;
   /** Renders an image of the Timeline around a given time. */
   paint(moment: TimelineImageRange, info: TraceInfo): Promise<ReportImage | null>;
   /** Checks the whole trace. */

@@ -18,7 +18,7 @@ import type {
   RunMeasure,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
-import { formatElectionTerm, formatFirstCommit, formatVoters } from '../../wording/election-times.ts';
+import { formatElectionTerm, formatTimeToFirstCommit, formatVoters } from '../../wording/election-times.ts';
 import { formatFaultTitle, formatFaultParameterLines } from '../../wording/faults.ts';
 import { bytes, formatCount, pluralize } from '../../wording/format.ts';
 import { renderLatencyChart } from './latency-chart.ts';
@@ -68,7 +68,7 @@ function electionTimes(row: ElectionRow, words: ProtocolVocabulary, coverage: Co
   return [
     msText('detection', coverage, row.detectionMs),
     msText('campaign', coverage, row.campaignMs),
-    formatFirstCommit(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
+    formatTimeToFirstCommit(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
     msText('leaderless', coverage, getLeaderlessTimeMs(row)),
     msText('downtime', coverage, row.downtimeMs),
     formatMeasure('splitVotes', coverage, row.splitVotes, formatCount),

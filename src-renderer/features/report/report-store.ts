@@ -11,7 +11,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { renderTimelineImage } from './timeline-image.ts';
-import type { QueryRunTrace, ReportSection } from './report-data.ts';
+import type { ReportTraceQueryFunction, ReportSection } from './report-data.ts';
 import { gatherReportData, REPORT_SECTIONS } from './report-data.ts';
 import { renderReportPage } from './report-page.ts';
 
@@ -39,7 +39,7 @@ export const useReportStore = defineStore('report', () => {
     error.value = null;
     progress.value = 0;
     try {
-      const ask: QueryRunTrace = (query, params) => queryTrace(bridge, runId, query, params);
+      const ask: ReportTraceQueryFunction = (query, params) => queryTrace(bridge, runId, query, params);
       const tokens = readThemeTokens('light');
       const palette = createPalette(tokens, run.words, run.coverage);
       const choice = { sections: new Set(sections.value), redacted: redacted.value };

@@ -12,9 +12,9 @@ import { clampViewport, getViewportDurationNs } from '../../drawing/viewport.ts'
 import { drawGutter, buildGutterLabels } from '../timeline/picture/draw-gutter.ts';
 import { drawCursor } from '../timeline/picture/draw-overlay.ts';
 import { ROW_LABEL_WIDTH_PX, layoutTimeline } from '../timeline/picture/layout.ts';
-import { loadRunWideData, loadTimelineData } from '../timeline/picture/load-timeline.ts';
+import { loadWholeRunAnnotations, loadTimelineData } from '../timeline/picture/load-timeline.ts';
 import { paintTimeline, layoutTimelineDrawing } from '../timeline/picture/paint.ts';
-import type { QueryRunTrace, ReportImage, TimelineImageRange } from './report-data.ts';
+import type { ReportTraceQueryFunction, ReportImage, TimelineImageRange } from './report-data.ts';
 
 const WIDTH_PX = 896;
 const SCALE = 2;
@@ -30,7 +30,7 @@ const AROUND_NS = 1e9;
 const CLOSE_NS_MAX = 4e9;
 
 export async function renderTimelineImage(
-  ask: QueryRunTrace,
+  ask: ReportTraceQueryFunction,
   palette: Palette,
   moment: TimelineImageRange,
   info: TraceInfo,
@@ -38,7 +38,7 @@ export async function renderTimelineImage(
   const { nodes, durationNs: edgeNs } = info;
   const { atNs } = moment;
   const view = viewAround(moment, info);
-  const facts = await loadRunWideData(ask);
+  const facts = await loadWholeRunAnnotations(ask);
   const wish = {
     view,
     plotPx: WIDTH_PX - ROW_LABEL_WIDTH_PX,

@@ -3,13 +3,13 @@ import { computed } from 'vue';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useRerunStore } from './rerun-store.ts';
-import { useNoticesStore } from './notices-store.ts';
+import { useNewRunNoticeStore } from './notices-store.ts';
 
 /**
  * The notices below the top bar. One lists any settings or steps that a newly started run had to omit. The
  * other offers to compare a finished rerun with the original run.
  */
-const notices = useNoticesStore();
+const notices = useNewRunNoticeStore();
 const again = useRerunStore();
 const runs = useRunsStore();
 const view = useViewStore();

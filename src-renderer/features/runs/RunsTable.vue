@@ -4,17 +4,17 @@ import { computed, nextTick, ref } from 'vue';
 import { formatDuration, isLeaderlessProtocol, getProtocolName } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useEffectiveWindowWidth } from '../../components/window-width.ts';
-import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { bytes, formatCount, formatDateTime } from '../../wording/format.ts';
-import { describeVerification } from '../../wording/verification.ts';
+import { describeTraceVerification } from '../../wording/verification.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import RunOutcome from '../ending/RunOutcome.vue';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import DeleteRunDialog from './DeleteRunDialog.vue';
 import { useRunLibraryStore } from './library-store.ts';
-import { numberDuplicateTitles } from './duplicate-titles.ts';
+import { assignNumbersToDuplicateTitles } from './duplicate-titles.ts';
 import RunMenu from './RunMenu.vue';
 
 /** The search text. Every word must appear in a run's name, protocol, profile or status. */
@@ -23,7 +23,7 @@ const runs = useRunsStore();
 const run = useRunStore();
 const library = useRunLibraryStore();
 const compare = useCompareStore();
-const displayed = useDisplayedStateStore();
+const displayed = useThrottledClusterStateStore();
 const found = computed(() => {
   const words = props.wanted.toLowerCase().split(/\s+/);
   return runs.runs.filter((summary) => {
@@ -50,7 +50,7 @@ const rows = computed(() => {
       : summary,
   );
 });
-const numbers = computed(() => numberDuplicateTitles(runs.runs));
+const numbers = computed(() => assignNumbersToDuplicateTitles(runs.runs));
 const deleting = ref<RunSummary | null>(null);
 const renaming = ref<string | null>(null);
 const draft = ref('');
@@ -195,9 +195,9 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               <span
                 v-if="summary.verification?.state && summary.verification.state !== 'sound'"
                 class="block tabular-nums"
-                :class="describeVerification(summary.verification).tone"
-                :title="describeVerification(summary.verification).title"
-                >{{ describeVerification(summary.verification).text }}</span
+                :class="describeTraceVerification(summary.verification).tone"
+                :title="describeTraceVerification(summary.verification).title"
+                >{{ describeTraceVerification(summary.verification).text }}</span
               >
             </td>
             <td class="mono whitespace-nowrap text-t2">{{ formatDateTime(summary.startedAt) }}</td>

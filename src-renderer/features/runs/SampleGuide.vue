@@ -2,10 +2,10 @@
 import { X } from '@lucide/vue';
 import CommandButton from '../../components/CommandButton.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useSampleStore } from './sample-store.ts';
+import { useSampleRunStore } from './sample-store.ts';
 
 /** The caption bar of the sample run. It explains what is happening at the cursor and what to do next. */
-const sample = useSampleStore();
+const sample = useSampleRunStore();
 const cursor = useCursorStore();
 </script>
 

@@ -14,7 +14,7 @@ import { getErrorMessage } from '../../wording/format.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
-import { useNoticesStore } from './notices-store.ts';
+import { useNewRunNoticeStore } from './notices-store.ts';
 
 /** Matches the extensions of files that are known not to be server logs. */
 const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
@@ -33,7 +33,7 @@ export const useRunLibraryStore = defineStore('library', () => {
   const announcer = useAnnouncer();
   const place = useLocationStore();
   const settings = useSettingsStore();
-  const notices = useNoticesStore();
+  const notices = useNewRunNoticeStore();
   const busy = ref<RunLibraryAction | null>(null);
   const error = ref<{ task: RunLibraryAction; text: string } | null>(null);
   /**

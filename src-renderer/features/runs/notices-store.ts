@@ -5,7 +5,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 /** The notice about a newly started run, kept until the user dismisses it. */
-export const useNoticesStore = defineStore('run-notices', () => {
+export const useNewRunNoticeStore = defineStore('run-notices', () => {
   const run = useRunStore();
   const announcer = useAnnouncer();
   const notice = shallowRef<{ readonly runId: RunId; readonly text: string } | null>(null);

@@ -12,7 +12,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
-import { useNoticesStore } from './notices-store.ts';
+import { useNewRunNoticeStore } from './notices-store.ts';
 
 /** The fields of the "Run again" dialog. An empty field keeps the value of the original run. */
 export interface RerunDraft {
@@ -45,7 +45,7 @@ export const useRerunStore = defineStore('again', () => {
   const place = useLocationStore();
   const settings = useSettingsStore();
   const announcer = useAnnouncer();
-  const notices = useNoticesStore();
+  const notices = useNewRunNoticeStore();
   const draft = ref<RerunDraft | null>(null);
   /**
    * The backend's description of what the repeated run will do. Null while it is loading, or if the run

@@ -10,7 +10,7 @@ import { useRunLibraryStore } from './library-store.ts';
  * Holds the state of the bundled sample run, a recording of a leader crash. While the sample is open, its
  * bookmarks serve as captions: the UI shows the last one before the playback cursor.
  */
-export const useSampleStore = defineStore('sample', () => {
+export const useSampleRunStore = defineStore('sample', () => {
   const library = useRunLibraryStore();
   const run = useRunStore();
   const cursor = useCursorStore();

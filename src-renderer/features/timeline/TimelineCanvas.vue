@@ -9,7 +9,7 @@ import { getViewportDurationNs } from '../../drawing/viewport.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
-import { isFrameLogEnabled, logFrame } from './frame-log.ts';
+import { isFrameLogEnabled, recordDrawnFrame } from './frame-log.ts';
 import HiddenRows from './HiddenRows.vue';
 import { drawHighlight, findSelectedTimelineItem } from './highlight.ts';
 import { isLoadedAtCurrentZoom } from './picture/loaded-ranges.ts';
@@ -23,9 +23,9 @@ import type { TimelineData } from './picture/load-timeline.ts';
 import { paintTimeline, layoutTimelineDrawing } from './picture/paint.ts';
 import { createPlotGestures } from './pointer-actions.ts';
 import { usePlotPointer } from './pointer.ts';
-import { useTimelineScope } from './scope.ts';
+import { useTimelineDependencies } from './scope.ts';
 import { useThrottledRef } from './throttled-ref.ts';
-import { describeMessageDrawing } from './omitted-messages.ts';
+import { describeMessagesForScreenReader } from './omitted-messages.ts';
 import { buildTooltipText } from './tooltip.ts';
 
 /**
@@ -39,7 +39,7 @@ const emit = defineEmits<{ plotWidth: [px: number] }>();
 /** The minimum time between updates of the accessible description. */
 const DESCRIPTION_MS = 150;
 
-const scope = useTimelineScope();
+const scope = useTimelineDependencies();
 const { run, cursor, selection, timeline, moment, following } = scope;
 const appearance = useAppearanceStore();
 
@@ -150,7 +150,7 @@ useCanvasRedraw(
     names.value = written;
     if (!isFrameLogEnabled()) return;
     const { view, data } = picture.value;
-    logFrame({
+    recordDrawnFrame({
       ...view,
       ...painted,
       atMs,
@@ -260,7 +260,7 @@ const summary = useThrottledRef(() => {
   return `Timeline${how} from ${write(fromNs)} to ${write(toNs)}, ${run.nodes.length} lanes. Press T for a table view.`;
 }, DESCRIPTION_MS);
 const messageDescription = computed(() =>
-  props.data ? describeMessageDrawing(props.data, run.words) : undefined,
+  props.data ? describeMessagesForScreenReader(props.data, run.words) : undefined,
 );
 </script>
 

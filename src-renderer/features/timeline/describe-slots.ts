@@ -6,7 +6,7 @@ import type {
   ProtocolVocabulary,
   Term,
 } from '../../../src-main/api/index.ts';
-import { stripPadding } from '../../wording/values.ts';
+import { stripWorkloadValuePadding } from '../../wording/values.ts';
 import type { LogMatrixCell, LogMatrixRow } from './matrix-rows.ts';
 
 export interface ChosenValue {
@@ -25,7 +25,7 @@ export function getChosenValue({ chosen, commands }: NodeLogsSlice, at: number):
   if (!chosen?.[at] || whole === undefined || whole === null) return undefined;
   const [call = '', , ...rest] = whole.split(' ');
   const value = call === 'put' || call === 'cas' ? rest.at(-1) : undefined;
-  return { short: value === undefined ? call : stripPadding(value), whole };
+  return { short: value === undefined ? call : stripWorkloadValuePadding(value), whole };
 }
 
 export interface SlotDescription {

@@ -30,7 +30,7 @@ export function isFrameLogEnabled(): boolean {
 /** The name of the performance mark that is set after each paint, which also appears in browser profiles. */
 export const FRAME_DRAWN_MARK = 'timeline drawn';
 
-export function logFrame(frame: DrawnFrame): void {
+export function recordDrawnFrame(frame: DrawnFrame): void {
   window.timelineFrames?.push(frame);
   performance.mark(FRAME_DRAWN_MARK);
 }

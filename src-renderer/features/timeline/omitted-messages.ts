@@ -13,7 +13,7 @@ function crowdedWords(of: Crowded, { values, contest }: Words): string {
 }
 
 /** Describes how the messages are drawn, for screen readers. */
-export function describeMessageDrawing(
+export function describeMessagesForScreenReader(
   { messages, crowded }: Pick<TimelineData, 'messages' | 'crowded'>,
   { values, contest }: Words,
 ): string {

@@ -6,7 +6,7 @@ import type { TimelineHitTestResult } from './picture/hit-test.ts';
 import { hitTest } from './picture/hit-test.ts';
 import type { TimelineDrawing } from './picture/paint.ts';
 import type { PlotGestures } from './pointer.ts';
-import type { TimelineScope } from './scope.ts';
+import type { TimelineDependencies } from './scope.ts';
 
 const ZOOM_IN = 0.25;
 
@@ -14,7 +14,10 @@ const ZOOM_IN = 0.25;
  * Creates the gesture handlers. The `picture` callback returns the layout and data that are currently on
  * screen.
  */
-export function createPlotGestures(scope: TimelineScope, picture: () => TimelineDrawing): PlotGestures {
+export function createPlotGestures(
+  scope: TimelineDependencies,
+  picture: () => TimelineDrawing,
+): PlotGestures {
   const { run, cursor, selection, timeline } = scope;
 
   /** Sets the viewport to the range between two x positions. */

@@ -24,7 +24,11 @@ import type { SelectedItem, SelectionKind } from '../../stores/selection.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import type { FollowMode, ViewportCursorState, ViewportRunState } from '../../stores/viewport-controller.ts';
+import type {
+  ViewportFollowMode,
+  ViewportCursorState,
+  ViewportRunState,
+} from '../../stores/viewport-controller.ts';
 import type { FollowedItem } from '../following/followed-item.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 
@@ -53,7 +57,7 @@ export interface TimelineSelectionState {
  */
 export interface TimelineViewState {
   view: Viewport;
-  readonly follow: FollowMode;
+  readonly follow: ViewportFollowMode;
   readonly heartbeats: boolean;
   readonly arrangement: TimelineOrder;
   readonly rulerMode: RulerMode;
@@ -68,7 +72,7 @@ export interface TimelineViewState {
 /**
  * The dependencies of a timeline. Every member must be reactive: a store, or an object made by `reactive`.
  */
-export interface TimelineScope {
+export interface TimelineDependencies {
   readonly run: TimelineRunState;
   readonly cursor: TimelineCursorState;
   readonly selection: TimelineSelectionState;
@@ -79,18 +83,18 @@ export interface TimelineScope {
   readonly filter: { readonly filter: TimelineFilter; readonly active: boolean };
 }
 
-const SCOPE: InjectionKey<TimelineScope> = Symbol('timeline scope');
+const SCOPE: InjectionKey<TimelineDependencies> = Symbol('timeline scope');
 
-export function provideTimelineScope(scope: TimelineScope): void {
+export function provideTimelineDependencies(scope: TimelineDependencies): void {
   provide(SCOPE, scope);
 }
 
 /** Returns the timeline state provided by an ancestor component, or else the state for the open run. */
-export function useTimelineScope(): TimelineScope {
+export function useTimelineDependencies(): TimelineDependencies {
   return inject(SCOPE, windowScope, true);
 }
 
-function windowScope(): TimelineScope {
+function windowScope(): TimelineDependencies {
   const run = useRunStore();
   const clusterState = useClusterState();
   return {

@@ -3,9 +3,9 @@ import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
 import { getErrorMessage } from '../../wording/format.ts';
 import { findBestCachedRange, isLoadedAtCurrentZoom, needsReload } from './picture/loaded-ranges.ts';
-import type { RunWideData, TimelineData } from './picture/load-timeline.ts';
-import { loadRunWideData, loadTimelineData } from './picture/load-timeline.ts';
-import type { TimelineScope } from './scope.ts';
+import type { WholeRunAnnotations, TimelineData } from './picture/load-timeline.ts';
+import { loadWholeRunAnnotations, loadTimelineData } from './picture/load-timeline.ts';
+import type { TimelineDependencies } from './scope.ts';
 
 /** The minimum time between two data loads while the trace is still being recorded. */
 const LIVE_MS = 400;
@@ -18,7 +18,7 @@ const CACHE_SIZE = 10;
  * is not necessarily the most recent response.
  */
 export function useTimelineData(
-  scope: TimelineScope,
+  scope: TimelineDependencies,
   plotPx: Ref<number>,
 ): {
   data: ShallowRef<TimelineData | null>;
@@ -29,7 +29,7 @@ export function useTimelineData(
   const data = shallowRef<TimelineData | null>(null);
   const error = ref<string | null>(null);
   let cache: TimelineData[] = [];
-  let facts: { readonly edgeNs: number; readonly of: RunWideData } | null = null;
+  let facts: { readonly edgeNs: number; readonly of: WholeRunAnnotations } | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isLoading = false;
   let lastMs = -Infinity;
@@ -58,7 +58,7 @@ export function useTimelineData(
     lastMs = performance.now();
     const asked = generation;
     try {
-      if (facts?.edgeNs !== edgeNs) facts = { edgeNs, of: await loadRunWideData(run.query) };
+      if (facts?.edgeNs !== edgeNs) facts = { edgeNs, of: await loadWholeRunAnnotations(run.query) };
       const before = timeline.view;
       const answer = await loadTimelineData(run.query, facts.of, {
         view,

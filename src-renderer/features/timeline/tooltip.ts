@@ -13,7 +13,7 @@ import { formatElectionBreakdown, formatQuorumLossDuration } from '../../wording
 import {
   describeBallotOutcome,
   describeBallotHistory,
-  getSlotTitleAlternatives,
+  listSlotTitlesLongestFirst,
 } from '../../wording/ballots.ts';
 import { formatFaultTitle, formatFaultParameterLines } from '../../wording/faults.ts';
 import { pluralize } from '../../wording/format.ts';
@@ -65,7 +65,7 @@ export function buildTooltipText(
       };
     case 'contest':
       return {
-        title: getSlotTitleAlternatives(hit.contest, words)[0] ?? '',
+        title: listSlotTitlesLongestFirst(hit.contest, words)[0] ?? '',
         lines:
           hit.contest.toNs === null ? [] : [`took ${formatDuration(hit.contest.toNs - hit.contest.fromNs)}`],
       };

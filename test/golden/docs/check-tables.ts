@@ -11,9 +11,9 @@ import {
   describeRule,
   listRulesForProtocol,
 } from '../../../src-main/checks/model/rule-book.ts';
-import { REQUIRED_EVIDENCE } from '../../../src-main/checks/model/rule-needs.ts';
+import { REQUIRED_TRACE_COVERAGE_BY_CHECK } from '../../../src-main/checks/model/rule-needs.ts';
 import { formatAspectList } from '../../../src-main/trace/model/coverage.ts';
-import { RULE_EVIDENCE } from '../../../src-main/checks/model/rule-evidence.ts';
+import { RULE_EVIDENCE_DESCRIPTIONS } from '../../../src-main/checks/model/rule-evidence.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -31,8 +31,8 @@ function rules(): string {
       `**${name}** ${code(id)}`,
       `${says} (${source})`,
       by,
-      formatAspectList(REQUIRED_EVIDENCE[id], 'and'),
-      RULE_EVIDENCE[id],
+      formatAspectList(REQUIRED_TRACE_COVERAGE_BY_CHECK[id], 'and'),
+      RULE_EVIDENCE_DESCRIPTIONS[id],
     ];
   });
   return table(['rule', 'statement', 'protocols', 'required coverage', 'evidence'], rows);

@@ -6,7 +6,10 @@ import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/fai
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
 import { FAULT_DOCS } from '../../../src-main/trace/model/faults/fault-docs.ts';
 import { delayDistributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
-import { findFaultEntry, getFullFaultTitle } from '../../../src-renderer/features/faults/catalogue.ts';
+import {
+  findFaultCatalogueEntry,
+  getFullFaultTitle,
+} from '../../../src-renderer/features/faults/catalogue.ts';
 import { code, formatNumber, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -44,7 +47,7 @@ function valuesOf(form: Form): string {
 }
 
 function sectionOf(type: FaultType, schema: z.ZodType): string {
-  const entry = findFaultEntry(type);
+  const entry = findFaultCatalogueEntry(type);
   const inWindow =
     entry === undefined ? [] : [`In the window: _${getFullFaultTitle(entry)}_ (${entry.key}).`];
   const parameters = parametersOf(schema);

@@ -8,7 +8,7 @@ import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
 import type { InvariantChecker, RuleReport, Verdict } from '../../../src-main/checks/model/checks.ts';
 import type { Finding } from '../../../src-main/checks/model/finding.ts';
-import type { StablePhase } from '../../../src-main/checks/model/replicated-log/liveness.ts';
+import type { HealthyMajorityPeriod } from '../../../src-main/checks/model/replicated-log/liveness.ts';
 import type { RuleId } from '../../../src-main/checks/model/rule-book.ts';
 import type { StaleReadStatistics } from '../../../src-main/checks/model/staleness.ts';
 import { formatEventId } from '../../../src-main/trace/model/events.ts';
@@ -45,7 +45,7 @@ export type EntrySpec = string | Configuration;
 /** A scripted run. Events are 1 ms apart, except inside `atOnce`. */
 export class History {
   readonly events: TraceEvent[] = [];
-  phase: StablePhase | undefined;
+  phase: HealthyMajorityPeriod | undefined;
   #nowMs = 0;
   #still = false;
   readonly #nodes = new Map<string, Node>();

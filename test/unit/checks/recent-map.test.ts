@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { RecentMap } from '../../../src-main/checks/model/recent-map.ts';
+import { BoundedRecentEntriesMap } from '../../../src-main/checks/model/recent-map.ts';
 
 describe('RecentMap', () => {
   it('keeps at least its capacity and reports each evicted value once', () => {
     const dropped: number[] = [];
-    const map = new RecentMap<number, number>((value) => dropped.push(value), 10);
+    const map = new BoundedRecentEntriesMap<number, number>((value) => dropped.push(value), 10);
     for (let key = 1; key <= 100; key++) {
       map.set(key, -key);
       for (let back = 0; back < Math.min(10, key); back++) expect(map.get(key - back)).toBe(back - key);
@@ -16,7 +16,7 @@ describe('RecentMap', () => {
 
   it('keeps the newest value of a key that is set again', () => {
     const dropped: string[] = [];
-    const map = new RecentMap<string, string>((value) => dropped.push(value), 2);
+    const map = new BoundedRecentEntriesMap<string, string>((value) => dropped.push(value), 2);
     map.set('a', 'old');
     map.set('b', 'b');
     map.set('c', 'c');

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
+import { TraceReaderProcess } from '../../../src-main/cluster/reader-process.ts';
 import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { plainSchedule } from '../simulation/plain-schedule.ts';
@@ -19,7 +19,7 @@ it('A reader saves its compile cache, although it is killed instead of exiting',
   });
   const trace = path.join(folder, 'run.qlab');
   await writeSimulatedTrace(plainSchedule({ untilMs: 100 }), trace, sampleHeader());
-  const reader = await ReaderProcess.open(trace, reaper);
+  const reader = await TraceReaderProcess.open(trace, reaper);
   const kept = readdirSync(folder, { recursive: true });
   await reader.close();
   expect(kept.length).toBeGreaterThan(20);

@@ -1,7 +1,7 @@
 /** Tests the timeouts of a trace reader process, with a fake process and fake timers. */
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
+import { TraceReaderProcess } from '../../../src-main/cluster/reader-process.ts';
 import type { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
 import type { MessageFromReader } from '../../../src-main/trace/trace-messages.ts';
 
@@ -42,7 +42,7 @@ beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 it('starts the timeout of each query when its turn comes, not when it is sent', async () => {
-  const reader = await ReaderProcess.open('run.qlab', {} as ChildProcessReaper);
+  const reader = await TraceReaderProcess.open('run.qlab', {} as ChildProcessReaper);
   const child = children.at(-1);
   const answers = [reader.query('elections', {}), reader.query('faults', {})];
   const outcomes = Promise.allSettled(answers);
@@ -64,7 +64,7 @@ it('starts the timeout of each query when its turn comes, not when it is sent', 
 });
 
 it('is not closed until its process has exited', async () => {
-  const reader = await ReaderProcess.open('run.qlab', {} as ChildProcessReaper);
+  const reader = await TraceReaderProcess.open('run.qlab', {} as ChildProcessReaper);
   const closed = vi.fn();
   void reader.close().then(closed);
   await vi.runAllTimersAsync();
@@ -74,7 +74,7 @@ it('is not closed until its process has exited', async () => {
 
 it('allows a longer startup if the trace must be migrated', async () => {
   const earlier = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
-  for (const file of ['run.qlab', earlier]) await ReaderProcess.open(file, {} as ChildProcessReaper);
+  for (const file of ['run.qlab', earlier]) await TraceReaderProcess.open(file, {} as ChildProcessReaper);
   const [usual = 0, migrating = 0] = children.slice(-2).map(({ startMsMax }) => startMsMax);
   expect(usual).toBe(30_000);
   expect(migrating).toBeGreaterThan(2 * usual);

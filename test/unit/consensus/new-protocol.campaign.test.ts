@@ -1,7 +1,7 @@
 import path from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { PROTOCOL_RULES } from '../../../src-main/checks/model/protocol-rules.ts';
+import { INVARIANT_SETS_BY_PROTOCOL } from '../../../src-main/checks/model/protocol-rules.ts';
 import { PROTOCOL_SPECIFIC_RULES } from '../../../src-main/checks/model/rule-book.ts';
 import { PROTOCOL_LOADERS } from '../../../src-main/consensus/load-protocol.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
@@ -12,7 +12,7 @@ import { DISK_RECONSTRUCTORS } from '../../../src-main/node/restore/disks.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import { SCHEDULE_BIASES } from '../../../src-main/simulation/schedule/bias.ts';
-import { OPTION_GENERATORS } from '../../../src-main/simulation/schedule/generate-options.ts';
+import { RANDOM_PROTOCOL_OPTION_GENERATORS } from '../../../src-main/simulation/schedule/generate-options.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { PROTOCOL_INFO } from '../../../src-main/trace/model/protocols.ts';
@@ -35,12 +35,16 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
   ['consensus/load-protocol.ts', PROTOCOL_LOADERS, PROTOCOL_LOADERS.raft],
   ['consensus/storage-tables.ts', STORAGE_TABLES_BY_PROTOCOL, STORAGE_TABLES_BY_PROTOCOL.raft],
   ['trace/model/protocols.ts', PROTOCOL_INFO, { name: 'Fixed leader', messages: {}, groups: [] }],
-  ['checks/model/protocol-rules.ts', PROTOCOL_RULES, { safety: () => [], evidence: [] }],
+  ['checks/model/protocol-rules.ts', INVARIANT_SETS_BY_PROTOCOL, { safety: () => [], evidence: [] }],
   ['checks/model/rule-book.ts', PROTOCOL_SPECIFIC_RULES, []],
   ['node/disk/disk-summary-tracker.ts', DISK_SUMMARY_TRACKER_FACTORIES, DISK_SUMMARY_TRACKER_FACTORIES.raft],
   ['node/faults/crash-points.ts', CRASH_POINT_MATCHERS, {}],
   ['node/restore/disks.ts', DISK_RECONSTRUCTORS, DISK_RECONSTRUCTORS.raft],
-  ['simulation/schedule/generate-options.ts', OPTION_GENERATORS, OPTION_GENERATORS.raft],
+  [
+    'simulation/schedule/generate-options.ts',
+    RANDOM_PROTOCOL_OPTION_GENERATORS,
+    RANDOM_PROTOCOL_OPTION_GENERATORS.raft,
+  ],
   ['simulation/schedule/bias.ts', SCHEDULE_BIASES, {}],
 ];
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import * as basicPaxos from '../../../src-main/consensus/basic-paxos/planted-bugs.ts';
-import { BUG_FREE_BASIC_PAXOS_RULES as SOUND_BASIC_PAXOS } from '../../../src-main/consensus/basic-paxos/rules.ts';
+import { BUG_FREE_BASIC_PAXOS_DECISION_LOGIC as SOUND_BASIC_PAXOS } from '../../../src-main/consensus/basic-paxos/rules.ts';
 import * as paxos from '../../../src-main/consensus/paxos/planted-bugs.ts';
-import { BUG_FREE_PAXOS_RULES as SOUND_PAXOS } from '../../../src-main/consensus/paxos/rules.ts';
+import { BUG_FREE_PAXOS_DECISION_LOGIC as SOUND_PAXOS } from '../../../src-main/consensus/paxos/rules.ts';
 import * as raft from '../../../src-main/consensus/raft/planted-bugs.ts';
-import { BUG_FREE_RAFT_RULES as SOUND_RAFT } from '../../../src-main/consensus/raft/rules.ts';
+import { BUG_FREE_RAFT_DECISION_LOGIC as SOUND_RAFT } from '../../../src-main/consensus/raft/rules.ts';
 
 interface Planted {
   readonly bugs: readonly string[];
@@ -21,7 +21,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   raft: {
     bugs: raft.RAFT_BUGS,
     sound: SOUND_RAFT,
-    rulesWith: raft.createRulesWithBug as Planted['rulesWith'],
+    rulesWith: raft.createDecisionLogicWithBug as Planted['rulesWith'],
     broken: {
       'commit-old-term': 'mayCommit',
       'vote-not-durable': 'sendVoteReply',
@@ -40,7 +40,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   paxos: {
     bugs: paxos.PAXOS_BUGS,
     sound: SOUND_PAXOS,
-    rulesWith: paxos.createRulesWithBug as Planted['rulesWith'],
+    rulesWith: paxos.createDecisionLogicWithBug as Planted['rulesWith'],
     broken: {
       'accept-below-promise': 'allowsBallot',
       'accept-keeps-promise': 'raisePromise',
@@ -61,7 +61,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   'basic-paxos': {
     bugs: basicPaxos.BASIC_PAXOS_BUGS,
     sound: SOUND_BASIC_PAXOS,
-    rulesWith: basicPaxos.createRulesWithBug as Planted['rulesWith'],
+    rulesWith: basicPaxos.createDecisionLogicWithBug as Planted['rulesWith'],
     broken: {
       'accept-below-promise': 'allowsBallot',
       'accept-keeps-promise': 'raisePromise',

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
-  OpenRequestQueue,
-  parseOpenRequests,
-  type OpenRequest,
+  QueueOfTracesAndLinksToOpen,
+  parseTracesAndLinksToOpen,
+  type TraceOrLinkToOpen,
 } from '../../../src-main/desktop/open-requests.ts';
 
 const link = 'quorum-lab://run/019c0000-0000-7000-8000-000000000000/timeline?at=5';
@@ -11,7 +11,7 @@ const link = 'quorum-lab://run/019c0000-0000-7000-8000-000000000000/timeline?at=
 describe('a request from the system to open a trace or link', () => {
   it('is parsed from the arguments, relative to their working directory', () => {
     const argv = ['--no-sandbox', '/apps/quorum-lab', 'runs/a.qlab', link, '/b/C.QLAB', 'notes.txt'];
-    expect(parseOpenRequests(argv, '/home/ada')).toEqual([
+    expect(parseTracesAndLinksToOpen(argv, '/home/ada')).toEqual([
       { kind: 'trace', file: path.resolve('/home/ada/runs/a.qlab') },
       { kind: 'link', link },
       { kind: 'trace', file: path.resolve('/b/C.QLAB') },
@@ -19,14 +19,14 @@ describe('a request from the system to open a trace or link', () => {
   });
 
   it('is ignored for any other kind of link', () => {
-    expect(parseOpenRequests(['https://example.org/', 'quorum-lab://elsewhere'], '/')).toEqual([]);
+    expect(parseTracesAndLinksToOpen(['https://example.org/', 'quorum-lab://elsewhere'], '/')).toEqual([]);
   });
 
   it('is queued until there is a handler, and then handled once, in order', () => {
-    const requests = new OpenRequestQueue();
-    const first: OpenRequest = { kind: 'link', link };
-    const second: OpenRequest = { kind: 'trace', file: '/a.qlab' };
-    const taken: OpenRequest[] = [];
+    const requests = new QueueOfTracesAndLinksToOpen();
+    const first: TraceOrLinkToOpen = { kind: 'link', link };
+    const second: TraceOrLinkToOpen = { kind: 'trace', file: '/a.qlab' };
+    const taken: TraceOrLinkToOpen[] = [];
     requests.add(first);
     requests.setHandler((request) => taken.push(request));
     requests.add(second);

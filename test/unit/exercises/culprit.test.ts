@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FaultyEventFinder } from '../../../src-main/exercises/faulty-event.ts';
+import { FirstRuleBreakingEventFinder } from '../../../src-main/exercises/faulty-event.ts';
 import { faultyEventSchema } from '../../../src-main/exercises/faulty-event-schema.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
@@ -14,7 +14,7 @@ function selected(culprit: unknown, payloads: readonly EventPayload[]): number |
     hint: '',
     explain: '',
   } as const;
-  const search = new FaultyEventFinder({ bugs: [bug] });
+  const search = new FirstRuleBreakingEventFinder({ bugs: [bug] });
   for (const [at, payload] of payloads.entries())
     search.take({
       source: 'n2',

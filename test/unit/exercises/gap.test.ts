@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { buildExercise, objectiveYaml } from './exercise-fixtures.ts';
 
 it('does not pass a solved attempt if its recording has a gap', async () => {
@@ -11,7 +11,7 @@ it('does not pass a solved attempt if its recording has a gap', async () => {
   const { options } = resolveClusterSetup(scenario);
   const [whole, torn] = [new Grader(exercise), new Grader(exercise)];
   const gap = { kind: 'gap', of: 'n1', ofIncarnation: 1, fromSeq: 7, toSeq: 9 } as const;
-  await new VirtualRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 1 }, (event) => {
+  await new VirtualTimeScenarioRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 1 }, (event) => {
     whole.take(event);
     torn.take(event);
     if (event.kind === 'process-exited')

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createInitialNodeIds } from '../../../src-main/scenarios/header.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { buildExercise, objectiveYaml } from './exercise-fixtures.ts';
 
 it('does not wait for a pending operation, however long the client timeout is', async () => {
@@ -16,7 +16,7 @@ it('does not wait for a pending operation, however long the client timeout is', 
   ];
   const scenario = buildAttemptScenario(patient, 'left', steps);
   const { protocol, options } = resolveClusterSetup(scenario);
-  const run = new VirtualRun(
+  const run = new VirtualTimeScenarioRun(
     { scenario, nodes: createInitialNodeIds(3), protocol, options, seed: 1 },
     () => undefined,
   );

@@ -6,7 +6,7 @@ import {
   findSubmissionWarnings,
 } from '../../../src-main/exercises/model/result-rows.ts';
 import type { StudentSubmission } from '../../../src-main/exercises/model/results.ts';
-import { toPrintableCsv } from '../../../src-main/trace/model/csv.ts';
+import { toTerminalSafeCsv } from '../../../src-main/trace/model/csv.ts';
 import { parseStudentResults, serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
 
 /** Builds a graded attempt. Runs are numbered in the order in which they started. */
@@ -125,7 +125,7 @@ describe('students with the same seat code', () => {
 
 it('a printed table has no control characters other than its line endings', () => {
   const rows = buildStudentResultRows([{ ...student('A', attempt(1, 2)), name: 'a\u001b[2J\rb\u009b' }]);
-  const lines = toPrintableCsv(formatResultsAsCsv(rows)).split('\r\n');
+  const lines = toTerminalSafeCsv(formatResultsAsCsv(rows)).split('\r\n');
   expect(lines).toHaveLength(3);
   expect(lines[1]).toMatch(/^A,"a\ufffd\[2J\ufffdb\ufffd",duel,/);
 });

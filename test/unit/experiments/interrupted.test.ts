@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import type { StepsOutcome } from '../../../src-main/scenarios/performing/run-steps.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 
 async function run(steps: string, forMs?: number, atEnd = ''): Promise<StepsOutcome> {
   const text = `format: quorum-lab/scenario
@@ -17,7 +17,7 @@ steps:
 ${steps}
   - end: run
 ${atEnd}`;
-  const staged = new VirtualRun(
+  const staged = new VirtualTimeScenarioRun(
     {
       scenario: parseScenario('ended.yaml', text),
       options: readProfile('raft-paper').options,

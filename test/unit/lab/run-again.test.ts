@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RerunRequest } from '../../../src-main/api/contract.ts';
 import { prepareRerun, type PreparedRerun } from '../../../src-main/lab/prepare-rerun.ts';
-import type { RunQueryFunction } from '../../../src-main/lab/recorded-scenario.ts';
+import type { SingleTraceQueryFunction } from '../../../src-main/lab/recorded-scenario.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { simulateFromStart } from '../../../src-main/scenarios/forking/simulate-from-start.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
@@ -16,14 +16,14 @@ import { forkSchedule } from '../../../src-main/simulation/fork/fork-schedule.ts
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { Command } from '../../../src-main/trace/model/commands.ts';
-import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { createFaultAction, MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { elect, sampleHeader, SampleRun, startNode } from '../trace/sample-run.ts';
 
 let folder: string;
 let file: string;
-const opened: OpenTrace[] = [];
+const opened: TraceHandle[] = [];
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-again-'));
   file = path.join(folder, 'run.qlab');
@@ -33,7 +33,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function open(trace: string): OpenTrace {
+function open(trace: string): TraceHandle {
   const one = openTrace(trace);
   opened.push(one);
   return one;
@@ -41,12 +41,12 @@ function open(trace: string): OpenTrace {
 
 function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<PreparedRerun> {
   const trace = open(file);
-  const ask: RunQueryFunction = (query, params) => Promise.resolve(trace.query(query, params));
+  const ask: SingleTraceQueryFunction = (query, params) => Promise.resolve(trace.query(query, params));
   return prepareRerun(ask, { runId: '', ...asked }, title);
 }
 
 /** Simulates the prepared run and opens its trace. */
-async function simulated({ run }: PreparedRerun): Promise<OpenTrace> {
+async function simulated({ run }: PreparedRerun): Promise<TraceHandle> {
   if (run.kind !== 'simulation') throw new Error('expected a simulated run');
   const place = path.join(folder, 'again');
   mkdirSync(place);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
-import { compressSampleTrace, SampleRun, getSamplesFolder } from '../../../src-main/lab/sample.ts';
+import { compressSampleTrace, BundledSampleRun, getSamplesFolder } from '../../../src-main/lab/sample.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { SCHEMA_VERSION, listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -31,7 +31,7 @@ const titles = async (runId: string) =>
   (await saved.query(runId, 'bookmarks', {})).bookmarks.map(({ title }) => title);
 
 it('The sample contains one crash, one election after it, and captions that start before the crash', async () => {
-  const runId = await new SampleRun(saved).open();
+  const runId = await new BundledSampleRun(saved).open();
   const info = await saved.query(runId, 'info', {});
   expect(info).toMatchObject({ runId, status: 'complete', gaps: 0, elections: 2, faults: 1 });
   expect(info.schemaVersion).toBe(SCHEMA_VERSION);
@@ -45,7 +45,7 @@ it('The sample contains one crash, one election after it, and captions that star
 });
 
 it('Opening the sample again reuses its copy and bookmarks, and deleting the copy resets it', async () => {
-  const sample = new SampleRun(saved);
+  const sample = new BundledSampleRun(saved);
   const [runId, again] = await Promise.all([sample.open(), sample.open()]);
   expect(again).toBe(runId);
   const captions = await titles(runId);
@@ -62,7 +62,7 @@ it('Opening the sample again reuses its copy and bookmarks, and deleting the cop
 });
 
 it('A damaged copy of the sample is replaced', async () => {
-  const sample = new SampleRun(saved);
+  const sample = new BundledSampleRun(saved);
   const runId = await sample.open();
   saved.forget(runId);
   writeFileSync(saved.fileOf(runId), 'no trace any more');
@@ -77,12 +77,12 @@ it('A sample recorded by an earlier version is migrated', async () => {
     path.join(folder, `leader-crash.${runId}.qlab.br`),
     compressSampleTrace(readFileSync(EARLIER)),
   );
-  expect(await new SampleRun(saved, folder).open()).toBe(runId);
+  expect(await new BundledSampleRun(saved, folder).open()).toBe(runId);
   expect((await saved.query(runId, 'info', {})).schemaVersion).toBe(SCHEMA_VERSION);
 });
 
 it('A missing sample gives an error with a remedy', async () => {
-  await expect(new SampleRun(saved, folder).open()).rejects.toThrow(
+  await expect(new BundledSampleRun(saved, folder).open()).rejects.toThrow(
     `The sample is missing from ${folder}. Reinstall Quorum Lab.`,
   );
 });
@@ -92,7 +92,7 @@ it('The sample is small, and reveals nothing about the machine that recorded it'
   expect(others).toEqual([]);
   expect(readFileSync(path.join(getSamplesFolder(), packed ?? '')).length).toBeLessThan(400_000);
   const copy = path.join(folder, 'copy.qlab');
-  copyFileSync(saved.fileOf(await new SampleRun(saved).open()), copy);
+  copyFileSync(saved.fileOf(await new BundledSampleRun(saved).open()), copy);
   const database = openDatabase(copy, { readonly: true });
   try {
     expect(JSON.parse(database.prepare('SELECT machine FROM run').pluck().get() as string)).toEqual({

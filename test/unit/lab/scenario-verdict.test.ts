@@ -11,7 +11,7 @@ import {
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 
 const PLAIN = { ok: false, interrupted: false, failure: null, findings: [] };
 
@@ -32,7 +32,10 @@ steps:
 `;
   const { options } = readProfile('raft-paper');
   const scenario = parseScenario('unmet.yaml', text);
-  const run = new VirtualRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 3 }, () => undefined);
+  const run = new VirtualTimeScenarioRun(
+    { scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 3 },
+    () => undefined,
+  );
   const { met, overMs } = (await run.perform()).performed;
   expect(met.map((one) => one.met)).toEqual([true, false, false]);
 

@@ -1,7 +1,7 @@
 /** Tests the rate at which a window receives snapshots of the lab's state. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getLiveSnapshotIntervalMs } from '../../../src-main/lab/live-snapshot-interval.ts';
-import { SnapshotStream, type SnapshotInterval } from '../../../src-main/lab/stream.ts';
+import { SnapshotStream, type SnapshotThrottleFunction } from '../../../src-main/lab/stream.ts';
 import type { LiveSnapshot } from '../../../src-main/trace/model/live-snapshot.ts';
 
 beforeEach(() => vi.useFakeTimers());
@@ -11,7 +11,7 @@ afterEach(() => vi.useRealTimers());
  * Publishes a new number every 10 ms for one second, and returns the arrival time and value of each snapshot
  * that the subscriber receives.
  */
-async function told(pace?: SnapshotInterval<number>): Promise<[number, number][]> {
+async function told(pace?: SnapshotThrottleFunction<number>): Promise<[number, number][]> {
   const startMs = performance.now();
   const came: [number, number][] = [];
   const stream = new SnapshotStream<number>((snapshot) => {

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import type { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
+import type { TraceReaderProcess } from '../../../src-main/cluster/reader-process.ts';
 import { TraceReaderPool } from '../../../src-main/lab/trace-readers.ts';
 
 /** A fake reader with only the members that the pool and its callers use. */
@@ -27,7 +27,7 @@ it('counts a killed reader once, however many queries were waiting', async () =>
   const readers = new TraceReaderPool(() => {
     const reader = new Reader();
     opened.push(reader);
-    return Promise.resolve(reader as unknown as ReaderProcess);
+    return Promise.resolve(reader as unknown as TraceReaderProcess);
   });
   for (const ends of [1, 2]) {
     const asked = Array.from({ length: 5 }, () =>
@@ -50,7 +50,7 @@ it('holds back new queries while a file is moved, and moves it only after a forg
   const readers = new TraceReaderPool(() => {
     order.push('opened');
     const close = (): Promise<unknown> => exit.promise.then(() => order.push('exited'));
-    return Promise.resolve({ running: true, close } as unknown as ReaderProcess);
+    return Promise.resolve({ running: true, close } as unknown as TraceReaderProcess);
   });
   const ask = (): Promise<void> => readers.ask('a', 'a.qlab', 'as it is', () => Promise.resolve());
   await ask();

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { runOnceWhenBusy } from '../../../src-main/node/early-optimization.ts';
+import { runOnceOnHighOperationRate } from '../../../src-main/node/early-optimization.ts';
 
 it.each([
   { what: 'a light workload', looks: [15, 15, 15, 15], times: 0 },
@@ -10,7 +10,7 @@ it.each([
   onTestFinished(() => void vi.useRealTimers());
   const act = vi.fn();
   let operations = 1_000;
-  runOnceWhenBusy(() => operations, act);
+  runOnceOnHighOperationRate(() => operations, act);
   for (const more of looks) {
     operations += more;
     vi.advanceTimersByTime(100);

@@ -1,9 +1,9 @@
 /** Tests the client timeout of a scenario (`patience`). */
 import { expect, it } from 'vitest';
-import { resolveOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
+import { resolveProfileOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
 import { createInitialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const TEXT = `format: quorum-lab/scenario
@@ -20,10 +20,11 @@ steps:
 
 async function waitedMs(patience: string): Promise<number> {
   const scenario = parseScenario('a.yaml', TEXT.replace('PATIENCE', patience));
-  const options = resolveOptions(readProfile('raft-paper'), {});
+  const options = resolveProfileOptions(readProfile('raft-paper'), {});
   const events: TraceEvent[] = [];
-  const run = new VirtualRun({ scenario, nodes: createInitialNodeIds(3), options, seed: 2 }, (event) =>
-    events.push(event),
+  const run = new VirtualTimeScenarioRun(
+    { scenario, nodes: createInitialNodeIds(3), options, seed: 2 },
+    (event) => events.push(event),
   );
   await run.perform();
   const [began, ended] = ['invoke', 'complete'].map(

@@ -3,7 +3,7 @@ import type { Expectation } from '../../../src-main/scenarios/language/expectati
 import type { TargetResolver } from '../../../src-main/scenarios/performing/target-resolver.ts';
 import type { ConditionEvaluator } from '../../../src-main/scenarios/performing/conditions.ts';
 import { StepExpectationChecker } from '../../../src-main/scenarios/performing/step-expectation-checker.ts';
-import { LiveState, type ObservedClusterState } from '../../../src-main/control/live-state.ts';
+import { AwaitableClusterState, type ObservedClusterState } from '../../../src-main/control/live-state.ts';
 import type { ExpectationResult } from '../../../src-main/scenarios/performing/expectation-result.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 
@@ -17,7 +17,7 @@ const BEHIND_MS_MAX = 60_000;
 
 /** A fake run that records every event but reports it only after a fixed lag. */
 class LateRecording {
-  readonly live = new LiveState();
+  readonly live = new AwaitableClusterState();
   readonly #events: { readonly atMs: number; readonly what: Happened }[] = [];
   readonly #begunMs = performance.now();
 

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { evaluateExpectation, type RunOutcome } from '../../../src-main/scenarios/expectations.ts';
+import {
+  evaluateExpectation,
+  type FinishedRunObservations,
+} from '../../../src-main/scenarios/expectations.ts';
 import { expectationSchema } from '../../../src-main/scenarios/language/expectation.ts';
 
 const MB = 1e6;
@@ -9,7 +12,7 @@ it('memoryUnder applies to the peak memory of every process', () => {
   const held = (...most: number[]) =>
     most.map((mb, at) => ({ process: `n${at + 1}`, firstBytes: MB, maxBytes: mb * MB, lastBytes: MB }));
   const met = (...most: number[]) =>
-    evaluateExpectation(expectation, { memory: held(...most) } as unknown as RunOutcome);
+    evaluateExpectation(expectation, { memory: held(...most) } as unknown as FinishedRunObservations);
   expect(met(120, 749)).toEqual({
     text: 'every process uses less than 750 MB of memory',
     met: true,
@@ -27,7 +30,7 @@ it('ballotsOutbid counts the preempted ballots of all proposers', () => {
   const ballots = (...outbid: number[]) =>
     outbid.map((one, at) => ({ node: `n${at + 1}`, chosen: 1, outbid: one }));
   const met = (...outbid: number[]) =>
-    evaluateExpectation(expectation, { ballots: ballots(...outbid) } as unknown as RunOutcome);
+    evaluateExpectation(expectation, { ballots: ballots(...outbid) } as unknown as FinishedRunObservations);
   expect(met(3, 2)).toEqual({ text: 'at least 5 preempted ballots', met: true, measured: '5' });
   expect(met(3, 1)).toMatchObject({ met: false, measured: '4' });
   expect(met()).toMatchObject({ met: false, measured: '0' });

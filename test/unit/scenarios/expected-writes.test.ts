@@ -4,7 +4,10 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readAckTimesAndElectionTerms } from '../../../src-main/node/audit/run-activity.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
-import { evaluateExpectation, type RunOutcome } from '../../../src-main/scenarios/expectations.ts';
+import {
+  evaluateExpectation,
+  type FinishedRunObservations,
+} from '../../../src-main/scenarios/expectations.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { readStoredScenario } from '../../../src-main/scenarios/scenario.ts';
@@ -52,7 +55,7 @@ expect: [{ writesGoOn: { during: paused, atLeast: 5 } }, { writesStop: { during:
     audit: readAckTimesAndElectionTerms(traceFile),
   };
   const atEnd = scenario.expect.map((expectation) =>
-    evaluateExpectation(expectation, outcome as unknown as RunOutcome),
+    evaluateExpectation(expectation, outcome as unknown as FinishedRunObservations),
   );
   return [...performed.met, ...atEnd].map(({ met }) => met);
 }

@@ -12,7 +12,10 @@ import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun, type SimulatedForkCommand } from '../../../src-main/scenarios/virtual-run.ts';
+import {
+  VirtualTimeScenarioRun,
+  type SimulatedForkCommand,
+} from '../../../src-main/scenarios/virtual-run.ts';
 import { parseScheduleActions } from '../../../src-main/simulation/schedule/read.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -39,8 +42,9 @@ const fork = (atNs: number, how: Partial<SimulatedForkCommand> = {}): SimulatedF
 async function run(...forks: SimulatedForkCommand[]): Promise<TraceEvent[]> {
   const events: TraceEvent[] = [];
   const scenario = parseScenario('first', first);
-  const staged = new VirtualRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 5, forks }, (event) =>
-    events.push(event),
+  const staged = new VirtualTimeScenarioRun(
+    { scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 5, forks },
+    (event) => events.push(event),
   );
   const { performed } = await staged.perform();
   expect(performed.failure).toBeNull();

@@ -8,10 +8,10 @@ import {
 } from '../../../src-main/scenarios/performing/nemesis-action-generator.ts';
 import { Nemesis } from '../../../src-main/scenarios/performing/nemesis.ts';
 import { CommandExecutor, type ExecuteCommand } from '../../../src-main/control/command-executor.ts';
-import { LiveState, type ObservedClusterState } from '../../../src-main/control/live-state.ts';
+import { AwaitableClusterState, type ObservedClusterState } from '../../../src-main/control/live-state.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
@@ -110,7 +110,7 @@ describe('a nemesis', () => {
       heal: () => Promise.resolve({ healed: [], refused: [] }),
     };
     let nowMs = 0;
-    const live = new LiveState({
+    const live = new AwaitableClusterState({
       nowMs: () => nowMs,
       after: (ms, task) => {
         nowMs += ms;
@@ -142,7 +142,9 @@ describe('a nemesis', () => {
     );
     const events: TraceEvent[] = [];
     const { options } = readProfile('raft-paper');
-    const run = new VirtualRun({ scenario, nodes, options, seed: 3 }, (event) => events.push(event));
+    const run = new VirtualTimeScenarioRun({ scenario, nodes, options, seed: 3 }, (event) =>
+      events.push(event),
+    );
     expect((await run.perform()).performed.failure).toBeNull();
     const lost = events.flatMap((event) => (event.kind === 'fault-started' ? event.targets : []));
     expect(lost.length).toBeGreaterThan(0);

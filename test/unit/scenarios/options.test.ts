@@ -10,7 +10,7 @@ import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
 import { BUG_CHOICES } from '../../../src-main/scenarios/with-bug.ts';
 import { findOptionsProblem, applyOptionOverrides } from '../../../src-main/scenarios/options.ts';
 import { optionsSchema } from '../../../src-main/scenarios/options-schema.ts';
-import { listProfiles, readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
+import { listProfiles, readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
 
 const paper = readProfile('raft-paper').options;
 
@@ -53,14 +53,14 @@ describe('options from a profile, a scenario and the command line', () => {
     });
     const etcd = applyOptionOverrides(readProfile('etcd').options, { reads: 'lease' });
     expect(findOptionsProblem('raft', etcd)).toBeUndefined();
-    expect(() => resolveOptions({ protocol: 'raft', options: etcd }, { checkQuorum: false })).toThrow(
+    expect(() => resolveProfileOptions({ protocol: 'raft', options: etcd }, { checkQuorum: false })).toThrow(
       /reads is set to lease, but checkQuorum is off.*Turn checkQuorum on/,
     );
-    expect(() => resolveOptions({ protocol: 'raft', options: paper }, { heartbeatMs: 200 })).toThrow(
+    expect(() => resolveProfileOptions({ protocol: 'raft', options: paper }, { heartbeatMs: 200 })).toThrow(
       /is too slow for followers/,
     );
     expect(() =>
-      resolveOptions({ protocol: 'raft', options: paper }, { electionTimeoutMs: { min: 500 } }),
+      resolveProfileOptions({ protocol: 'raft', options: paper }, { electionTimeoutMs: { min: 500 } }),
     ).toThrow(/electionTimeoutMs\.max must be at least electionTimeoutMs\.min \(500\), but it is 300/);
   });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { resolveClusterSetup, describeIgnoredOptions } from '../../../src-main/scenarios/cluster-setup.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario, loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { replacePlantedBug } from '../../../src-main/scenarios/with-bug.ts';
 
 const paxos = (more: string, cluster = '') =>
@@ -99,7 +99,10 @@ describe('the protocol of a scenario', () => {
     const scenario = paxos(steps, quiet);
     const { options } = resolveClusterSetup(scenario);
     const nodes = ['n1', 'n2', 'n3'];
-    const run = new VirtualRun({ scenario, nodes, protocol: 'paxos', options, seed: 1 }, () => undefined);
+    const run = new VirtualTimeScenarioRun(
+      { scenario, nodes, protocol: 'paxos', options, seed: 1 },
+      () => undefined,
+    );
     const { performed } = await run.perform();
     expect(performed.failure).toMatch(
       /^Step 10 .*Timed out after 2 s waiting until slot 1 is accepted on n3/,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SCENARIO = `{ format: quorum-lab/scenario, version: 1, title: Recorded, cluster: { nodes: 3, profile: raft-paper },
@@ -14,7 +14,7 @@ it('records the commands of a scenario in the format of the first release, becau
   const events: TraceEvent[] = [];
   const { options } = readProfile('raft-paper');
   const scenario = parseScenario('recorded.yaml', SCENARIO);
-  const run = new VirtualRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 2 }, (event) =>
+  const run = new VirtualTimeScenarioRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 2 }, (event) =>
     events.push(event),
   );
   expect((await run.perform()).performed.failure).toBeNull();

@@ -1,6 +1,6 @@
 /** A baseline schedule without faults, which tests extend, and helpers to inspect its run. */
 import { resolveRaftOptions, type RaftOptionsInput } from '../../../src-main/consensus/raft/options.ts';
-import { runSchedule, type RunResult } from '../../../src-main/simulation/run.ts';
+import { runSchedule, type ScheduleRunResult } from '../../../src-main/simulation/run.ts';
 import type {
   ScheduleAction,
   ClientPlan,
@@ -71,7 +71,7 @@ export function plainSchedule(plan: Plan = {}): Schedule {
   };
 }
 
-export interface TracedRun extends RunResult {
+export interface TracedRun extends ScheduleRunResult {
   readonly trace: readonly TraceEvent[];
 }
 

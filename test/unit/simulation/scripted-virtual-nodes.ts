@@ -7,7 +7,7 @@ import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
 import type {
   ConnectionTarget,
-  ProcessObserver,
+  NodeStartStopObserver,
 } from '../../../src-main/simulation/engine/virtual-client-connection.ts';
 import type { VirtualClientLink } from '../../../src-main/simulation/engine/virtual-network.ts';
 import type { LinkQuality } from '../../../src-main/simulation/schedule/schedule.ts';
@@ -23,7 +23,7 @@ const steady: LinkQuality = { delayNs: { min: MS, max: MS }, loss: 0, duplicate:
 export class ScriptedNode implements ConnectionTarget {
   readonly id: string;
   alive = true;
-  readonly callers = new Set<ProcessObserver>();
+  readonly callers = new Set<NodeStartStopObserver>();
   readonly #script: Script;
   readonly #timeline: VirtualTimeline;
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { formatSize } from '../../../src-main/trace/model/amounts.ts';
 import {
   formatDuration,
-  formatEstimate,
+  formatEstimatedDuration,
   formatMilliseconds,
 } from '../../../src-main/trace/model/time-format.ts';
 
@@ -29,7 +29,10 @@ it.each([
 });
 
 it('carries a rounded estimate from seconds into minutes', () => {
-  expect([59.4, 59.6].map((seconds) => formatEstimate(seconds * 1e9))).toEqual(['59 s', '1 min 0 s']);
+  expect([59.4, 59.6].map((seconds) => formatEstimatedDuration(seconds * 1e9))).toEqual([
+    '59 s',
+    '1 min 0 s',
+  ]);
 });
 
 it.each([

@@ -5,11 +5,11 @@ import { formatScenarioResult } from '../../../src-main/cli/format-scenario-resu
 import { BallotTracker } from '../../../src-main/trace/model/ballots.ts';
 import type { BallotOutcomeBucket, BallotRow } from '../../../src-main/trace/model/ballots.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { duelTrace, type DuelTrace } from './duel-trace.ts';
 
 let duel: DuelTrace;
-let trace: OpenTrace;
+let trace: TraceHandle;
 let endNs: number;
 let all: BallotRow[];
 beforeAll(async () => {

@@ -8,11 +8,11 @@ import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { sampleHeader } from './sample-run.ts';
 
 let folder: string;
-let trace: OpenTrace;
+let trace: TraceHandle;
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'chosen-slots-'));
 });

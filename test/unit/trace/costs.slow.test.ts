@@ -8,7 +8,7 @@ import { resolvePaxosOptions } from '../../../src-main/consensus/paxos/options.t
 import { readMeasuresFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
-import type { RunCosts } from '../../../src-main/trace/model/run-metrics.ts';
+import type { ConsensusCosts } from '../../../src-main/trace/model/run-metrics.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -71,16 +71,16 @@ const MEASURED = {
   changeBytes: 'bytesPerLeaderChange',
   slotsRecovered: 'slotsRecovered',
   noOps: 'noOps',
-} as const satisfies Record<keyof RunCosts, string>;
+} as const satisfies Record<keyof ConsensusCosts, string>;
 
-async function costsOf(schedule: Schedule): Promise<{ costs: RunCosts; file: string }> {
+async function costsOf(schedule: Schedule): Promise<{ costs: ConsensusCosts; file: string }> {
   const file = path.join(mkdtempSync(path.join(folder, 'run-')), 'run.qlab');
   const { protocol, options, voters } = schedule;
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...voters]), protocol, options });
   return { costs: costsIn(file), file };
 }
 
-function costsIn(file: string): RunCosts {
+function costsIn(file: string): ConsensusCosts {
   const trace = openTrace(file);
   try {
     return trace.query('costs', {});
@@ -165,7 +165,7 @@ describe('The cost of consensus', () => {
       const measured = readMeasuresFromTrace(trace, [...Object.values(MEASURED), 'logGaps']);
       trace.close();
       for (const [figure, measure] of Object.entries(MEASURED))
-        expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
+        expect(costs[figure as keyof ConsensusCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
       // Raft never leaves a gap in its log. In Paxos, a slot can be accepted before the one below it.
       expect(measured['logGaps']).toBe(gapsIn(watched));
       expect(gapsIn(watched) > 0).toBe(protocol === 'paxos');
@@ -191,7 +191,7 @@ describe('The cost of basic Paxos', () => {
     const measured = readMeasuresFromTrace(trace, [...Object.values(measures), 'outage']);
     trace.close();
     for (const [figure, measure] of Object.entries({ ...measures, downtimeMs: 'outage' }))
-      expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
+      expect(costs[figure as keyof ConsensusCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
     expect(costs.slotsRecovered).toBeGreaterThan(0);
     expect(costs.downtimeMs).toBeGreaterThan(0);
     expect(costs).toMatchObject({ changeMessages: null, changeBytes: null });

@@ -6,12 +6,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { EventSequenceDigest, getEventComparisonKey } from '../../../src-main/trace/model/run-outline.ts';
 import type { RunComparisonScope } from '../../../src-main/trace/model/run-outline.ts';
-import { describeSourceDifference, findDivergence } from '../../../src-main/trace/model/divergence.ts';
+import { describeEventSourceDivergence, findDivergence } from '../../../src-main/trace/model/divergence.ts';
 import type { RunOutlineQuery, ComparedRun } from '../../../src-main/trace/model/divergence.ts';
 import { formatEventId } from '../../../src-main/trace/model/events.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import {
   createFaultAction,
   MS,
@@ -96,7 +96,7 @@ describe('the divergence of two runs', () => {
     const found = await findDivergence(a, b, search);
     expect(found?.partings.map(({ source }) => source)).toEqual(['n2', 'n1']);
     expect(found?.first).toMatchObject({ a: { key: 'y' }, b: null });
-    expect(found && describeSourceDifference(found.first, { a: 'A', b: 'B' })).toBe(
+    expect(found && describeEventSourceDivergence(found.first, { a: 'A', b: 'B' })).toBe(
       'A: does y. B: n2 has no further events.',
     );
   });
@@ -119,16 +119,16 @@ describe('two traces of one schedule', () => {
   const changed = plan({ options: { maxEntriesPerMessage: 1 } });
   const slower = plan({ options: { preVote: false } });
   let folder: string;
-  const open: OpenTrace[] = [];
+  const open: TraceHandle[] = [];
 
-  async function traced(name: string, of: Plan): Promise<OpenTrace> {
+  async function traced(name: string, of: Plan): Promise<TraceHandle> {
     const file = path.join(folder, `${name}.qlab`);
     await writeSimulatedTrace(plainSchedule(of), file, sampleHeader());
     const trace = openTrace(file);
     open.push(trace);
     return trace;
   }
-  const compared = (trace: OpenTrace, alignNs = 0, fromNs = 0): ComparedRun => ({
+  const compared = (trace: TraceHandle, alignNs = 0, fromNs = 0): ComparedRun => ({
     alignNs,
     fromNs,
     ask: (params) => Promise.resolve(trace.query('course', params)),

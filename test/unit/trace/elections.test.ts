@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ElectionDetector } from '../../../src-main/trace/model/elections.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
-import type { ElectionRow, LeaderlessRow } from '../../../src-main/trace/model/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../../../src-main/trace/model/rows.ts';
 
 type Happening = [ms: number, source: string, payload: EventPayload];
 
@@ -270,7 +270,7 @@ describe('a leaderless period in a run whose old events are discarded', () => {
     'recorder',
     { kind: 'forgotten', fromNs: fromMs * 1e6, toNs: toMs * 1e6 },
   ];
-  const pause = (fromMs: number, toMs: number | null): LeaderlessRow => ({
+  const pause = (fromMs: number, toMs: number | null): LeaderlessPeriodRow => ({
     leader: 'n1',
     fromNs: fromMs * 1e6,
     toNs: toMs === null ? null : toMs * 1e6,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { validateQueryResult } from '../../../src-main/trace/reader/validate-result.ts';
 import {
-  getGrantedColumnValue,
+  getReplyGrantedFlag,
   getMessagePriority,
   MESSAGE_PRIORITY_ELECTION,
   MESSAGE_PRIORITY_ENTRIES,
@@ -24,8 +24,8 @@ describe('messages of an unknown protocol', () => {
   it('are ranked by name, and their replies are read from the common field names', () => {
     expect(getMessagePriority('MsgVote', {})).toBe(MESSAGE_PRIORITY_ELECTION);
     expect(getMessagePriority('Accept', { entries: [] })).toBe(MESSAGE_PRIORITY_ENTRIES);
-    expect(getGrantedColumnValue('PromiseReply', { granted: true })).toBe(1);
-    expect(getGrantedColumnValue('AcceptReply', { success: false })).toBe(0);
-    expect(getGrantedColumnValue('Accept', {})).toBe(null);
+    expect(getReplyGrantedFlag('PromiseReply', { granted: true })).toBe(1);
+    expect(getReplyGrantedFlag('AcceptReply', { success: false })).toBe(0);
+    expect(getReplyGrantedFlag('Accept', {})).toBe(null);
   });
 });

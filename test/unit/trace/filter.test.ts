@@ -8,14 +8,14 @@ import type {
   TimelineFilter,
 } from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { MS, sampleHeader, writeSampleRun } from './sample-run.ts';
 
 const ALL = { fromNs: 0, toNs: 900 * MS };
 
 let folder: string;
-let trace: OpenTrace;
+let trace: TraceHandle;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'filter-'));
   const run = writeSampleRun(folder);

@@ -6,7 +6,7 @@ import type { QueryResult } from '../../../src-main/trace/model/queries.ts';
 import type { NewFinding } from '../../../src-main/trace/model/rows.ts';
 import type { RetentionPolicy } from '../../../src-main/trace/trace-messages.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { elect, MS, replicate, sampleHeader, writeSampleRun } from './sample-run.ts';
 
@@ -22,8 +22,8 @@ const FOUND_MS = 5_000;
 const STEP_MS = 250;
 
 let folder: string;
-let whole: OpenTrace;
-let windows: OpenTrace;
+let whole: TraceHandle;
+let windows: TraceHandle;
 let finding: NewFinding;
 
 /** Records the sample run followed by 10 s of operations and occasional elections, with a finding at 5 s. */
@@ -74,7 +74,7 @@ afterAll(() => {
 
 type Buckets = QueryResult<'density'>['buckets'];
 
-function eventsIn(trace: OpenTrace, fromMs: number, toMs: number): string[] {
+function eventsIn(trace: TraceHandle, fromMs: number, toMs: number): string[] {
   const window = { fromNs: fromMs * MS, toNs: toMs * MS };
   return trace.query('events', { ...window, limit: 100_000 }).events.map(({ id }) => id);
 }
@@ -89,10 +89,10 @@ describe('a trace that retains only time windows', () => {
       const events = eventsIn(whole, from, to);
       expect(events.length).toBeGreaterThan(1_000);
       expect(eventsIn(windows, from, to)).toEqual(events);
-      const states = (trace: OpenTrace) =>
+      const states = (trace: TraceHandle) =>
         [from, (from + to) / 2, to - 1].map((ms) => trace.query('stateAt', { atNs: ms * MS }));
       expect(states(windows)).toEqual(states(whole));
-      const logs = (trace: OpenTrace) => trace.query('logs', { atNs: from * MS, count: 20 });
+      const logs = (trace: TraceHandle) => trace.query('logs', { atNs: from * MS, count: 20 });
       expect(logs(windows)).toEqual(logs(whole));
     }
   });
@@ -116,7 +116,7 @@ describe('a trace that retains only time windows', () => {
 
   it('keeps the summary of the whole run: elections, lanes, faults, counts and densities', () => {
     const all = { fromNs: 0, toNs: END_MS * MS };
-    const course = (trace: OpenTrace) => ({
+    const course = (trace: TraceHandle) => ({
       elections: trace.query('elections', {}),
       leaderless: trace.query('leaderless', {}),
       lanes: trace.query('lanes', all),
@@ -130,7 +130,7 @@ describe('a trace that retains only time windows', () => {
         .buckets.map(({ p50Ms: _p50, p99Ms: _p99, ...counts }) => counts),
     });
     expect(course(windows)).toEqual(course(whole));
-    const density = (trace: OpenTrace): Buckets => trace.query('density', { ...all, buckets: 11 }).buckets;
+    const density = (trace: TraceHandle): Buckets => trace.query('density', { ...all, buckets: 11 }).buckets;
     expect(density(windows)).toEqual(density(whole));
   });
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
-import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../../src-main/simulation/spools.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
 import { TABLE_DOCS } from '../../../src-main/trace/schema-docs.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -99,7 +99,7 @@ describe('the ten example queries in the manual', () => {
     folderOfRun = mkdtempSync(join(tmpdir(), 'ten-queries-'));
     const spoolFolder = join(folderOfRun, 'spool');
     mkdirSync(spoolFolder);
-    const spools = new SimulatedSpools(spoolFolder);
+    const spools = new SimulatedEventSpoolWriter(spoolFolder);
     runLongSchedule(generateLongSchedule(8, 80_000), 80_000, (event) => spools.take(event));
     spools.close();
     const file = join(folderOfRun, 'run.qlab');

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { LiveView } from '../../../src-main/trace/recorder/live-view.ts';
+import { LiveActivityTracker } from '../../../src-main/trace/recorder/live-view.ts';
 
 const head = { source: 'load', incarnation: 1, seq: 1, step: 0 };
 
 it('A live view counts an operation that is recorded after its time range was shown', () => {
-  const view = new LiveView('raft');
+  const view = new LiveActivityTracker('raft');
   const served = (operation: string, tookNs: number): void => {
     view.event({ ...head, atNs: 0, kind: 'invoke', operation, client: 'c1', call: 'get', key: 'k' });
     view.event({ ...head, atNs: tookNs, kind: 'complete', operation, outcome: 'ok', attempts: 1 });
@@ -20,8 +20,8 @@ it('A live view counts an operation that is recorded after its time range was sh
  * Creates a view in which, for two seconds, n2 receives a message from n1 and an operation is acknowledged
  * every 10 ms.
  */
-function steadyView(): LiveView {
-  const view = new LiveView('raft');
+function steadyView(): LiveActivityTracker {
+  const view = new LiveActivityTracker('raft');
   for (let atNs = 0; atNs < 2e9; atNs += 1e7) {
     const message = { message: 'n1/1/1', from: 'n1', type: 'AppendEntries', term: 1 };
     view.event({ ...head, source: 'n2', atNs, kind: 'deliver', ...message });

@@ -7,7 +7,7 @@ import { describeEvent } from '../../../src-main/trace/model/describe.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { NodeState } from '../../../src-main/trace/model/state.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { JOINT, LAST, SNAPSHOT_BYTES, TIMES, WITH_LEARNER, writeMembershipRun } from './membership-run.ts';
@@ -15,7 +15,7 @@ import { MS, SampleRun, sampleHeader, startNode } from './sample-run.ts';
 
 let folder: string;
 let file: string;
-let trace: OpenTrace;
+let trace: TraceHandle;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'membership-'));
   const run = writeMembershipRun(folder);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../../src-main/simulation/spools.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import { TraceConnection } from '../../../src-main/trace/reader/connection.ts';
@@ -37,7 +37,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'plans-'));
   const spoolFolder = join(folder, 'spool');
   mkdirSync(spoolFolder);
-  const spools = new SimulatedSpools(spoolFolder);
+  const spools = new SimulatedEventSpoolWriter(spoolFolder);
   runLongSchedule(generateLongSchedule(3, EVENTS), EVENTS, (event) => spools.take(event));
   spools.close();
   const file = join(folder, 'run.qlab');

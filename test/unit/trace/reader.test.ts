@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TimelineStepResult, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { MS, sampleHeader, writeSampleRun } from './sample-run.ts';
@@ -12,7 +12,7 @@ import { MS, sampleHeader, writeSampleRun } from './sample-run.ts';
 const ALL = { fromNs: 0, toNs: 900 * MS };
 
 let folder: string;
-let trace: OpenTrace;
+let trace: TraceHandle;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'reader-'));
   const run = writeSampleRun(folder);

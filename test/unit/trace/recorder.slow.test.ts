@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { openForBuild } from '../../../src-main/trace/recorder/trace-builder.ts';
+import { openDatabaseForBulkLoad } from '../../../src-main/trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { recoverFromSpools } from '../../../src-main/trace/repair.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -179,7 +179,7 @@ describe('a recording', () => {
   );
 
   it('built in one pass is written without a journal', () => {
-    const database = openForBuild(join(folder, 'run.qlab'));
+    const database = openDatabaseForBulkLoad(join(folder, 'run.qlab'));
     expect(database.pragma('journal_mode', { simple: true })).toBe('off');
     database.close();
   });

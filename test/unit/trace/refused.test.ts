@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TraceOpenError } from '../../../src-main/trace/reader/trace-open-error.ts';
-import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -155,7 +155,7 @@ describe('a trace', () => {
   it('that is truncated at any page, with a matching header, returns the remaining data or is rejected', async () => {
     await recordSample();
     const whole = readFileSync(file);
-    const questions = (trace: OpenTrace): (() => unknown)[] => [
+    const questions = (trace: TraceHandle): (() => unknown)[] => [
       () => trace.query('info', {}),
       () => trace.query('stateAt', { atNs: 800e6 }),
       () => trace.query('events', { fromNs: 0, toNs: 2e9, limit: 500 }),

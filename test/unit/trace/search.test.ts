@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
-import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
+import { SimulatedEventSpoolWriter } from '../../../src-main/simulation/spools.ts';
 import type { QueryResult } from '../../../src-main/trace/model/queries.ts';
 import type { EventDetail } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader } from './sample-run.ts';
 
@@ -17,12 +17,12 @@ const ALL = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 const filter = { text: 'commit' };
 
 let folder: string;
-let trace: OpenTrace;
+let trace: TraceHandle;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'search-'));
   const spoolFolder = join(folder, 'spool');
   mkdirSync(spoolFolder);
-  const spools = new SimulatedSpools(spoolFolder);
+  const spools = new SimulatedEventSpoolWriter(spoolFolder);
   runLongSchedule(generateLongSchedule(5, EVENTS), EVENTS, (event) => spools.take(event));
   spools.close();
   const file = join(folder, 'run.qlab');

@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
 import { summarizeOperations } from '../../../src-main/trace/model/latency.ts';
-import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-slots-'));
-let trace: OpenTrace;
+let trace: TraceHandle;
 
 /** Records a run so busy that queries use aggregates instead of single operations and commits. */
 beforeAll(async () => {

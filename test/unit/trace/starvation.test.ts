@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { StarvationDetector } from '../../../src-main/trace/recorder/starvation.ts';
+import { CpuStarvationDetector } from '../../../src-main/trace/recorder/starvation.ts';
 
 /** A fake process whose wall clock and CPU time the test controls. */
 class FakeProcess {
   nowMs = 0;
   usedMs = 0;
-  readonly starvation = new StarvationDetector(
+  readonly starvation = new CpuStarvationDetector(
     () => this.nowMs,
     () => this.usedMs,
   );

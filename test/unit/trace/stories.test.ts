@@ -6,13 +6,13 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import type { EntryLifecycle, LifecycleStage } from '../../../src-main/trace/model/lifecycles.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { createFaultAction, MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
 import type { Plan } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
 let folder: string;
-const opened: OpenTrace[] = [];
+const opened: TraceHandle[] = [];
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'stories-'));
 });
@@ -22,7 +22,7 @@ afterAll(() => {
 });
 
 /** Simulates a run and opens its trace. */
-async function traceOf(name: string, plan: Plan): Promise<OpenTrace> {
+async function traceOf(name: string, plan: Plan): Promise<TraceHandle> {
   const file = join(folder, `${name}.qlab`);
   await writeSimulatedTrace(plainSchedule(plan), file, sampleHeader());
   const trace = openTrace(file);
@@ -30,7 +30,7 @@ async function traceOf(name: string, plan: Plan): Promise<OpenTrace> {
   return trace;
 }
 
-function story(trace: OpenTrace, index: number, term?: number): EntryLifecycle {
+function story(trace: TraceHandle, index: number, term?: number): EntryLifecycle {
   const found = trace.query('entryStory', { index, ...(term === undefined ? {} : { term }) });
   if (found === null) throw new Error(`no node had entry ${index}`);
   return found;
@@ -48,7 +48,7 @@ function creatorOf(entry: EntryLifecycle): string {
 const CUT_LEADER = { type: 'partition', links: ['@0>@1', '@1>@0', '@0>@2', '@2>@0'] } satisfies Fault;
 
 describe('the story of an entry in a run without faults', () => {
-  let trace: OpenTrace;
+  let trace: TraceHandle;
   beforeAll(async () => {
     trace = await traceOf('plain', { clients: [writer('c1', 20)] });
   });
@@ -102,7 +102,7 @@ describe('the story of an entry in a run without faults', () => {
 });
 
 describe('the story of an entry that an isolated leader appended', () => {
-  let trace: OpenTrace;
+  let trace: TraceHandle;
   /** An index at which two different entries existed. */
   let index: number;
   beforeAll(async () => {

@@ -3,12 +3,12 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { columnsToRows } from '../../../src-main/trace/model/columns.ts';
-import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
+import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { simulatedTrace } from '../../e2e/harness/simulated-trace.ts';
 
 let file: string;
-let trace: OpenTrace;
+let trace: TraceHandle;
 beforeAll(async () => {
   file = await simulatedTrace();
   trace = openTrace(file);

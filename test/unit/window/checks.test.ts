@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { FindingRow } from '../../../src-main/api/index.ts';
 import { useChecksStore } from '../../../src-renderer/features/checks/checks-store.ts';
 import { layoutViolationDiagram } from '../../../src-renderer/features/checks/violation-diagram-layout.ts';
-import { mergeFindings, buildRuleRows } from '../../../src-renderer/features/checks/check-rows.ts';
+import { mergeFindings, buildRuleStatusRows } from '../../../src-renderer/features/checks/check-rows.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -26,7 +26,7 @@ describe('the list of rules', () => {
       rule('log-matching', { verdict: 'unknown', reason: 'event 4 of n1 is missing' }),
       rule('monotonic', { verdict: 'violated', violations: 3 }),
     ];
-    const rows = buildRuleRows(traceCheck(staleRead(), rules), null);
+    const rows = buildRuleStatusRows(traceCheck(staleRead(), rules), null);
     expect(rows.map(({ id }) => id)).toEqual([
       'monotonic',
       'linearizability',
@@ -39,7 +39,7 @@ describe('the list of rules', () => {
   it('shows how stale the results were next to the stale reads rule', () => {
     const staleness = { answers: 3, medianMs: 0, worstMs: 1_204.5, medianEntries: 0, worstEntries: 17 };
     const check = { ...traceCheck(null, [rule('monotonic'), rule('stale-reads')]), staleness };
-    expect(buildRuleRows(check, null).map(({ measured }) => measured)).toEqual([
+    expect(buildRuleStatusRows(check, null).map(({ measured }) => measured)).toEqual([
       undefined,
       'Half of the 3 stale reads were at most 0 ms and 0 entries behind the latest commit; the worst lag was 1,205 ms and 17 entries.',
       undefined,
@@ -54,7 +54,7 @@ describe('the list of rules', () => {
       stopsAtFinding: false,
       frozenAt: null,
     };
-    expect(buildRuleRows(traceCheck(), live)).toEqual([{ ...live.rules[0], reason: null }]);
+    expect(buildRuleStatusRows(traceCheck(), live)).toEqual([{ ...live.rules[0], reason: null }]);
   });
 });
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { ClaimMetric, ClaimReport } from '../../../src-main/api/index.ts';
 import {
-  formatRequiredRange,
+  formatExpectedMetricRange,
   formatMetricWithUnit,
   countClaimVerdicts,
-  getVerdictWarning,
+  getUnreliableVerdictWarning,
   explainClaimVerdict,
   describeClaimVerdict,
 } from '../../../src-renderer/wording/claims.ts';
@@ -50,8 +50,8 @@ describe('the description of a claim', () => {
     expect(formatMetricWithUnit({ value: 1.0000000000000002, unit: '' })).toBe('1');
     expect(formatMetricWithUnit({ value: 1.083, unit: 'times' })).toBe('1.08×');
     expect(formatMetricWithUnit({ value: null, unit: 'ms' })).toBe('–');
-    expect(formatRequiredRange('at most 1500 ms')).toBe('should be at most 1,500 ms');
-    expect(formatRequiredRange('at most 1.2 times')).toBe('should be at most 1.2×');
+    expect(formatExpectedMetricRange('at most 1500 ms')).toBe('should be at most 1,500 ms');
+    expect(formatExpectedMetricRange('at most 1.2 times')).toBe('should be at most 1.2×');
   });
 
   it('names the missing feature, and says whether the rest of the claim holds', () => {
@@ -64,10 +64,10 @@ describe('the description of a claim', () => {
 
   it('has a warning only if a metric that contradicts the claim is unreliable', () => {
     const warning = 'timers fired 30% late';
-    expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
-    expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning, met: false }] })).toMatch(
-      /unreliable/,
-    );
+    expect(getUnreliableVerdictWarning({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
+    expect(
+      getUnreliableVerdictWarning({ ...holding, measured: [{ ...figure, warning, met: false }] }),
+    ).toMatch(/unreliable/);
   });
 
   it('is counted by its verdict, or as not measured', () => {

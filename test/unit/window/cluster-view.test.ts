@@ -24,7 +24,7 @@ import {
   parseSettings,
   serializeSettings,
 } from '../../../src-renderer/stores/settings.ts';
-import { listActiveProblems } from '../../../src-renderer/wording/faults.ts';
+import { listActiveFaultsAndOutages } from '../../../src-renderer/wording/faults.ts';
 import { bytes } from '../../../src-renderer/wording/format.ts';
 import { getNodeDetailLine, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node, RUN } from './fake-lab.ts';
@@ -245,7 +245,10 @@ describe('the list of active problems', () => {
   const kill = { id: 'f1', type: 'kill', targets: ['n1'], parameters: {}, startedNs: 0 };
   it('shows each problem once, with the command that heals it', () => {
     expect(
-      listActiveProblems([node('n1', { status: 'killed' }), node('n2', { status: 'paused' })], [kill]),
+      listActiveFaultsAndOutages(
+        [node('n1', { status: 'killed' }), node('n2', { status: 'paused' })],
+        [kill],
+      ),
     ).toEqual([
       {
         key: 'n1',
@@ -264,11 +267,11 @@ describe('the list of active problems', () => {
     ]);
   });
   it('omits a node that was shut down gracefully', () => {
-    expect(listActiveProblems([node('n1', { status: 'stopped' })], [])).toEqual([]);
+    expect(listActiveFaultsAndOutages([node('n1', { status: 'stopped' })], [])).toEqual([]);
   });
   it('includes a fault of an unknown type', () => {
     expect(
-      listActiveProblems(
+      listActiveFaultsAndOutages(
         [],
         [{ id: 'f2', type: 'gremlin', targets: ['n1>n2'], parameters: {}, startedNs: 0 }],
       ),

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   contrastRatio,
-  ensureReadable,
+  ensureTextContrast,
   mixColours,
   parseColour,
 } from '../../../src-renderer/drawing/colour.ts';
@@ -85,9 +85,9 @@ describe.each(['dark', 'light'] as const)('the term colours in the %s theme', (t
   it('keep text readable, both as a solid fill and as a tint', () => {
     const [s0, t1, ink] = [token(theme, 's0'), token(theme, 't1'), token(theme, 'on-term')];
     for (const colour of terms(theme)) {
-      const solid = ensureReadable(colour, [ink, t1]);
+      const solid = ensureTextContrast(colour, [ink, t1]);
       expect(contrastRatio(solid.fill, solid.ink)).toBeGreaterThanOrEqual(4.5);
-      const tint = ensureReadable(mixColours(colour, s0, 0.44), [t1]);
+      const tint = ensureTextContrast(mixColours(colour, s0, 0.44), [t1]);
       expect(contrastRatio(tint.fill, tint.ink)).toBeGreaterThanOrEqual(4.5);
     }
   });

@@ -3,8 +3,8 @@ import { effectScope, nextTick, reactive, ref, shallowRef } from 'vue';
 import type {
   ElectionRow,
   FaultRow,
-  LeaderlessRow,
-  RunCosts,
+  LeaderlessPeriodRow,
+  ConsensusCosts,
   RunMetrics,
 } from '../../../src-main/api/index.ts';
 import { formatLink, parseLink } from '../../../src-main/api/links.ts';
@@ -106,7 +106,7 @@ describe('the table of metrics', () => {
   const run = (
     elections: ElectionRow[],
     figures: Partial<RunMetrics> = {},
-    leaderless: LeaderlessRow[] = [],
+    leaderless: LeaderlessPeriodRow[] = [],
   ): RunMetricsInput => ({
     info: {
       protocol: 'raft',
@@ -163,7 +163,7 @@ describe('the table of metrics', () => {
   });
 
   it('starts with the cost metrics, and does not compare Raft terms with Paxos ballots', () => {
-    const costs: RunCosts = {
+    const costs: ConsensusCosts = {
       ...{ messages: 4, bytes: 379.7, syncs: 3, roundTrips: 1, downtimeMs: 188.9 },
       ...{ changeMessages: 3, changeBytes: 192, slotsRecovered: 0, noOps: 2 },
     };

@@ -18,7 +18,7 @@ import {
   describeBallotHistory,
   findCompetingProposers,
   groupBallotsBySlot,
-  getSlotTitleAlternatives,
+  listSlotTitlesLongestFirst,
 } from '../../../src-renderer/wording/ballots.ts';
 import { colour } from './plain-colours.ts';
 import { recordedCanvas } from './recorded-canvas.ts';
@@ -133,7 +133,7 @@ describe('the description of a ballot', () => {
 
   it('says which node first proposed the value of a slot and which node had to adopt it', () => {
     const [contest] = groupBallotsBySlot([lost, won]);
-    expect(contest && getSlotTitleAlternatives(contest, WORDS)[0]).toBe(
+    expect(contest && listSlotTitlesLongestFirst(contest, WORDS)[0]).toBe(
       'slot 1: put lamp on; n2 proposed it first, so n1 had to adopt it, after 1 preempted ballot',
     );
   });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { numberDuplicateTitles } from '../../../src-renderer/features/runs/duplicate-titles.ts';
+import { assignNumbersToDuplicateTitles } from '../../../src-renderer/features/runs/duplicate-titles.ts';
 import { summary } from './fake-lab.ts';
 
 it('numbers runs with the same title by start time, from the second one on', () => {
@@ -9,5 +9,5 @@ it('numbers runs with the same title by start time, from the second one on', () 
     summary({ runId: 'other', title: 'Another' }),
     summary({ runId: 'a', startedAt: first }),
   ];
-  expect([...numberDuplicateTitles(runs)]).toEqual([['b', 2]]);
+  expect([...assignNumbersToDuplicateTitles(runs)]).toEqual([['b', 2]]);
 });

@@ -4,9 +4,9 @@ import type {
   ElectionRow,
   GridPointResults,
   ExperimentResults,
-  ResultsSummary,
+  ExperimentRunSummary,
 } from '../../../src-main/api/index.ts';
-import { describeComparison } from '../../../src-renderer/features/experiments/conclusion.ts';
+import { describeExperimentConclusion } from '../../../src-renderer/features/experiments/conclusion.ts';
 import { buildTrialsTable } from '../../../src-renderer/features/experiments/trials-table.ts';
 import { useClaimsStore } from '../../../src-renderer/features/experiments/claims-store.ts';
 import { useExperimentsStore } from '../../../src-renderer/features/experiments/experiments-store.ts';
@@ -21,7 +21,7 @@ import { openWindow, RUN, settle, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 
 const ID = 'election-latency/2026-01-02T03-04-05';
-const results: ResultsSummary = {
+const results: ExperimentRunSummary = {
   id: ID,
   title: 'Election latency',
   engine: 'simulation',
@@ -323,15 +323,19 @@ describe('the comparison of two configurations', () => {
   });
 
   it('states the size of the effect, the number of trials and the significance', () => {
-    expect(describeComparison([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
+    expect(describeExperimentConclusion([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
       'The median is 170 ms with 150–300 ms and 252 ms with 150–155 ms, a difference of +82 ms (+48%). In 3 trials each, times tend to be longer with 150–155 ms (p < 0.001).',
     );
-    expect(describeComparison([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain('+1.7 ms (+1%)');
-    expect(describeComparison([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms')).toContain(
+    expect(describeExperimentConclusion([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain(
+      '+1.7 ms (+1%)',
+    );
+    expect(
+      describeExperimentConclusion([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms'),
+    ).toContain(
       '-5 ms (-2.9%). In 3 and 8 trials, the difference is not statistically significant (p = 0.400).',
     );
-    expect(describeComparison([point], 'election', 'ms')).toBeNull();
-    expect(describeComparison([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();
+    expect(describeExperimentConclusion([point], 'election', 'ms')).toBeNull();
+    expect(describeExperimentConclusion([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();
   });
 
   it('exports one row per trial, or reports why it cannot', async () => {

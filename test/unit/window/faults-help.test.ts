@@ -6,7 +6,7 @@ import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,
   getFullFaultTitle,
-  acceptsDuration,
+  hasConfigurableDuration,
   getFaultScope,
 } from '../../../src-renderer/features/faults/catalogue.ts';
 import { defaultFaultParameters, buildFaultFromForm } from '../../../src-renderer/features/faults/draft.ts';
@@ -66,7 +66,9 @@ describe('the fault catalogue', () => {
     });
   });
   it('asks for a duration only if the fault has one', () => {
-    const without = FAULT_CATALOGUE.filter(({ type }) => !acceptsDuration(type)).map(({ type }) => type);
+    const without = FAULT_CATALOGUE.filter(({ type }) => !hasConfigurableDuration(type)).map(
+      ({ type }) => type,
+    );
     expect(without).toContain('kill');
     expect(without).toContain('clock-step');
     expect(without).not.toContain('pause');

@@ -13,11 +13,11 @@ import {
   createPartitionFromGroups,
   describePartition,
   findConnectedGroups,
-  formatGroups,
+  formatPartitionGroups,
   moveNodeToGroup,
 } from '../../../src-renderer/features/faults/partitions.ts';
 import {
-  listActiveProblems,
+  listActiveFaultsAndOutages,
   formatFaultTitle,
   describeFaultEffect,
   isClusterFrozen,
@@ -29,17 +29,17 @@ const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 describe('dragging a node', () => {
   it('away from a connected cluster isolates it', () => {
     const after = moveNodeToGroup([FIVE], 'n1', { kind: 'alone' });
-    expect(formatGroups(after)).toBe('n1 | n2 n3 n4 n5');
+    expect(formatPartitionGroups(after)).toBe('n1 | n2 n3 n4 n5');
     expect(createPartitionFromGroups(after, FIVE).links).toHaveLength(8);
   });
   it('onto another node of its group puts both in a new group', () => {
-    expect(formatGroups(moveNodeToGroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe(
+    expect(formatPartitionGroups(moveNodeToGroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe(
       'n1 n4 | n2 n3 n5',
     );
   });
   it('into another group joins that group, and heals the partition if only one group remains', () => {
     const divided = [['n1'], ['n2', 'n3', 'n4', 'n5']];
-    expect(formatGroups(moveNodeToGroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe(
+    expect(formatPartitionGroups(moveNodeToGroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe(
       'n1 n2 | n3 n4 n5',
     );
     expect(moveNodeToGroup(divided, 'n1', { kind: 'group', with: 'n3' })).toEqual([FIVE]);
@@ -159,7 +159,7 @@ describe('a frozen cluster', () => {
     const votes = { ...hold, parameters: { messages: ['RequestVote'] } };
     expect(isClusterFrozen(nodes, [...frozen, votes])).toBe(false);
     expect(isClusterFrozen(nodes, [...frozen, { ...hold, targets: ['n1>n2'] }])).toBe(false);
-    expect(listActiveProblems(nodes, [...frozen, votes]).map(({ fault }) => fault)).toEqual([
+    expect(listActiveFaultsAndOutages(nodes, [...frozen, votes]).map(({ fault }) => fault)).toEqual([
       null,
       'f1',
       'f2',
@@ -167,7 +167,7 @@ describe('a frozen cluster', () => {
     ]);
   });
   it('is listed as a single problem, next to any others', () => {
-    const list = listActiveProblems(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold]);
+    const list = listActiveFaultsAndOutages(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold]);
     expect(list.map(({ text, remedy }) => [text, remedy?.command])).toEqual([
       ['n3 killed', { kind: 'restart', node: 'n3' }],
       ['frozen (step by step)', { kind: 'stepping', on: false }],
@@ -184,6 +184,8 @@ describe('a fault with a duration', () => {
       parameters: { share: 1, forMs: 250 },
       startedNs: 5e9,
     };
-    expect(listActiveProblems([], [loss])).toMatchObject([{ text: 'loss 100% n1 → n2', untilNs: 5.25e9 }]);
+    expect(listActiveFaultsAndOutages([], [loss])).toMatchObject([
+      { text: 'loss 100% n1 → n2', untilNs: 5.25e9 },
+    ]);
   });
 });

@@ -3,9 +3,9 @@ import type { MessageDetail } from '../../../src-main/api/index.ts';
 import {
   PLACEHOLDER_ROW_DURATION_MS,
   groupHeldByLink,
-  mergeRowsInPlace,
+  mergeHeldRowsKeepingPositions,
   type LinkWithHeldMessages,
-  type AddressedHeldMessage,
+  type HeldMessageWithDestination,
 } from '../../../src-renderer/features/faults/held-rows.ts';
 import { predictDeliveryEffect, type ReceiverState } from '../../../src-renderer/wording/held-message.ts';
 import { listMessageFields, explainMessage } from '../../../src-renderer/wording/messages.ts';
@@ -100,7 +100,7 @@ describe('the predicted effect of a held message', () => {
 });
 
 describe('held messages', () => {
-  const waiting = (id: string, from: string, to: string, sinceNs: number): AddressedHeldMessage => ({
+  const waiting = (id: string, from: string, to: string, sinceNs: number): HeldMessageWithDestination => ({
     ...{ id, from, to, type: 'AppendEntries', term: 3, sinceNs },
   });
   const messages = [
@@ -139,22 +139,22 @@ describe('held messages', () => {
         new Map(),
         new Set(),
       );
-    const delivered = mergeRowsInPlace(listed('abc'), listed('cdf'), 100);
+    const delivered = mergeHeldRowsKeepingPositions(listed('abc'), listed('cdf'), 100);
     expect(told(delivered)).toEqual(['n1>n2: a gone, c, d', 'n1>n3: b gone', 'n2>n1: f']);
-    expect(told(mergeRowsInPlace(delivered, [], 200))).toEqual([
+    expect(told(mergeHeldRowsKeepingPositions(delivered, [], 200))).toEqual([
       'n1>n2: a gone, c gone, d gone',
       'n1>n3: b gone',
       'n2>n1: f gone',
     ]);
-    expect(told(mergeRowsInPlace(delivered, [], 100 + PLACEHOLDER_ROW_DURATION_MS, true))).toEqual(
-      told(mergeRowsInPlace(delivered, [], 200)),
-    );
+    expect(
+      told(mergeHeldRowsKeepingPositions(delivered, [], 100 + PLACEHOLDER_ROW_DURATION_MS, true)),
+    ).toEqual(told(mergeHeldRowsKeepingPositions(delivered, [], 200)));
     // The placeholder row of each removed message expires after its own delay, even if the list keeps
     // changing.
     expect(
       told(
-        mergeRowsInPlace(
-          mergeRowsInPlace(delivered, listed('df'), 200),
+        mergeHeldRowsKeepingPositions(
+          mergeHeldRowsKeepingPositions(delivered, listed('df'), 200),
           listed('df'),
           100 + PLACEHOLDER_ROW_DURATION_MS,
         ),

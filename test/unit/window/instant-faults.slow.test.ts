@@ -9,7 +9,7 @@ import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.t
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { formatEventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
@@ -92,7 +92,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     // Compute the leaderless time as an experiment does, from the events as they happen.
     const happened: TraceEvent[] = [];
     const plan = { scenario, nodes: header.nodes, protocol, options, seed };
-    await new VirtualRun(plan, (event) => happened.push(event)).perform();
+    await new VirtualTimeScenarioRun(plan, (event) => happened.push(event)).perform();
     const readings = new MeasureCollector(['leaderless'], options);
     for (const event of happened) if (readings.kinds.has(event.kind)) readings.feed(event);
     const database = openDatabase(traceFile, { readonly: true });

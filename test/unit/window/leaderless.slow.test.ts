@@ -9,7 +9,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MeasureCollector } from '../../../src-main/experiments/measures/measures.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import { readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
+import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
 import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { formatMilliseconds } from '../../../src-main/trace/model/time-format.ts';
@@ -66,7 +66,7 @@ steps:
 async function run(name: string, text: string) {
   const scenario = parseScenario('leaderless.yaml', text);
   const { profile, options: overrides, nodes } = scenario.cluster;
-  const options = resolveOptions(readProfile(profile), overrides);
+  const options = resolveProfileOptions(readProfile(profile), overrides);
   const header = createRunHeader({ title: scenario.title, profile, options, nodes, seed: 3, scenario: text });
   const own = path.join(folder, name);
   const traceFile = path.join(own, 'run.qlab');

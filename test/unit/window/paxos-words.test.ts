@@ -11,7 +11,7 @@ import { formatElectionTitle } from '../../../src-renderer/drawing/spans.ts';
 import { useClusterControlStore } from '../../../src-renderer/stores/control.ts';
 import { getFilterCompletions, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
-import { listEventFields, listTechnicalEventFields } from '../../../src-renderer/wording/events.ts';
+import { listEventFields, listInternalEventFields } from '../../../src-renderer/wording/events.ts';
 import { listMessageFields, explainMessage } from '../../../src-renderer/wording/messages.ts';
 import { listNodeDetails } from '../../../src-renderer/wording/node-facts.ts';
 import { getNodeDetailLine, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
@@ -120,7 +120,7 @@ describe('an event of a Paxos run', () => {
     const facts = listEventFields(start, PAXOS);
     expect(facts).toContainEqual({ name: 'promised to', value: 'n2' });
     expect(facts).toContainEqual({ name: 'last slot', value: '9' });
-    expect(listTechnicalEventFields(start, PAXOS)).toContainEqual({
+    expect(listInternalEventFields(start, PAXOS)).toContainEqual({
       name: 'snapshot',
       value: 'slot 4, ballot 1.n1, hash 7',
     });

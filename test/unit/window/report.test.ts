@@ -6,7 +6,7 @@ import { html } from '../../../src-renderer/features/report/markup.ts';
 import { escapeMarkup } from '../../../src-renderer/wording/escape-markup.ts';
 import { gatherReportData, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
 import type {
-  QueryRunTrace,
+  ReportTraceQueryFunction,
   ReportCheckResult,
   ReportSection,
 } from '../../../src-renderer/features/report/report-data.ts';
@@ -40,7 +40,7 @@ const figures: RunMetrics = {
   ],
 };
 
-function trace(changes: Partial<Record<QueryName, unknown>> = {}): QueryRunTrace {
+function trace(changes: Partial<Record<QueryName, unknown>> = {}): ReportTraceQueryFunction {
   const answers: Partial<Record<QueryName, unknown>> = {
     info: {
       runId: RUN,
@@ -109,7 +109,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): QueryRunTrace
     },
     ...changes,
   };
-  return ((query: QueryName) => Promise.resolve(answers[query])) as QueryRunTrace;
+  return ((query: QueryName) => Promise.resolve(answers[query])) as ReportTraceQueryFunction;
 }
 
 async function page(

@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { RerunPlan } from '../../../src-main/api/index.ts';
 import { useRerunStore } from '../../../src-renderer/features/runs/rerun-store.ts';
-import { useNoticesStore } from '../../../src-renderer/features/runs/notices-store.ts';
+import { useNewRunNoticeStore } from '../../../src-renderer/features/runs/notices-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useComparisonRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -55,7 +55,7 @@ describe('running a run again', () => {
       protocol: 'paxos',
     });
     expect(useRunStore().runId).toBe(OTHER_RUN);
-    expect(useNoticesStore().text).toBe(LEFT_OUT);
+    expect(useNewRunNoticeStore().text).toBe(LEFT_OUT);
   });
 
   it('compares the two runs when the second has ended', async () => {

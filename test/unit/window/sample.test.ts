@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { useRunLibraryStore } from '../../../src-renderer/features/runs/library-store.ts';
-import { useSampleStore } from '../../../src-renderer/features/runs/sample-store.ts';
+import { useSampleRunStore } from '../../../src-renderer/features/runs/sample-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
@@ -27,7 +27,7 @@ afterEach(() => {
 });
 
 it('opens the sample in the Timeline at its first caption with a time range, and shows the caption for the cursor position', async () => {
-  const sample = useSampleStore();
+  const sample = useSampleRunStore();
   const cursor = useCursorStore();
   await sample.open();
   await settle();
@@ -46,7 +46,7 @@ it('opens the sample in the Timeline at its first caption with a time range, and
 });
 
 it('does not use the bookmarks of another run as captions', async () => {
-  const sample = useSampleStore();
+  const sample = useSampleRunStore();
   await sample.open();
   await useRunStore().open(OTHER_RUN);
   await settle();
@@ -57,8 +57,8 @@ it('stays on the current view and shows the error if the sample cannot be opened
   lab.on('openSample', () => {
     throw new Error('The sample is missing.');
   });
-  await useSampleStore().open();
+  await useSampleRunStore().open();
   expect(useRunLibraryStore().error).toEqual({ task: 'sample', text: 'The sample is missing.' });
   expect(useViewStore().name).toBe('home');
-  expect(useSampleStore().caption).toBeNull();
+  expect(useSampleRunStore().caption).toBeNull();
 });

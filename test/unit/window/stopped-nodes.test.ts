@@ -5,7 +5,7 @@ import { renderToString } from 'vue/server-renderer';
 import type { ClusterState, NodeState } from '../../../src-main/api/index.ts';
 import ClusterInspector from '../../../src-renderer/features/inspector/ClusterInspector.vue';
 import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
-import { useDisplayedStateStore } from '../../../src-renderer/stores/displayed.ts';
+import { useThrottledClusterStateStore } from '../../../src-renderer/stores/displayed.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { clusterState, node, openWindow, RUN, settle, summary, type FakeLab } from './fake-lab.ts';
 
@@ -20,7 +20,7 @@ async function told(
   lab.onQuery('stateAt', ({ atNs }: { atNs: number }) => ({ ...clusterState(atNs, nodes), faults }));
   lab.setRuns(summary());
   useClusterState();
-  useDisplayedStateStore();
+  useThrottledClusterStateStore();
   await useRunStore().open(RUN);
   await settle();
   return renderToString(createSSRApp(ClusterInspector));

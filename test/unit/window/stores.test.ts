@@ -7,7 +7,7 @@ import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
 import { useClusterControlStore } from '../../../src-renderer/stores/control.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { announceElections } from '../../../src-renderer/stores/elections.ts';
-import { useRunHistoryStore } from '../../../src-renderer/stores/history.ts';
+import { useElectionsAndFaultsStore } from '../../../src-renderer/stores/history.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
 import {
@@ -220,7 +220,7 @@ describe('stepping', () => {
   it('selects an election by its number, although the query returns its event', async () => {
     lab.onQuery('elections', () => ({ elections: [ELECTION] }));
     await openSaved();
-    useRunHistoryStore();
+    useElectionsAndFaultsStore();
     await settle();
     lab.onQuery('step', () => ({ atNs: ELECTION.electedNs, id: ELECTION.event, text: 'n2 leads' }));
     await useSteppingStore().step('election', 'next');
@@ -234,7 +234,7 @@ describe('stepping', () => {
       leaderless: [{ fromNs: 5e9, toNs: 6.2e9, leader: 'n2', endedBy: 'commit', election: 2 }],
     }));
     await openSaved();
-    const history = useRunHistoryStore();
+    const history = useElectionsAndFaultsStore();
     await settle();
     const shown = [4.9e9, 5e9, 6.15e9].map((atNs) => {
       useCursorStore().seek(atNs);

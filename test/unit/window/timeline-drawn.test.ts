@@ -3,7 +3,7 @@
  * data structures.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { FaultRow, LaneSegment, LeaderlessRow, MessageRow } from '../../../src-main/api/index.ts';
+import type { FaultRow, LaneSegment, LeaderlessPeriodRow, MessageRow } from '../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { createPalette } from '../../../src-renderer/drawing/palette.ts';
 import type { ColourName } from '../../../src-renderer/drawing/tokens.ts';
@@ -27,7 +27,7 @@ import {
 import type { TimelineDrawing } from '../../../src-renderer/features/timeline/picture/paint.ts';
 import { layoutLaneSegments } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { createPlotGestures } from '../../../src-renderer/features/timeline/pointer-actions.ts';
-import type { TimelineScope } from '../../../src-renderer/features/timeline/scope.ts';
+import type { TimelineDependencies } from '../../../src-renderer/features/timeline/scope.ts';
 import { colour } from './plain-colours.ts';
 import { recordedCanvas } from './recorded-canvas.ts';
 import type { DrawnCall } from './recorded-canvas.ts';
@@ -161,7 +161,7 @@ describe('a fault', () => {
 describe('a label above the lanes', () => {
   it('selects its item when clicked, and moves the cursor to the start of that item', () => {
     const vote = election({ number: 3, startedNs: 1e8, electedNs: 1.01e8, firstCommitNs: 1.02e8 });
-    const period: LeaderlessRow = {
+    const period: LeaderlessPeriodRow = {
       ...{ leader: 'n4', fromNs: 6e8, toNs: 6.01e8 },
       ...{ endedBy: 'commit', election: null },
     };
@@ -178,7 +178,7 @@ describe('a label above the lanes', () => {
     const select = vi.fn();
     const clear = vi.fn();
     const scope = { cursor: { pause: () => undefined, seek }, selection: { select, clear } };
-    const { click } = createPlotGestures(scope as unknown as TimelineScope, () => picture);
+    const { click } = createPlotGestures(scope as unknown as TimelineDependencies, () => picture);
     click(180, layout.electionsPx + 5);
     click(550, layout.faultsPx + 5);
     expect(select.mock.calls).toEqual([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { addBomIfNeeded, formatCsvRow } from '../../../src-main/api/index.ts';
-import type { LeaderlessRow } from '../../../src-main/api/index.ts';
+import type { LeaderlessPeriodRow } from '../../../src-main/api/index.ts';
 import {
   isIsolatedDataPoint,
   buildOperationSeries,
@@ -11,13 +11,13 @@ import {
   median,
 } from '../../../src-renderer/components/charts/statistics.ts';
 import { findElection, findFault } from '../../../src-renderer/drawing/spans.ts';
-import { locateLatencySample } from '../../../src-renderer/features/latency/latency-samples.ts';
+import { findPeriodWithClosestDuration } from '../../../src-renderer/features/latency/latency-samples.ts';
 import { renderLatencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('the election metrics of a run', () => {
   it('use the median of the leaderless periods that have ended', () => {
-    const period = (ms: number | null): LeaderlessRow => ({
+    const period = (ms: number | null): LeaderlessPeriodRow => ({
       ...{ leader: 'n1', fromNs: 1e9, toNs: ms === null ? null : 1e9 + ms * 1e6 },
       ...{ endedBy: ms === null ? null : 'commit', election: null },
     });
@@ -96,8 +96,11 @@ describe('a value in a distribution', () => {
     const ended = { leader: 'n1', fromNs: 5e9, toNs: 5.4e9, endedBy: 'commit', election: 2 } as const;
     const quiet = { leader: 'n2', fromNs: 9e9, toNs: 9.06e9, endedBy: 'quorum', election: null } as const;
     const run = { elections, leaderless: [ended, quiet] };
-    expect(locateLatencySample(run, 'leaderless', 390)).toEqual({ atNs: 5e9, select: 'election:2' });
-    expect(locateLatencySample(run, 'leaderless', 61)).toEqual({ atNs: 9e9 });
+    expect(findPeriodWithClosestDuration(run, 'leaderless', 390)).toEqual({
+      atNs: 5e9,
+      select: 'election:2',
+    });
+    expect(findPeriodWithClosestDuration(run, 'leaderless', 61)).toEqual({ atNs: 9e9 });
   });
 });
 

@@ -5,7 +5,7 @@
  * non-linearizable but explains nothing. A set is therefore valid only if it includes every write that its
  * results may depend on. If the whole history were linearizable, such a set would be too.
  */
-import type { SubsetModel, Model } from './model.ts';
+import type { HistorySubsetModelOverrides, Model } from './model.ts';
 import { truncateHistoryAt, type Operation } from './operation.ts';
 import { findLinearization, STEPS_PER_BUDGET_CHECK, type SearchResult } from './search.ts';
 
@@ -92,7 +92,7 @@ class HistoryShrinker {
   /** The original model, without the adjustments for removed operations. */
   readonly #whole: Model;
   readonly #all: readonly Operation[];
-  readonly #among: SubsetModel['among'];
+  readonly #among: HistorySubsetModelOverrides['among'];
   readonly #isFree: boolean;
   #steps = 0;
   /** The step limit for a single search. */
@@ -105,7 +105,7 @@ class HistoryShrinker {
     this.#isFree = apart?.isFree === true;
     this.#among = apart?.among ?? ((set) => set);
     this.#all = all.toSorted((a, b) => a.invoked - b.invoked);
-    this.#stepsMax = STEPS_TO_FIND_MAX / estimateStepCost(this.#among(all));
+    this.#stepsMax = STEPS_TO_FIND_MAX / estimateSearchStepCost(this.#among(all));
   }
 
   /** Adjusts the results of the given operations as if the rest of the history had never happened. */
@@ -239,7 +239,7 @@ function sizeOf({ elements = [], steps = [] }: Operation): number {
  * Estimates the cost of a search step relative to one with small states. A search stores every state that it
  * visits, and string states can be long.
  */
-export function estimateStepCost(operations: readonly Operation[]): number {
+export function estimateSearchStepCost(operations: readonly Operation[]): number {
   return operations.reduce((most, { result }) => {
     const characters = typeof result === 'string' ? result.length : 0;
     return Math.max(most, characters / CHARACTERS_FREE);
@@ -249,7 +249,7 @@ export function estimateStepCost(operations: readonly Operation[]): number {
 /**
  * True if the set includes every write that its results may depend on. `history` must be in invocation order.
  */
-export function isSelfContained(
+export function includesAllWritesItDependsOn(
   model: Model,
   history: readonly Operation[],
   set: readonly Operation[],

@@ -7,7 +7,7 @@ const NONE = -1;
  * The values that operations on a single-value object require and write, encoded as small integers. -1 means
  * none.
  */
-export class EncodedValues {
+export class IntegerEncodedOperationValues {
   readonly initial: number;
   /** The value that each operation must observe. */
   readonly finds: Int32Array;

@@ -1,4 +1,4 @@
-import type { EncodedValues } from './encoded-values.ts';
+import type { IntegerEncodedOperationValues } from './encoded-values.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
 /**
@@ -19,7 +19,7 @@ const NEVER: Observation = { value: -1, calledAt: 0 };
  * way. A result of undefined proves nothing. Takes O(n log n) time for n operations.
  */
 export function findFirstImpossibleReturn(
-  values: EncodedValues,
+  values: IntegerEncodedOperationValues,
   remaining: RemainingOperations,
 ): number | undefined {
   const { finds, leaves, initial } = values;
@@ -87,7 +87,7 @@ class ValueWriters {
   readonly #of = new Map<number, { readonly calledAt: number; readonly doneAt: number }[]>();
 
   constructor(
-    { initial, finds, leaves, count }: EncodedValues,
+    { initial, finds, leaves, count }: IntegerEncodedOperationValues,
     { calledAt, returnedAt, places }: RemainingOperations,
   ) {
     this.#initial = initial;

@@ -2,7 +2,7 @@
  * Finds where a history stops being linearizable: the first response that no sequential order can explain,
  * and an order that was valid until then.
  */
-import { estimateStepCost } from './contradiction.ts';
+import { estimateSearchStepCost } from './contradiction.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import { findLinearization, type SearchResult } from './search.ts';
@@ -100,7 +100,7 @@ function orderOf(model: Model, operations: readonly Operation[]): readonly Opera
 
 function search(model: Model, operations: readonly Operation[]): SearchResult {
   let looks = 0;
-  const looksMax = LOOKS_MAX / estimateStepCost(operations);
+  const looksMax = LOOKS_MAX / estimateSearchStepCost(operations);
   return findLinearization(model, operations, {
     isOver: () => ++looks > looksMax,
     cacheBytesMax: CACHE_BYTES_MAX,

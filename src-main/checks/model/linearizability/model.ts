@@ -16,8 +16,8 @@ export interface ValueTransition {
  * Overrides for a model that make a subset of a history behave as if the other operations had never happened.
  * Omitted members default to those of the model.
  */
-export interface SubsetModel {
-  /** Like {@link Model.needs}, for operations whose results were adjusted by {@link SubsetModel.among}. */
+export interface HistorySubsetModelOverrides {
+  /** Like {@link Model.needs}, for operations whose results were adjusted by {@link HistorySubsetModelOverrides.among}. */
   readonly needs: Model['needs'];
   readonly replaces?: Model['replaces'];
   readonly effectOf?: Model['effectOf'];
@@ -92,5 +92,5 @@ export interface Model<State = unknown> {
    * For objects whose reads reveal every update, such as lists: returns a model of how a subset of the
    * history would behave without the rest. Returns undefined if that cannot be determined.
    */
-  readonly apart?: (history: readonly Operation[]) => SubsetModel | undefined;
+  readonly apart?: (history: readonly Operation[]) => HistorySubsetModelOverrides | undefined;
 }

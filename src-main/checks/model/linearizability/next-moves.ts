@@ -1,5 +1,5 @@
 import { hash32 } from './fingerprint.ts';
-import type { EncodedValues } from './encoded-values.ts';
+import type { IntegerEncodedOperationValues } from './encoded-values.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
 /**
@@ -21,7 +21,7 @@ export interface CandidateMoves {
  * Generates the candidate next moves in a linearization of a single-value object. See {@link SingleValueLinearizationSearch}.
  */
 export class SearchMoveGenerator {
-  readonly #values: EncodedValues;
+  readonly #values: IntegerEncodedOperationValues;
   readonly #remaining: RemainingOperations;
   /**
    * Incremented on each call to `from`. Array entries stamped with an older number are stale, so the arrays
@@ -40,7 +40,7 @@ export class SearchMoveGenerator {
   /** Selects the order in which moves are tried. Each number gives a different order. */
   seed = 0;
 
-  constructor(values: EncodedValues, remaining: RemainingOperations) {
+  constructor(values: IntegerEncodedOperationValues, remaining: RemainingOperations) {
     this.#values = values;
     this.#remaining = remaining;
     this.#first = new Int32Array(values.kinds);

@@ -2,7 +2,7 @@
  * Groups of operations, each stored as a sorted doubly linked list. Removing and restoring an operation take
  * constant time.
  */
-export class OperationLists {
+export class LinkedOperationLists {
   /** For each operation, the next one in its list. The list heads are stored after the operations. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;

@@ -2,7 +2,7 @@
  * Searches for a linearization: an order of the operations in which a sequential object returns the recorded
  * results. The search reads no clock; the caller decides when it has run too long.
  */
-import { EncodedValues } from './encoded-values.ts';
+import { IntegerEncodedOperationValues } from './encoded-values.ts';
 import type { ValueTransition, Model } from './model.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';
@@ -39,7 +39,11 @@ function searchSorted<State>(
   if (found !== undefined) return found;
   const exchanges = exchangesOf(model, operations);
   if (exchanges !== undefined)
-    return searchWithRestarts(new EncodedValues(model.initial as Value, exchanges), operations, budget);
+    return searchWithRestarts(
+      new IntegerEncodedOperationValues(model.initial as Value, exchanges),
+      operations,
+      budget,
+    );
   const seen = model.seenBy?.(operations);
   return seen === undefined
     ? new GeneralLinearizationSearch(model, operations, budget).run()
@@ -51,7 +55,7 @@ function searchSorted<State>(
  * while another choice finishes at once.
  */
 function searchWithRestarts(
-  values: EncodedValues,
+  values: IntegerEncodedOperationValues,
   operations: readonly Operation[],
   budget: SearchBudget,
 ): SearchResult {

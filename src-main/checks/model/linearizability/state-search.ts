@@ -2,7 +2,7 @@
  * The general linearization search for any model: Wing and Gong's algorithm with Lowe's cache of visited
  * configurations (Testing for linearizability, 2017), as implemented in Porcupine.
  */
-import { OperationLists } from './operation-lists.ts';
+import { LinkedOperationLists } from './operation-lists.ts';
 import { VisitedConfigurations } from './visited-configurations.ts';
 import { ZobristSetHash } from './fingerprint.ts';
 import type { Model } from './model.ts';
@@ -25,8 +25,8 @@ export class GeneralLinearizationSearch<State> {
    * The completed reads, sorted by return time. `#replacers` holds the operations that overwrite the state,
    * sorted by invocation time.
    */
-  readonly #readers: OperationLists;
-  readonly #replacers: OperationLists;
+  readonly #readers: LinkedOperationLists;
+  readonly #replacers: LinkedOperationLists;
   readonly #taken = new ZobristSetHash();
   readonly #tried: VisitedConfigurations;
   /** The operations linearized so far, each with the state before it. */
@@ -53,8 +53,8 @@ export class GeneralLinearizationSearch<State> {
     const { calledAt, returnedAt } = this.#remaining;
     const mustFind = (operation: Operation): boolean =>
       model.reads(operation) && operation.completed !== null && operation.result !== undefined;
-    this.#readers = new OperationLists(groupOf(operations, mustFind), returnedAt, 1);
-    this.#replacers = new OperationLists(groupOf(operations, model.replaces), calledAt, 1);
+    this.#readers = new LinkedOperationLists(groupOf(operations, mustFind), returnedAt, 1);
+    this.#replacers = new LinkedOperationLists(groupOf(operations, model.replaces), calledAt, 1);
     this.#left = operations.reduce((count, { completed }) => count + (completed === null ? 0 : 1), 0);
   }
 

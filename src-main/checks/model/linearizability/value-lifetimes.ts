@@ -1,4 +1,4 @@
-import type { EncodedValues } from './encoded-values.ts';
+import type { IntegerEncodedOperationValues } from './encoded-values.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
 /**
@@ -15,7 +15,7 @@ export class ValueLifetimes {
   readonly #value: Int32Array;
   readonly #other: Int32Array;
 
-  constructor({ finds, leaves }: EncodedValues, remaining: RemainingOperations) {
+  constructor({ finds, leaves }: IntegerEncodedOperationValues, remaining: RemainingOperations) {
     const { places, returnedAt } = remaining;
     this.#first = new Int32Array(places + 1).fill(places);
     this.#value = new Int32Array(places + 1).fill(-1);

@@ -15,7 +15,7 @@
 import { VisitedConfigurations } from './visited-configurations.ts';
 import { findFirstImpossibleReturn } from './impossible-return.ts';
 import { ZobristSetHash } from './fingerprint.ts';
-import type { EncodedValues } from './encoded-values.ts';
+import type { IntegerEncodedOperationValues } from './encoded-values.ts';
 import { SearchMoveGenerator, type SearchMove } from './next-moves.ts';
 import type { Operation } from './operation.ts';
 import { RemainingOperations } from './remaining-operations.ts';
@@ -58,7 +58,7 @@ interface AppliedMove {
 
 export class SingleValueLinearizationSearch {
   readonly #budget: SearchBudget;
-  readonly #values: EncodedValues;
+  readonly #values: IntegerEncodedOperationValues;
   readonly #remaining: RemainingOperations;
   readonly #supply: ValueAvailabilityTracker;
   readonly #next: SearchMoveGenerator;
@@ -95,7 +95,7 @@ export class SingleValueLinearizationSearch {
    *   none exists.
    */
   constructor(
-    values: EncodedValues,
+    values: IntegerEncodedOperationValues,
     operations: readonly Operation[],
     budget: SearchBudget,
     attempt: number,

@@ -1,5 +1,5 @@
-import { OperationLists } from './operation-lists.ts';
-import type { EncodedValues } from './encoded-values.ts';
+import { LinkedOperationLists } from './operation-lists.ts';
+import type { IntegerEncodedOperationValues } from './encoded-values.ts';
 import { ValueLifetimes } from './value-lifetimes.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
@@ -15,24 +15,24 @@ const FINDERS_MAX = 16;
  */
 export class ValueAvailabilityTracker {
   readonly #remaining: RemainingOperations;
-  readonly #values: EncodedValues;
+  readonly #values: IntegerEncodedOperationValues;
   readonly #lasting: ValueLifetimes;
   /**
    * The operations that need each value, sorted by return. `#sources` holds those that write it, sorted by
    * invocation.
    */
-  readonly #finders: OperationLists;
-  readonly #sources: OperationLists;
+  readonly #finders: LinkedOperationLists;
+  readonly #sources: LinkedOperationLists;
 
-  constructor(values: EncodedValues, remaining: RemainingOperations) {
+  constructor(values: IntegerEncodedOperationValues, remaining: RemainingOperations) {
     const { calledAt, returnedAt } = remaining;
     this.#values = values;
     this.#remaining = remaining;
     this.#lasting = new ValueLifetimes(values, remaining);
     // An operation that never returned may never have taken effect, so it does not require any value.
     const finds = values.finds.map((value, at) => (returnedAt[at] === 0 ? -1 : value));
-    this.#finders = new OperationLists(finds, returnedAt, values.count);
-    this.#sources = new OperationLists(values.leaves, calledAt, values.count);
+    this.#finders = new LinkedOperationLists(finds, returnedAt, values.count);
+    this.#sources = new LinkedOperationLists(values.leaves, calledAt, values.count);
   }
 
   take(operation: number): void {

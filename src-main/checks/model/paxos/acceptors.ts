@@ -7,7 +7,7 @@ import { resolveQuorumSizes, type QuorumSizes } from '../../../consensus/paxos/o
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
 
 /** The slots `first..last`, accepted in `ballot`. Their values were first proposed in ballot `term`. */
@@ -60,23 +60,23 @@ export class AcceptorTracker {
    * For each ballot, the nodes from which the proposer had received a complete promise when it started
    * proposing.
    */
-  readonly quorums = new RecentMap<Term, ReadonlySet<NodeId>>();
+  readonly quorums = new BoundedRecentEntriesMap<Term, ReadonlySet<NodeId>>();
   /** The data for slots up to this index has been discarded to save memory. */
   forgottenTo: LogIndex = 0;
   readonly #watch: RuleContext;
   readonly #acceptors = new Map<NodeId, Acceptor>();
-  readonly #slots: RecentMap<LogIndex, SlotVotes>;
+  readonly #slots: BoundedRecentEntriesMap<LogIndex, SlotVotes>;
   /**
    * For each in-flight message that is the last part of a promise, the ballot promised, keyed by message id.
    * A large promise is split into several messages.
    */
-  readonly #promises = new RecentMap<MessageId, Term>();
+  readonly #promises = new BoundedRecentEntriesMap<MessageId, Term>();
   /** For each ballot, the nodes whose promises have arrived. */
-  readonly #promised = new RecentMap<Term, Set<NodeId>>();
+  readonly #promised = new BoundedRecentEntriesMap<Term, Set<NodeId>>();
 
   constructor(watch: RuleContext) {
     this.#watch = watch;
-    this.#slots = new RecentMap(({ votes, choice }) => {
+    this.#slots = new BoundedRecentEntriesMap(({ votes, choice }) => {
       this.forgottenTo = Math.max(this.forgottenTo, votes[0]?.slot ?? choice?.slot ?? 0);
     });
   }

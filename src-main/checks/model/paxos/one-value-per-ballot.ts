@@ -3,7 +3,7 @@ import type { EventHeader } from '../../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../../trace/model/protocol-vocabulary.ts';
 import type { CreatedEntry } from '../created-entries.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Proposed {
@@ -22,7 +22,7 @@ export class OneValuePerBallotRule implements InvariantRule {
   readonly id = 'one-value-a-ballot';
   checked = 0;
   readonly #watch: RuleContext;
-  readonly #slots = new RecentMap<LogIndex, Proposed[]>();
+  readonly #slots = new BoundedRecentEntriesMap<LogIndex, Proposed[]>();
 
   constructor(watch: RuleContext) {
     this.#watch = watch;

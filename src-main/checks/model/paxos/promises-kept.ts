@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 import type { AcceptorTracker } from './acceptors.ts';
 
@@ -35,7 +35,7 @@ export class PromisesKeptRule implements InvariantRule {
   checked = 0;
   readonly #watch: RuleContext;
   readonly #slotOf: SlotOf;
-  readonly #promised = new Map<NodeId, RecentMap<LogIndex, Promised>>();
+  readonly #promised = new Map<NodeId, BoundedRecentEntriesMap<LogIndex, Promised>>();
 
   constructor(watch: RuleContext, acceptors: AcceptorTracker, slotOf = ALL_SLOTS) {
     this.#watch = watch;
@@ -48,7 +48,7 @@ export class PromisesKeptRule implements InvariantRule {
       if (!BINDING.has(type)) return;
       let promised = this.#promised.get(at.source);
       if (promised === undefined) {
-        promised = new RecentMap();
+        promised = new BoundedRecentEntriesMap();
         this.#promised.set(at.source, promised);
       }
       const slot = this.#slotOf(body);

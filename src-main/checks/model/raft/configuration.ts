@@ -11,7 +11,7 @@ import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rul
  * 2015-07-10). Consecutive configurations must have overlapping quorums: they differ by one server, or one is
  * joint and shares a half with the other (§4.1, §4.3).
  */
-export class ConfigurationRule implements InvariantRule {
+export class MembershipChangeSafetyRule implements InvariantRule {
   readonly id = 'configuration';
   checked = 0;
   readonly #watch: RuleContext;

@@ -3,7 +3,7 @@ import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH, UNKNOWN_TERM, findFirstTermMismatch } from '../log-runs.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 /** The log prefix that ends at an entry, as first reported by any node. */
@@ -23,7 +23,7 @@ export class LogMatchingRule implements InvariantRule {
   readonly id = 'log-matching';
   checked = 0;
   readonly #watch: RuleContext;
-  readonly #prefixes = new RecentMap<LogIndex, Prefix>();
+  readonly #prefixes = new BoundedRecentEntriesMap<LogIndex, Prefix>();
 
   constructor(watch: RuleContext) {
     this.#watch = watch;

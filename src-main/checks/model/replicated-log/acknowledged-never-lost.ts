@@ -3,7 +3,7 @@ import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { NO_ENTRY, UNKNOWN_TERM } from '../log-runs.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Acknowledgement {
@@ -25,7 +25,7 @@ export class NoLostWritesRule implements InvariantRule {
   readonly usesClientEvents = true;
   checked = 0;
   readonly #watch: RuleContext;
-  readonly #acknowledged = new RecentMap<LogIndex, Acknowledgement>((old) => this.#judge(old));
+  readonly #acknowledged = new BoundedRecentEntriesMap<LogIndex, Acknowledgement>((old) => this.#judge(old));
   #fresh: Acknowledgement[] = [];
   /** The reads in flight. */
   readonly #reads = new Set<OperationId>();

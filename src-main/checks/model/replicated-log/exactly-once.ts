@@ -2,7 +2,7 @@ import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface AppliedRange {
@@ -34,7 +34,7 @@ export class ExactlyOnceRule implements InvariantRule {
    * The recently applied operations. The rule assumes that a retry arrives before the original operation is
    * evicted from this map.
    */
-  readonly #operations = new RecentMap<OperationId, AppliedOperation>();
+  readonly #operations = new BoundedRecentEntriesMap<OperationId, AppliedOperation>();
   /**
    * The indexes of the entries that were skipped as duplicates by the first node to apply them. Every other
    * node must skip them too.

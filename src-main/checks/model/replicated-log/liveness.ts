@@ -9,7 +9,7 @@ import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
  * A period in which a connected majority stays healthy and clients keep writing. The other nodes may be
  * crashed, or fully or partly partitioned.
  */
-export interface StablePhase {
+export interface HealthyMajorityPeriod {
   readonly fromNs: Nanoseconds;
   readonly healthy: readonly NodeId[];
   /** The time allowed for committing a new entry and for settling on a leader. */
@@ -34,7 +34,7 @@ export class LivenessRule implements InvariantRule {
   readonly id = 'liveness';
   checked = 0;
   readonly #watch: RuleContext;
-  #phase: StablePhase | undefined;
+  #phase: HealthyMajorityPeriod | undefined;
   #healthy: ReadonlySet<NodeId> = new Set();
   /** The highest commit index of any node before the phase. `#committedSince` is the highest during it. */
   #committedBefore: LogIndex = 0;
@@ -55,7 +55,7 @@ export class LivenessRule implements InvariantRule {
   }
 
   /** Starts a stable phase and ends the previous one. Call this before feeding the events of the phase. */
-  begin(phase: StablePhase): void {
+  begin(phase: HealthyMajorityPeriod): void {
     if (this.#phase !== undefined) this.#judgeCommit(this.#phase, phase.fromNs);
     this.#phase = phase;
     this.#healthy = new Set(phase.healthy);
@@ -104,7 +104,7 @@ export class LivenessRule implements InvariantRule {
     else if (this.checked === 0) this.#watch.markUnknown(this.id, 'no stable phase was declared');
   }
 
-  #judgeCommit({ fromNs, boundNs, healthy }: StablePhase, endNs: Nanoseconds): void {
+  #judgeCommit({ fromNs, boundNs, healthy }: HealthyMajorityPeriod, endNs: Nanoseconds): void {
     const first = this.#firstCommit;
     if (first === undefined && endNs < fromNs + boundNs) {
       this.#watch.markUnknown(this.id, 'the stable phase ended before its time limit');
@@ -123,7 +123,10 @@ export class LivenessRule implements InvariantRule {
 }
 
 /** Builds a stable phase from a recorded command, which may come from an external trace. */
-function phaseOf({ healthy, boundMs, calmMs }: RecordedStablePhase, fromNs: Nanoseconds): StablePhase {
+function phaseOf(
+  { healthy, boundMs, calmMs }: RecordedStablePhase,
+  fromNs: Nanoseconds,
+): HealthyMajorityPeriod {
   const boundNs = boundMs * 1e6;
   const untilNs = calmMs === undefined ? Infinity : fromNs + boundNs + calmMs * 1e6;
   return { fromNs, healthy, boundNs, leaderMustStay: calmMs !== undefined, untilNs };

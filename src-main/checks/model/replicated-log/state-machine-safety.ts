@@ -3,7 +3,7 @@ import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH } from '../log-runs.ts';
-import { RecentMap } from '../recent-map.ts';
+import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Applied {
@@ -20,7 +20,7 @@ export class StateMachineSafetyRule implements InvariantRule {
   readonly id = 'state-machine-safety';
   checked = 0;
   readonly #watch: RuleContext;
-  readonly #applied = new RecentMap<LogIndex, Applied>();
+  readonly #applied = new BoundedRecentEntriesMap<LogIndex, Applied>();
   #conflictsSeen = 0;
 
   constructor(watch: RuleContext) {

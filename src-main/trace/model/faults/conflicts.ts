@@ -23,7 +23,7 @@ export function findFaultConflict(fault: Fault, active: readonly InjectedFault[]
 }
 
 /** True if `fault` would block messages that an active fault of another type already blocks. */
-export function isAlreadyBlocked(fault: Fault, active: readonly InjectedFault[]): boolean {
+export function overlapsActiveBlockingFault(fault: Fault, active: readonly InjectedFault[]): boolean {
   if (!isLinkFault(fault) || !stops(fault)) return false;
   return active.some(
     ({ fault: other }) =>
@@ -36,7 +36,10 @@ export function isAlreadyBlocked(fault: Fault, active: readonly InjectedFault[])
 }
 
 /** Returns the `links` on which no active fault is holding back messages. */
-export function excludeLinksOnHold(links: readonly LinkName[], active: readonly InjectedFault[]): LinkName[] {
+export function excludeLinksWithHoldFault(
+  links: readonly LinkName[],
+  active: readonly InjectedFault[],
+): LinkName[] {
   const kept = new Set(
     active.flatMap(({ fault }) =>
       isLinkFault(fault) && isMessageHoldingFault(fault.type) ? fault.links : [],

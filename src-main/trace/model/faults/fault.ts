@@ -72,7 +72,7 @@ export function isLinkFault(fault: Fault): fault is LinkFault {
 }
 
 /** Returns the receiving nodes of the fault's links, which is where the fault is applied. */
-export function getFaultReceivers(fault: LinkFault): string[] {
+export function getLinkFaultReceivingNodes(fault: LinkFault): string[] {
   return [...new Set(fault.links.map((link) => link.slice(link.indexOf('>') + 1)))];
 }
 

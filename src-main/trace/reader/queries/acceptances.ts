@@ -6,7 +6,7 @@ import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { EventHeader, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
-import { findWriteAfter } from './durable.ts';
+import { findDiskWriteAfterEvent } from './durable.ts';
 
 /**
  * The assumed maximum number of Paxos slots in one row of the `entry` table. It limits how far a lookup has
@@ -63,7 +63,7 @@ export function findAcceptance(
  * durable, because one of these applies: it was loaded from disk, it was already chosen when the node learned
  * it, or its event has been discarded.
  */
-export function wasOnDisk(
+export function wasAcceptedValueDurable(
   trace: TraceConnection,
   held: AcceptedValueRange,
   slot: LogIndex,
@@ -71,7 +71,7 @@ export function wasOnDisk(
 ): boolean {
   const accepted = findAcceptance(trace, held, slot);
   if (accepted === undefined) return true;
-  const writtenNs = findWriteAfter(trace, accepted, slot)?.atNs;
+  const writtenNs = findDiskWriteAfterEvent(trace, accepted, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= atNs) return true;
   // A process can crash after the disk write but before recording it. The restarted node then finds the value
   // on disk.

@@ -12,12 +12,12 @@ import type { TraceConnection } from '../connection.ts';
 import { findAcceptance, readAcceptedValues } from './acceptances.ts';
 import type { AcceptEventRef } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
-import { findWriteAfter } from './durable.ts';
+import { findDiskWriteAfterEvent } from './durable.ts';
 import { readMessageBody } from './messages.ts';
 import { getBasicPaxosBallotProgress } from './basic-paxos-ballot.ts';
 import { buildBallotPhase } from './phases.ts';
 import { getClusterStateAt } from './state-at.ts';
-import { findRecoveredSlots } from './recovered-slots.ts';
+import { findSlotsRecoveredByNewLeader } from './recovered-slots.ts';
 
 /**
  * The maximum number of replies to examine. There can be many, because an acceptor replies to every
@@ -60,7 +60,7 @@ function slotsRecoveredBy(trace: TraceConnection, number: Term, atNs: Nanosecond
     .statement('SELECT event FROM election WHERE term = ? AND elected_ns <= ?')
     .pluck()
     .get(number, atNs) as EventId | undefined;
-  return elected === undefined ? null : findRecoveredSlots(trace, elected);
+  return elected === undefined ? null : findSlotsRecoveredByNewLeader(trace, elected);
 }
 
 /** Returns when the proposer promised the ballot to itself, which is the ballot's first event. */
@@ -159,7 +159,7 @@ function acceptancesOf(
     if (!stages.has(id) && acceptedBy(trace, id, atNs, proposal) !== undefined) stages.set(id, 'given');
   }
   // The proposer counts its own acceptance once it is on disk.
-  const writtenNs = own && findWriteAfter(trace, own, slot)?.atNs;
+  const writtenNs = own && findDiskWriteAfterEvent(trace, own, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= untilNs) stages.set(proposer, 'counted');
   return stages;
 }

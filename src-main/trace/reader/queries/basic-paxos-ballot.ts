@@ -11,7 +11,7 @@ import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
 import { readBallot } from './ballots.ts';
-import { findWriteAfter } from './durable.ts';
+import { findDiskWriteAfterEvent } from './durable.ts';
 import { buildBallotPhase } from './phases.ts';
 import { getClusterStateAt } from './state-at.ts';
 
@@ -34,7 +34,7 @@ export function getBasicPaxosBallotProgress(
   // The proposer counts a reply only while it is still waiting for replies.
   const promised = answersTo(trace, course, 'vote', atNs, value?.proposedNs ?? endedNs);
   // The proposer starts writing its own promise to disk when the ballot starts.
-  const ownNs = findWriteAfter(trace, begun, 0)?.atNs ?? Infinity;
+  const ownNs = findDiskWriteAfterEvent(trace, begun, 0)?.atNs ?? Infinity;
   if (begun.atNs <= atNs)
     promised.set(
       proposer,
@@ -103,7 +103,7 @@ function answersTo(
     stages.set(node, 'refused');
   for (const event of given) {
     const isOwn = event.source === proposer;
-    const writtenNs = isOwn ? findWriteAfter(trace, event, 0)?.atNs : undefined;
+    const writtenNs = isOwn ? findDiskWriteAfterEvent(trace, event, 0)?.atNs : undefined;
     stages.set(event.source, writtenNs !== undefined && writtenNs <= heardToNs ? 'counted' : 'given');
   }
   const heard = receivedFrom(trace, { ballot, proposer, begunNs, toNs: heardToNs }, type, rank);

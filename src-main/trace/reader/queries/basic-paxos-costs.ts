@@ -4,14 +4,14 @@
  * fault, and recovered slots are counted from `accept` events.
  */
 import type { Nanoseconds } from '../../model/events.ts';
-import type { RunCosts } from '../../model/run-metrics.ts';
+import type { ConsensusCosts } from '../../model/run-metrics.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import type { TraceConnection } from '../connection.ts';
 
 export function computeBasicPaxosCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
-): Pick<RunCosts, 'downtimeMs' | 'slotsRecovered' | 'noOps'> {
+): Pick<ConsensusCosts, 'downtimeMs' | 'slotsRecovered' | 'noOps'> {
   return { downtimeMs: downtime(trace, endNs), slotsRecovered: adopted(trace, endNs), noOps: 0 };
 }
 

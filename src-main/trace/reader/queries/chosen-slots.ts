@@ -4,7 +4,7 @@ import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { LogTermRange, NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readAcceptedValues, wasOnDisk } from './acceptances.ts';
+import { readAcceptedValues, wasAcceptedValueDurable } from './acceptances.ts';
 import type { AcceptedValueRange } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
 
@@ -133,7 +133,7 @@ function valueOfQuorum(
   for (const ballot of new Set(values.map((one) => one.ballot))) {
     const same = values.filter((one) => one.ballot === ballot);
     if (holdersOf(same).size < accept) continue;
-    const written = same.filter((one) => wasOnDisk(trace, one, slot, atNs));
+    const written = same.filter((one) => wasAcceptedValueDurable(trace, one, slot, atNs));
     if (holdersOf(written).size >= accept) return written[0]?.term ?? null;
   }
   return null;

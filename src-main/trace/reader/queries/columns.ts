@@ -5,27 +5,27 @@
 import type { TraceConnection } from '../connection.ts';
 
 /** Returns an SQL expression that aggregates a column of numbers or strings into one JSON array. */
-export function aggregateValues(expression: string): string {
+export function buildValueArraySql(expression: string): string {
   return `json_group_array(${expression})`;
 }
 
 /** Returns an SQL expression that aggregates a column of JSON values into one JSON array. */
-export function aggregateJson(column: string): string {
+export function buildJsonArraySql(column: string): string {
   return `'[' || coalesce(group_concat(${column}, ','), '') || ']'`;
 }
 
 /**
- * Like {@link aggregateJson}, but turns flat objects with numeric keys and values into `[key, value, …]` arrays,
+ * Like {@link buildJsonArraySql}, but turns flat objects with numeric keys and values into `[key, value, …]` arrays,
  * which parse much faster.
  */
-export function aggregatePairs(column: string): string {
-  return `replace(replace(replace(replace(${aggregateJson(column)}, '{', '['), '}', ']'), '"', ''), ':', ',')`;
+export function buildKeyValueArraySql(column: string): string {
+  return `replace(replace(replace(replace(${buildJsonArraySql(column)}, '{', '['), '}', ']'), '"', ''), ':', ',')`;
 }
 
 /**
  * Runs a query and returns one array per column, in row order.
  *
- * @param columns Expressions built with {@link aggregateValues} or {@link aggregateJson}.
+ * @param columns Expressions built with {@link buildValueArraySql} or {@link buildJsonArraySql}.
  * @param selection The rest of the query, starting with `FROM`.
  */
 export function readColumns(

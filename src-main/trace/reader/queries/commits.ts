@@ -2,7 +2,7 @@ import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import { DENSITY_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
+import { buildJsonArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
   getBucketForTimeSlot,
   hasAtMostRows,
@@ -113,7 +113,11 @@ function exactly(trace: TraceConnection, params: QueryParams<'commits'>, progres
     Math.min(buckets - 1, Math.floor(((atNs - fromNs) / (toNs - fromNs)) * buckets));
   const [nodes = [], times = [], indexes = []] = readColumns(
     trace,
-    [aggregateValues('source'), aggregateValues('at_ns'), aggregateValues("json_extract(body, '$.to')")],
+    [
+      buildValueArraySql('source'),
+      buildValueArraySql('at_ns'),
+      buildValueArraySql("json_extract(body, '$.to')"),
+    ],
     WHERE,
     ['commit', fromNs, toNs],
   ) as [string[], number[], number[]];
@@ -121,7 +125,7 @@ function exactly(trace: TraceConnection, params: QueryParams<'commits'>, progres
     progress.committed(node, bucketAt(times[row]), indexes[row] ?? 0);
   const [growing = [], grownNs = []] = readColumns(
     trace,
-    [aggregateValues('source'), aggregateValues('at_ns')],
+    [buildValueArraySql('source'), buildValueArraySql('at_ns')],
     WHERE,
     ['append', fromNs, toNs],
   ) as [string[], number[]];
@@ -136,7 +140,7 @@ function bySlots(
 ): void {
   const [slots = [], committed = [], appended = []] = readColumns(
     trace,
-    [aggregateValues('slot'), aggregateJson('committed'), aggregateJson('appended')],
+    [buildValueArraySql('slot'), buildJsonArraySql('committed'), buildJsonArraySql('appended')],
     'FROM log_density WHERE slot_ns = ? AND slot >= ? AND slot < ?',
     [slotNs, first, end],
   ) as [number[], Record<string, number>[], Record<string, number>[]];

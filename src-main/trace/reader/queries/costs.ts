@@ -5,7 +5,7 @@
 import { getMeasureCertainty, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
-import type { RunCosts } from '../../model/run-metrics.ts';
+import type { ConsensusCosts } from '../../model/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ElectionRow } from '../../model/rows.ts';
 import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
@@ -16,20 +16,20 @@ import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
 import { estimateFsyncsPerCommand } from './syncs.ts';
-import { findRecoveredSlots } from './recovered-slots.ts';
+import { findSlotsRecoveredByNewLeader } from './recovered-slots.ts';
 
 const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_DELAY_THRESHOLDS_NS, Infinity].map((_, span) => span).join(', ');
 
 /** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
-export function queryCosts(trace: TraceConnection): RunCosts {
+export function queryConsensusCosts(trace: TraceConnection): ConsensusCosts {
   const found = recordedCosts(trace);
   for (const [cost, measure] of Object.entries(COST_MEASURES))
-    if (getMeasureCertainty(measure, trace.coverage) !== 'exact') found[cost as keyof RunCosts] = null;
+    if (getMeasureCertainty(measure, trace.coverage) !== 'exact') found[cost as keyof ConsensusCosts] = null;
   return found;
 }
 
-function recordedCosts(trace: TraceConnection): RunCosts {
+function recordedCosts(trace: TraceConnection): ConsensusCosts {
   const endNs = trace
     .statement(
       `SELECT coalesce(min(at_ns), (SELECT duration_ns FROM run)) FROM event INDEXED BY event_by_kind
@@ -55,7 +55,7 @@ function recordedCosts(trace: TraceConnection): RunCosts {
   };
 }
 
-const UNKNOWN: Omit<RunCosts, 'downtimeMs'> = {
+const UNKNOWN: Omit<ConsensusCosts, 'downtimeMs'> = {
   messages: null,
   bytes: null,
   roundTrips: null,
@@ -79,7 +79,7 @@ function perCommandCosts(
   endNs: Nanoseconds,
   isLed: boolean,
   noOps: number,
-): Partial<Pick<RunCosts, 'messages' | 'bytes' | 'roundTrips' | 'syncs'>> {
+): Partial<Pick<ConsensusCosts, 'messages' | 'bytes' | 'roundTrips' | 'syncs'>> {
   const { commands, done } = countCommands(trace, endNs, noOps);
   if (commands <= 0) return {};
   const { messages, bytes } = trace
@@ -130,7 +130,7 @@ function leaderChangeCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
   { number, leader, term, lostNs, electedNs }: ElectionRow,
-): Pick<RunCosts, 'changeMessages' | 'changeBytes'> {
+): Pick<ConsensusCosts, 'changeMessages' | 'changeBytes'> {
   return trace
     .statement(
       `SELECT count(*) AS changeMessages, coalesce(sum(bytes), 0) AS changeBytes FROM (
@@ -144,7 +144,7 @@ function leaderChangeCosts(
       )`,
     )
     .get({ lostNs: lostNs ?? 0, endNs, number, term, leader, electedNs }) as Pick<
-    RunCosts,
+    ConsensusCosts,
     'changeMessages' | 'changeBytes'
   >;
 }
@@ -154,7 +154,7 @@ function recovered(
   trace: TraceConnection,
   elections: readonly ElectionRow[],
 ): { slotsRecovered: number; noOps: number } {
-  const taken = elections.map(({ event }) => findRecoveredSlots(trace, event));
+  const taken = elections.map(({ event }) => findSlotsRecoveredByNewLeader(trace, event));
   const sum = (spans: readonly PaxosSlotRange[]): number =>
     spans.reduce((total, { first, last }) => total + last - first + 1, 0);
   return {

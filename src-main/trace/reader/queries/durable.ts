@@ -13,7 +13,7 @@ import type { EventRow } from '../rows.ts';
  * cover the same index. External traces do not record when writes start, so for them only the index is
  * checked.
  */
-export function findWriteAfter(
+export function findDiskWriteAfterEvent(
   trace: TraceConnection,
   { source, incarnation, seq }: Pick<EventHeader, 'source' | 'incarnation' | 'seq'>,
   index: LogIndex,

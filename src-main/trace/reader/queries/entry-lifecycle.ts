@@ -10,7 +10,7 @@ import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../model/
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { findWriteAfter } from './durable.ts';
+import { findDiskWriteAfterEvent } from './durable.ts';
 import { findMessagesCarryingEntry } from './entry-carriers.ts';
 import { findMissingLifecycleSteps } from './entry-missing.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
@@ -131,7 +131,7 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPe
   const begun = beginning(trace, index, held);
   const commit = commitOf(trace, index, held);
   add(stageOf(begun), begun, begun && triggeringMessage(trace, begun));
-  const written = isWritten(begun) ? findWriteAfter(trace, begun, index) : undefined;
+  const written = isWritten(begun) ? findDiskWriteAfterEvent(trace, begun, index) : undefined;
   add('durable', written && written.atNs < (held.toNs ?? Infinity) ? written : undefined);
   // Search for an acknowledgement only if a follower appended the entry, because the search is expensive. A
   // leader does not acknowledge its own entries, and an entry loaded from disk was acknowledged earlier.

@@ -26,7 +26,7 @@ interface Window {
 }
 
 /** A subset of the events that can be read through a single SQL index. */
-export interface EventSelection {
+export interface IndexedEventQuery {
   index: 'event_by_time' | 'event_by_kind' | 'event_by_id' | 'event_by_cause';
   where: string;
   values: (string | number)[];
@@ -40,10 +40,10 @@ export function queryEvents(trace: TraceConnection, params: QueryParams<'events'
   const { fromNs, toNs, filter = {}, newestFirst = false } = params;
   const window = { fromNs, toNs, newestFirst };
   const limit = Math.min(params.limit, ROWS_MAX);
-  const narrow = buildEventSelections(filter, false);
+  const narrow = buildIndexedEventQueries(filter, false);
   if (filter.text !== undefined && filter.text !== '')
     return searchText(trace, narrow, window, limit, filter.text.toLowerCase());
-  const selections = buildEventSelections(filter, (toNs - fromNs) * WIDE_SHARE > getTraceEndNs(trace));
+  const selections = buildIndexedEventQueries(filter, (toNs - fromNs) * WIDE_SHARE > getTraceEndNs(trace));
   let total = 0;
   const rows: EventRow[] = [];
   for (const [at, selection] of selections.entries()) {
@@ -66,7 +66,7 @@ export function queryEvents(trace: TraceConnection, params: QueryParams<'events'
  * Splits a filter into one SQL selection per event kind, so that events of a rare kind can be found without
  * reading all the others.
  */
-export function buildEventSelections(filter: EventFilter, wide: boolean): EventSelection[] {
+export function buildIndexedEventQueries(filter: EventFilter, wide: boolean): IndexedEventQuery[] {
   const { kinds, sources, term, notable } = filter;
   const parts: SqlCondition[] = [];
   if (sources !== undefined) parts.push({ sql: `source IN (${marks(sources)})`, values: sources });
@@ -92,7 +92,7 @@ export function buildEventSelections(filter: EventFilter, wide: boolean): EventS
   );
 }
 
-function selection(index: EventSelection['index'], parts: readonly SqlCondition[]): EventSelection {
+function selection(index: IndexedEventQuery['index'], parts: readonly SqlCondition[]): IndexedEventQuery {
   return {
     index,
     where: parts.map(({ sql }) => ` AND ${sql}`).join(''),
@@ -136,7 +136,7 @@ function isQuiet(source: SourceId): boolean {
 
 function countOf(
   trace: TraceConnection,
-  { index, where, values }: EventSelection,
+  { index, where, values }: IndexedEventQuery,
   { fromNs, toNs }: Window,
 ): number {
   return trace
@@ -147,7 +147,7 @@ function countOf(
 
 export function readEventRows(
   trace: TraceConnection,
-  { index, where, values }: EventSelection,
+  { index, where, values }: IndexedEventQuery,
   { fromNs, toNs, newestFirst }: Window,
   limit: number,
 ): Iterable<EventRow> {
@@ -165,7 +165,7 @@ export function readEventRows(
  */
 function searchText(
   trace: TraceConnection,
-  selections: readonly EventSelection[],
+  selections: readonly IndexedEventQuery[],
   window: Window,
   limit: number,
   text: string,

@@ -7,8 +7,8 @@ import { queryBookmarks } from './bookmarks.ts';
 import { queryCausalChain } from './chain.ts';
 import { queryStateChanges } from './changes.ts';
 import { queryCommits } from './commits.ts';
-import { queryCosts } from './costs.ts';
-import { queryRunOutline } from './outline.ts';
+import { queryConsensusCosts } from './costs.ts';
+import { querySignificantEvents } from './outline.ts';
 import { queryEventDensity } from './density.ts';
 import { queryEntryLifecycle } from './entry-lifecycle.ts';
 import { queryEvent, queryEvents } from './events.ts';
@@ -30,7 +30,7 @@ import {
   queryTotals,
 } from './overview.ts';
 import { getClusterStateAt } from './state-at.ts';
-import { queryAdjacentItem } from './step.ts';
+import { queryAdjacentTimelineItem } from './step.ts';
 import { queryTraffic } from './traffic.ts';
 
 export const queryHandlers: {
@@ -39,7 +39,7 @@ export const queryHandlers: {
   info: queryTraceInfo,
   totals: queryTotals,
   figures: queryRunMetrics,
-  costs: queryCosts,
+  costs: queryConsensusCosts,
   stateAt: (trace, { atNs }) => getClusterStateAt(trace, atNs),
   lanes: queryTimelineLanes,
   messages: queryMessages,
@@ -49,7 +49,7 @@ export const queryHandlers: {
   changes: queryStateChanges,
   event: queryEvent,
   chain: queryCausalChain,
-  step: queryAdjacentItem,
+  step: queryAdjacentTimelineItem,
   elections: queryElections,
   keyMoments: queryRunHighlights,
   leaderless: queryLeaderlessPeriods,
@@ -67,6 +67,6 @@ export const queryHandlers: {
   ballot: queryBallot,
   ballots: queryBallots,
   bookmarks: queryBookmarks,
-  course: queryRunOutline,
+  course: querySignificantEvents,
   logs: queryLogs,
 };

@@ -112,7 +112,7 @@ function searchMessages(
   let goOnNs: Nanoseconds | undefined;
   for (const slice of splitIntoSearchSlices(trace, { fromNs, toNs })) {
     for (const { rank, keys } of found) {
-      for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
+      for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
         // The first part of the search also covers messages that were sent before the range and were still in
         // flight at its start.
         const sinceNs = slice.fromNs === fromNs ? sentFromNs : slice.fromNs;
@@ -142,7 +142,9 @@ function searchMessages(
  * Messages are indexed by a class (`span`) that reflects how long they were in flight. For each class,
  * returns the earliest time at which a message could have been sent and still be in flight at `fromNs`.
  */
-export function getEarliestSendTimes(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
+export function getSendTimeBoundsByDelayClass(
+  fromNs: Nanoseconds,
+): { span: number; sentFromNs: Nanoseconds }[] {
   const bounded = MESSAGE_DELAY_THRESHOLDS_NS.map((boundNs, span) => ({
     span,
     sentFromNs: Math.max(0, fromNs - boundNs),
@@ -170,7 +172,7 @@ const SLOTS_MIN = 20;
  */
 function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
-  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
     const counted = trace
       .statement(
         `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} LIMIT ?)`,
@@ -209,7 +211,7 @@ function countSent(
 
 function countAll(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
-  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
     count += trace
       .statement(`SELECT count(*) FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL}`)
       .pluck()
@@ -229,7 +231,7 @@ export function readOverlappingMessages(
     `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} ORDER BY sent_ns LIMIT ?`,
   );
   const rows: StoredMessage[] = [];
-  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
     const left = limit - rows.length;
     if (left > 0)
       rows.push(...(statement.all(rank, span, sentFromNs, toNs, fromNs, left) as StoredMessage[]));

@@ -5,7 +5,7 @@ import type { OperationBucket } from '../../model/timeline-rows.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { aggregatePairs, readColumns, aggregateValues } from './columns.ts';
+import { buildKeyValueArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
   getBucketForTimeSlot,
   hasAtMostRows,
@@ -109,7 +109,10 @@ function bySlots(
   const { fromNs, toNs, buckets } = params;
   const [at = [], invoked = [], failed = [], unknown = [], maxNs = [], classes = []] = readColumns(
     trace,
-    [...['slot', 'invoked', 'failed', 'unknown', 'max_ns'].map(aggregateValues), aggregatePairs('latencies')],
+    [
+      ...['slot', 'invoked', 'failed', 'unknown', 'max_ns'].map(buildValueArraySql),
+      buildKeyValueArraySql('latencies'),
+    ],
     `FROM (SELECT * FROM operation_density WHERE slot_ns = ? AND slot >= ? AND slot < ? ORDER BY slot)`,
     [slotNs, first, end],
   ) as [number[], number[], number[], number[], number[], number[][]];
@@ -145,7 +148,7 @@ function exactly(
   const positionOf = (atNs: Nanoseconds): number =>
     Math.min(buckets - 1, Math.floor((atNs - fromNs) / widthNs));
 
-  const [invoked = []] = readColumns(trace, [aggregateValues('invoked_ns')], INVOKED, [fromNs, toNs]) as [
+  const [invoked = []] = readColumns(trace, [buildValueArraySql('invoked_ns')], INVOKED, [fromNs, toNs]) as [
     number[],
   ];
   for (const atNs of invoked) {
@@ -154,7 +157,7 @@ function exactly(
   }
   const [completed = [], outcomes = [], began = []] = readColumns(
     trace,
-    ['completed_ns', 'outcome', 'invoked_ns'].map(aggregateValues),
+    ['completed_ns', 'outcome', 'invoked_ns'].map(buildValueArraySql),
     'FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= ? AND completed_ns < ?',
     [fromNs, toNs],
   ) as [number[], string[], (number | null)[]];

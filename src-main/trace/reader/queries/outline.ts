@@ -18,7 +18,7 @@ import { parseEventId } from './event-rows.ts';
  * Implements the `course` query, which returns a page of the run's significant events. It streams the events
  * of one process in sequence order, so memory use does not depend on the length of the time range.
  */
-export function queryRunOutline(
+export function querySignificantEvents(
   trace: TraceConnection,
   params: QueryParams<'course'>,
 ): QueryResult<'course'> {

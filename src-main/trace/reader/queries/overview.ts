@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ForkSourceRun, TraceInfo, TraceTotals } from '../../model/queries.ts';
-import type { ElectionRow, FaultRow, FindingRow, LeaderlessRow } from '../../model/rows.ts';
+import type { ElectionRow, FaultRow, FindingRow, LeaderlessPeriodRow } from '../../model/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -158,7 +158,7 @@ export function queryElections({ database }: TraceConnection): { elections: Elec
   return { elections: readElections(database, ELECTIONS_MAX) };
 }
 
-export function queryLeaderlessPeriods({ database }: TraceConnection): { leaderless: LeaderlessRow[] } {
+export function queryLeaderlessPeriods({ database }: TraceConnection): { leaderless: LeaderlessPeriodRow[] } {
   return { leaderless: readLeaderlessPeriods(database, ELECTIONS_MAX) };
 }
 

@@ -17,7 +17,7 @@ interface Proposed extends PaxosSlotRange {
  * @param elected The event in which the node became leader. The leader fills all these slots in the same
  *   event loop iteration.
  */
-export function findRecoveredSlots(trace: TraceConnection, elected: EventId): RecoveredSlots {
+export function findSlotsRecoveredByNewLeader(trace: TraceConnection, elected: EventId): RecoveredSlots {
   const turn = trace.statement(
     `SELECT step, body ->> '$.first' AS first, body ->> '$.last' AS last,
       kind = 'accept' AND body ->> '$.ballot' > body ->> '$.term' AS again,

@@ -3,7 +3,7 @@ import type { OperationId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunHighlights } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readColumns, aggregateValues } from './columns.ts';
+import { readColumns, buildValueArraySql } from './columns.ts';
 
 export function queryRunHighlights(trace: TraceConnection): RunHighlights {
   const firstFinding = trace
@@ -49,7 +49,11 @@ function firstLoss(trace: TraceConnection): Pick<RunHighlights, 'leaderLost' | '
 function longestUnanswered(trace: TraceConnection): RunHighlights['unanswered'] {
   const [completed = [], invoked = [], answered = []] = readColumns(
     trace,
-    [aggregateValues('completed_ns'), aggregateValues('invoked_ns'), aggregateValues("outcome = 'ok'")],
+    [
+      buildValueArraySql('completed_ns'),
+      buildValueArraySql('invoked_ns'),
+      buildValueArraySql("outcome = 'ok'"),
+    ],
     `FROM (SELECT completed_ns, invoked_ns, outcome FROM operation INDEXED BY operation_by_completion
       WHERE completed_ns >= 0 ORDER BY completed_ns DESC)`,
     [],

@@ -8,14 +8,14 @@ import type { Nanoseconds } from '../../model/events.ts';
 import { compareNodeIds, createInitialClusterState, reduceClusterState } from '../../model/reducer.ts';
 import type { ClusterState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readKeyframe, readStateEvents } from '../rows.ts';
+import { readKeyframe, readStateChangingEvents } from '../rows.ts';
 
 /** Returns the cluster state after all events up to and including `atNs`. */
 export function getClusterStateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState {
   const keyframe = readKeyframe(trace.database, atNs);
   const state = keyframe?.state ?? createInitialClusterState(readInitialNodes(trace));
   const from = keyframe ?? { atNs: 0, source: '', incarnation: 0, seq: 0 };
-  for (const event of readStateEvents(trace.database, from, atNs)) reduceClusterState(state, event);
+  for (const event of readStateChangingEvents(trace.database, from, atNs)) reduceClusterState(state, event);
   state.atNs = atNs;
   return state;
 }

@@ -9,12 +9,15 @@ import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
 import type { EventRow, TracePosition } from '../rows.ts';
 import { toEventDetail, findEvent, parseEventId } from './event-rows.ts';
-import { eventContainsText, readEventRows, buildEventSelections } from './events.ts';
-import type { EventSelection } from './events.ts';
+import { eventContainsText, readEventRows, buildIndexedEventQueries } from './events.ts';
+import type { IndexedEventQuery } from './events.ts';
 import { isFilterActive, filtersOnlyByKind } from './filter.ts';
 import { splitIntoSearchSlices } from './slices.ts';
 
-export function queryAdjacentItem(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
+export function queryAdjacentTimelineItem(
+  trace: TraceConnection,
+  params: QueryParams<'step'>,
+): QueryResult<'step'> {
   switch (params.kind) {
     case 'event':
       return stepEvents(trace, params);
@@ -40,7 +43,7 @@ function stepEvents(
     ...(isFilterActive(params.filter) ? params.filter : {}),
     ...(kinds === undefined ? {} : { kinds }),
   };
-  const selections = buildEventSelections(filter, false);
+  const selections = buildIndexedEventQueries(filter, false);
   if (isFilterActive(params.filter) && !filtersOnlyByKind(params.filter))
     return search(trace, params, selections, filter.text?.toLowerCase() ?? '');
   const forward = params.direction === 'next';
@@ -54,7 +57,7 @@ function stepEvents(
 /**
  * If a trace records no faults, "next fault" and "previous fault" go to process exits and restarts instead.
  */
-const EXITS_AND_RESTARTS: readonly EventSelection[] = [
+const EXITS_AND_RESTARTS: readonly IndexedEventQuery[] = [
   { index: 'event_by_kind', where: " AND kind = 'process-exited'", values: [] },
   { index: 'event_by_kind', where: " AND kind = 'node-started' AND incarnation > 1", values: [] },
 ];
@@ -78,7 +81,7 @@ function nearestOf(found: readonly (EventRow | undefined)[], forward: boolean): 
 function neighbourOf(
   trace: TraceConnection,
   { atNs, id, direction }: QueryParams<'step'>,
-  { index, where, values }: EventSelection,
+  { index, where, values }: IndexedEventQuery,
 ): EventRow | undefined {
   const forward = direction === 'next';
   const at = id === undefined ? undefined : parseEventId(id);
@@ -104,7 +107,7 @@ function neighbourOf(
 function search(
   trace: TraceConnection,
   { atNs, id, direction }: QueryParams<'step'>,
-  selections: readonly EventSelection[],
+  selections: readonly IndexedEventQuery[],
   text: string,
 ): QueryResult<'step'> {
   const forward = direction === 'next';
@@ -166,7 +169,7 @@ function stepElections(
   return event === undefined ? null : stepTo(trace, event);
 }
 
-const ENDS_OF_BALLOTS: EventSelection = {
+const ENDS_OF_BALLOTS: IndexedEventQuery = {
   index: 'event_by_kind',
   where: " AND kind = 'ballot' AND body ->> '$.stage' IN ('chosen', 'outbid', 'ended')",
   values: [],

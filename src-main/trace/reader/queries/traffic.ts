@@ -13,11 +13,11 @@ import {
 } from '../../recorder/message-facts.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
+import { buildJsonArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
   MESSAGE_OVERLAPS_SQL,
   toMessageRow,
-  getEarliestSendTimes,
+  getSendTimeBoundsByDelayClass,
   readOverlappingMessages,
 } from './messages.ts';
 import type { StoredMessage } from './messages.ts';
@@ -43,9 +43,9 @@ const SPREAD_BY = 40_503;
 
 /** The columns to read: the link as `from>to`, the send time, and 1 if the message was never delivered. */
 const PASSAGE = [
-  aggregateValues("sender || '>' || receiver"),
-  aggregateValues('sent_ns'),
-  aggregateValues("fate IN ('lost', 'dropped')"),
+  buildValueArraySql("sender || '>' || receiver"),
+  buildValueArraySql('sent_ns'),
+  buildValueArraySql("fate IN ('lost', 'dropped')"),
 ];
 const SENT =
   'FROM message INDEXED BY message_by_rank WHERE rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ?';
@@ -99,7 +99,7 @@ function countedLinks(
   const slotNs = slotFor(widthNs) ?? widthNs;
   const [slots = [], counted = []] = readColumns(
     trace,
-    [aggregateValues('slot'), aggregateJson('links')],
+    [buildValueArraySql('slot'), buildJsonArraySql('links')],
     'FROM (SELECT slot, links FROM link_density WHERE slot_ns = ? AND slot >= ? AND slot < ? ORDER BY slot)',
     [slotNs, Math.floor(fromNs / slotNs), Math.ceil(toNs / slotNs)],
   ) as [number[], Record<string, number[]>[]];
@@ -138,7 +138,7 @@ function countUpTo(
     )
     .pluck();
   let count = 0;
-  for (const { span, sentFromNs } of getEarliestSendTimes(fromNs)) {
+  for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
     if (count < most) count += statement.get(rank, span, sentFromNs, toNs, fromNs, most - count) as number;
   }
   return count;

@@ -11,7 +11,7 @@ import { getMaxAcknowledgedPerBucket, layoutOperations } from './clients.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** Draws the Timeline's clients row and returns the number of shapes drawn. */
-export function drawClients(
+export function drawClientOperationsRow(
   context: CanvasRenderingContext2D,
   given: {
     readonly buckets: readonly OperationBucket[];

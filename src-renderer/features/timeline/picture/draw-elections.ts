@@ -11,9 +11,9 @@ import { SPAN_SPACING_PX_MIN, LABEL_INSET_PX, drawSpanLabel } from './draw-spans
 import type { PositionedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
 import { SPAN_BAR_HEIGHT_PX } from './layout.ts';
-import type { RunWideData } from './load-timeline.ts';
+import type { WholeRunAnnotations } from './load-timeline.ts';
 
-type Leaderless = Pick<RunWideData, 'elections' | 'interruptions'>;
+type Leaderless = Pick<WholeRunAnnotations, 'elections' | 'interruptions'>;
 
 export function drawElections(
   context: CanvasRenderingContext2D,

@@ -9,7 +9,7 @@ import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
 import type { LogActivity } from './log-activity.ts';
 import { toPixelRanges } from './log-activity.ts';
-import { getClearedPixelRows } from './pixel-rows.ts';
+import { getClearedSharedPixelBuffer } from './pixel-rows.ts';
 
 const STRIP_PX = 4;
 /** The opacity with which the log activity band shows entries that are appended but not yet committed. */
@@ -28,7 +28,7 @@ export function drawLogActivity(
 ): number {
   const { lanes, plotPx } = layout;
   const ratio = context.getTransform().a;
-  const rows = getClearedPixelRows(Math.ceil(plotPx * ratio), Math.max(lanes.length, 1));
+  const rows = getClearedSharedPixelBuffer(Math.ceil(plotPx * ratio), Math.max(lanes.length, 1));
   const colour = parseColour(palette.t3) ?? GREY;
   let drawn = lanes.length;
   for (const [row, { node }] of lanes.entries()) {

@@ -1,7 +1,7 @@
 /** Draws the Timeline row for the log slots of basic Paxos, which shows how each slot's value was chosen. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { getSlotTitleAlternatives, type SlotBallotSummary } from '../../../wording/ballots.ts';
+import { listSlotTitlesLongestFirst, type SlotBallotSummary } from '../../../wording/ballots.ts';
 import { SPAN_SPACING_PX_MIN, LABEL_INSET_PX, drawSpanLabel } from './draw-spans.ts';
 import type { PositionedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
@@ -39,7 +39,7 @@ export function drawPaxosSlotsRow(
     const limit = next === undefined ? layout.plotPx : Math.min(axis.x(next.fromNs), layout.plotPx);
     if (limit - start <= 12) continue;
     let toPx = 0;
-    for (const text of getSlotTitleAlternatives(contest, palette.words))
+    for (const text of listSlotTitlesLongestFirst(contest, palette.words))
       toPx ||= drawSpanLabel(context, text, start, y, limit, palette.t1, font);
     if (toPx === 0) continue;
     drawn++;

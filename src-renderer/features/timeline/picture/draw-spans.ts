@@ -5,7 +5,7 @@
 import type { EventDetail, FaultRow, FindingRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import type { StackedFault } from '../../../drawing/spans.ts';
+import type { FaultWithDisplayRow } from '../../../drawing/spans.ts';
 import { isInstantFault } from '../../../drawing/spans.ts';
 import { measureTextWidth } from '../../../drawing/text-width.ts';
 import { formatFaultTitle } from '../../../wording/faults.ts';
@@ -32,7 +32,7 @@ export const SPAN_SPACING_PX_MIN = 1.5;
 
 export function drawFaults(
   context: CanvasRenderingContext2D,
-  faults: readonly StackedFault[],
+  faults: readonly FaultWithDisplayRow[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -104,7 +104,7 @@ function drawInstant(context: CanvasRenderingContext2D, x: number, middle: numbe
 }
 
 /** Draws each user command that was rejected as a struck-through circle in the faults row. */
-export function drawRejectedRequests(
+export function drawRejectedUserCommands(
   context: CanvasRenderingContext2D,
   refused: readonly EventDetail[],
   layout: TimelineLayout,

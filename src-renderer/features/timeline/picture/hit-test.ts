@@ -6,7 +6,7 @@ import type {
   FaultRow,
   FindingRow,
   LaneSegment,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   MessageRow,
   OperationRow,
 } from '../../../../src-main/api/index.ts';
@@ -27,7 +27,7 @@ import { findSegmentAtTime } from './segments.ts';
 export type TimelineHitTestResult =
   | { readonly kind: 'message'; readonly message: MessageRow; readonly arrow: MessageArrow }
   | { readonly kind: 'election'; readonly election: ElectionRow }
-  | { readonly kind: 'interruption'; readonly period: LeaderlessRow }
+  | { readonly kind: 'interruption'; readonly period: LeaderlessPeriodRow }
   | { readonly kind: 'contest'; readonly contest: SlotBallotSummary }
   | { readonly kind: 'ballot'; readonly ballot: BallotRow }
   | { readonly kind: 'ballots'; readonly run: MergedBallots }

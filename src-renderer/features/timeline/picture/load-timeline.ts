@@ -8,7 +8,7 @@ import type {
   FindingRow,
   TimelineMarker,
   LaneSegment,
-  LeaderlessRow,
+  LeaderlessPeriodRow,
   LeasePeriod,
   MessageClass,
   MessageRow,
@@ -37,10 +37,10 @@ import type { LogActivity } from './log-activity.ts';
 import { buildLogActivity } from './log-activity.ts';
 
 /** The data of a run that does not depend on the visible range. */
-export interface RunWideData {
+export interface WholeRunAnnotations {
   readonly elections: readonly ElectionRow[];
   /** The periods in which a leader could not commit and then recovered without an election. */
-  readonly interruptions: readonly LeaderlessRow[];
+  readonly interruptions: readonly LeaderlessPeriodRow[];
   readonly faults: readonly FaultRow[];
   readonly findings: readonly FindingRow[];
   /** The operator commands that were rejected. */
@@ -63,7 +63,7 @@ export interface FilterMatchCounts {
 }
 
 /** The result of one load: everything that the Timeline draws. */
-export interface TimelineData extends RunWideData {
+export interface TimelineData extends WholeRunAnnotations {
   readonly loaded: LoadedRange;
   readonly segments: readonly LaneSegment[];
   readonly leases: readonly LeasePeriod[];
@@ -134,7 +134,7 @@ const OPERATIONS_MAX = 500;
 const BALLOTS_MAX = 900;
 const NO_BALLOTS = { ballots: [], crowds: [] } as const;
 
-export async function loadRunWideData(query: TraceQueryFunction): Promise<RunWideData> {
+export async function loadWholeRunAnnotations(query: TraceQueryFunction): Promise<WholeRunAnnotations> {
   const [elections, leaderless, faults, findings, refused] = await Promise.all([
     query('elections', {}),
     query('leaderless', {}),
@@ -170,7 +170,7 @@ async function loadRejectedCommands(query: TraceQueryFunction): Promise<EventDet
  */
 export async function loadTimelineData(
   query: TraceQueryFunction,
-  facts: RunWideData,
+  facts: WholeRunAnnotations,
   request: TimelineRequest,
 ): Promise<TimelineData> {
   const { view, plotPx, nodes, edgeNs } = request;

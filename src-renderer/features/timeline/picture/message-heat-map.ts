@@ -7,7 +7,7 @@ import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
-import { getClearedPixelRows } from './pixel-rows.ts';
+import { getClearedSharedPixelBuffer } from './pixel-rows.ts';
 
 /** The cells that share a message class and an intensity, and are drawn in the same colour. */
 export interface HeatMapGroup {
@@ -107,7 +107,7 @@ export function drawMessageHeatMap(
   if (gaps < 1) return 0;
   // Use two rows of pixels for each gap between lanes: the first `gaps` rows show traffic, and the rest show
   // lost messages.
-  const rows = getClearedPixelRows(Math.ceil(layout.plotPx * ratio), 2 * gaps);
+  const rows = getClearedSharedPixelBuffer(Math.ceil(layout.plotPx * ratio), 2 * gaps);
   const originPx = axis.x(haze.fromNs) * ratio;
   const columnPx = axis.x(haze.fromNs + haze.columnNs) * ratio - originPx;
   const apartPx = columnPx > 3 * ratio ? Math.round(ratio) : 0;

@@ -7,7 +7,7 @@ import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { createTimeAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimeScale } from '../../../drawing/ruler.ts';
-import type { StackedFault } from '../../../drawing/spans.ts';
+import type { FaultWithDisplayRow } from '../../../drawing/spans.ts';
 import { chooseTicks } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 import type { FollowedItem } from '../../following/followed-item.ts';
@@ -18,7 +18,7 @@ import { createCausalAxis, computeCausalAxisTicks } from './causal.ts';
 import { EMPTY_BALLOT_LAYOUT, layoutBallots } from './ballots.ts';
 import type { BallotLayout } from './ballots.ts';
 import { drawBallotLabels, drawBallots, drawPreemptions } from './draw-ballots.ts';
-import { drawClients } from './draw-clients.ts';
+import { drawClientOperationsRow } from './draw-clients.ts';
 import { drawPaxosSlotsRow } from './draw-slots.ts';
 import { drawElections, drawQuorumLossPeriods } from './draw-elections.ts';
 import { drawFollowedItem } from './draw-followed.ts';
@@ -26,7 +26,7 @@ import { drawLaneBars, drawLaneLabels } from './draw-lanes.ts';
 import { drawArrows } from './draw-messages.ts';
 import type { PositionedTick } from './draw-ruler.ts';
 import { drawRuler, layoutTicks } from './draw-ruler.ts';
-import { drawFaultShading, drawFaults, drawFindings, drawRejectedRequests } from './draw-spans.ts';
+import { drawFaultShading, drawFaults, drawFindings, drawRejectedUserCommands } from './draw-spans.ts';
 import type { PositionedLabel } from './draw-spans.ts';
 import { drawLeases, drawLogActivity } from './draw-log-activity.ts';
 import { drawMessageHeatMap } from './message-heat-map.ts';
@@ -53,7 +53,7 @@ export interface TimelineDrawing {
   readonly arrows: readonly MessageArrow[];
   readonly marks: readonly PositionedMarker[];
   readonly ballots: BallotLayout;
-  readonly faults: readonly StackedFault[];
+  readonly faults: readonly FaultWithDisplayRow[];
   /** The followed entry or operation, which is highlighted. */
   readonly followed?: FollowedItem | null;
   /** The positions of the election and fault labels. Only known after painting. */
@@ -89,7 +89,7 @@ export interface TimelineDrawingInput {
    */
   readonly clocks: LogicalClocks | null;
   readonly cursorNs: number;
-  readonly faults: readonly StackedFault[];
+  readonly faults: readonly FaultWithDisplayRow[];
 }
 
 export function layoutTimelineDrawing(given: TimelineDrawingInput): TimelineDrawing {
@@ -163,9 +163,9 @@ export function paintTimeline(
     primitives += drawQuorumLossPeriods(context, data, layout, axis, palette, names);
     primitives += drawPaxosSlotsRow(context, data.contests, layout, axis, edgeNs, palette, names);
     primitives += drawFaults(context, picture.faults, layout, axis, palette, names);
-    primitives += drawRejectedRequests(context, data.refused, layout, axis, palette);
+    primitives += drawRejectedUserCommands(context, data.refused, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);
-    primitives += drawClients(context, data, layout, axis, palette);
+    primitives += drawClientOperationsRow(context, data, layout, axis, palette);
   }
   if (picture.followed) drawFollowedItem(context, picture.followed, layout, axis, palette);
   context.restore();

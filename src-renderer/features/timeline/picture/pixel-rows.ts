@@ -57,7 +57,7 @@ let shared: PixelRows | undefined;
  * Returns a cleared, shared buffer that is valid until the next call. Sharing is safe because painting is
  * sequential, and it avoids the cost of creating a canvas.
  */
-export function getClearedPixelRows(widthPx: number, rows: number): PixelRows {
+export function getClearedSharedPixelBuffer(widthPx: number, rows: number): PixelRows {
   shared ??= new PixelRows();
   shared.clear(widthPx, rows);
   return shared;

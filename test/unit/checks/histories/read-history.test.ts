@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { interpretHistory } from '../../../../src-main/checks/histories/interpret.ts';
+import { convertCallsToModelOperations } from '../../../../src-main/checks/histories/interpret.ts';
 import { readHistory, type HistoryFormat } from '../../../../src-main/checks/histories/read-history.ts';
 import { explainViolation } from '../../../../src-main/checks/model/linearizability/explain.ts';
 import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 function read(text: string, format: HistoryFormat = 'edn', model = 'cas-register'): readonly Operation[] {
   const file = path.join(folder, 'history');
   writeFileSync(file, text);
-  return interpretHistory(readHistory(file, format), { model }).operations;
+  return convertCallsToModelOperations(readHistory(file, format), { model }).operations;
 }
 
 function verdictOf(operations: readonly Operation[], name = 'cas-register'): string | undefined {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   findMinimalContradiction,
-  isSelfContained,
+  includesAllWritesItDependsOn,
 } from '../../../../src-main/checks/model/linearizability/contradiction.ts';
 import {
   explainViolation,
@@ -238,7 +238,7 @@ describe('a minimal contradiction', () => {
     for (let round = 0; round < 40; round++) {
       const history = linearizableHistory(shape, random).sort((a, b) => a.invoked - b.invoked);
       for (const set of subsets(cas, history, 7))
-        if (isSelfContained(cas, history, set)) expect(hasNoOrder(cas, set)).toBe(false);
+        if (includesAllWritesItDependsOn(cas, history, set)) expect(hasNoOrder(cas, set)).toBe(false);
     }
   });
 
@@ -258,7 +258,7 @@ describe('a minimal contradiction', () => {
         .filter(({ call, completed }) => call !== 'read' || completed !== null);
       const { length } = findMinimalContradiction(cas, history, found);
       for (const set of subsets(cas, known, length - 1))
-        if (isSelfContained(cas, known, set)) expect(hasNoOrder(cas, set)).toBe(false);
+        if (includesAllWritesItDependsOn(cas, known, set)) expect(hasNoOrder(cas, set)).toBe(false);
     }
   });
 });

@@ -5,7 +5,7 @@ import {
   decodeCommand,
   describeCommand,
   encodeCommand,
-  isBadCommand,
+  isCommandDecodeFailure,
   KEY_LENGTH_MAX,
   VALUE_LENGTH_MAX,
   type KeyValueCommand,
@@ -33,9 +33,9 @@ describe('an encoded command', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         const decoded = decodeCommand(text);
-        expect(isBadCommand(decoded) ? decoded.error.length > 0 : JSON.parse(text)).toBeTruthy();
+        expect(isCommandDecodeFailure(decoded) ? decoded.error.length > 0 : JSON.parse(text)).toBeTruthy();
         const outcome = applyEncodedCommand(() => undefined, text);
-        if (isBadCommand(decoded))
+        if (isCommandDecodeFailure(decoded))
           expect(outcome).toMatchObject({ result: { ok: false, value: null }, writes: [] });
         expect(describeCommand(text).length).toBeGreaterThan(0);
       }),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   MachineNoiseMeter,
   getMachineNoiseWarning,
-  type MachineNoise,
+  type MachineTimingNoise,
 } from '../../../../src-main/experiments/trials/noise.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 
@@ -30,7 +30,7 @@ describe('the noise of a run', () => {
   });
 
   it('produces a warning if timers are late, fsyncs are slow or the CPUs are contended', () => {
-    const quiet: MachineNoise = {
+    const quiet: MachineTimingNoise = {
       ...{ timerLateMsP50: 1, timerLateMsP99: 2, timerLateMsMax: 3, timerLateShare: 0.01 },
       ...{ syncMsP50: 1, syncShare: 0.01, stolen: 0, busy: 0.3 },
     };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MeasuredValue } from '../../../../src-main/experiments/measures/metric-collector.ts';
-import { ReferenceSample } from '../../../../src-main/experiments/trials/comparison.ts';
+import { BaselineGridPointTrials } from '../../../../src-main/experiments/trials/comparison.ts';
 import { summarizeGridPoint } from '../../../../src-main/experiments/trials/summary.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 
@@ -13,7 +13,8 @@ function trialsOf(values: readonly MeasuredValue[]): TrialResult[] {
 }
 const asked = { measures: ['election' as const, 'splitVotes' as const], quantiles: [50, 90], trials: 100 };
 const point = { labels: {}, values: {}, published: undefined };
-const against = (values: readonly MeasuredValue[]) => new ReferenceSample(trialsOf(values), asked.measures);
+const against = (values: readonly MeasuredValue[]) =>
+  new BaselineGridPointTrials(trialsOf(values), asked.measures);
 
 describe('the metrics of a configuration', () => {
   it('give a confidence interval for each quantile, with no bound that falls on timed-out trials', () => {

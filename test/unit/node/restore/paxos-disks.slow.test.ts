@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StorageRow } from '../../../../src-main/consensus/replica.ts';
 import { createInheritedEntryEvents } from '../../../../src-main/node/restore/inherited.ts';
 import type { ReconstructedNode } from '../../../../src-main/node/restore/reconstructed-node.ts';
-import { PaxosDiskReconstruction } from '../../../../src-main/node/restore/paxos-disks.ts';
+import { PaxosClusterDiskReconstructor } from '../../../../src-main/node/restore/paxos-disks.ts';
 import type { RestoredNode } from '../../../../src-main/node/restore/restore-messages.ts';
 import { toJournalListener } from '../../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../../src-main/simulation/engine/simulation.ts';
@@ -13,7 +13,7 @@ const SEEDS = Array.from({ length: 40 }, (_, at) => at + 1);
 const MOMENTS = 20;
 
 interface Moment {
-  readonly disks: PaxosDiskReconstruction;
+  readonly disks: PaxosClusterDiskReconstructor;
   /**
    * The running nodes, each with the disk reconstructed from the trace and the actual rows on its simulated
    * disk.
@@ -23,8 +23,8 @@ interface Moment {
 
 type Kind = 'paxos' | 'basic-paxos';
 
-function disksOf(protocol: Kind, written = new Map<string, RestoredNode>()): PaxosDiskReconstruction {
-  return new PaxosDiskReconstruction(written, protocol === 'basic-paxos');
+function disksOf(protocol: Kind, written = new Map<string, RestoredNode>()): PaxosClusterDiskReconstructor {
+  return new PaxosClusterDiskReconstructor(written, protocol === 'basic-paxos');
 }
 
 /** Yields the state at evenly spaced times in random simulated runs with faults. */

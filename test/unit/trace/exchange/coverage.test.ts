@@ -7,7 +7,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { getSchemaForVersion } from '../../../../src-main/trace/migrate/migrate.ts';
 import { FULL_COVERAGE, type Coverage } from '../../../../src-main/trace/model/coverage.ts';
-import { deriveCoverage, getImportFormatCoverage } from '../../../../src-main/trace/model/format-coverage.ts';
+import {
+  inferCoverageFromRunHeader,
+  getImportFormatCoverage,
+} from '../../../../src-main/trace/model/format-coverage.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
 import { etcdLog } from './server-logs/written-logs.ts';
@@ -64,13 +67,15 @@ describe('coverage', () => {
       options: { imported: { format: 'jepsen', times } },
       versions: {},
     });
-    expect(deriveCoverage({ options: { preVote: true }, versions: {} })).toEqual(FULL_COVERAGE);
-    expect(deriveCoverage(imported('as the lines say'))).toMatchObject({
+    expect(inferCoverageFromRunHeader({ options: { preVote: true }, versions: {} })).toEqual(FULL_COVERAGE);
+    expect(inferCoverageFromRunHeader(imported('as the lines say'))).toMatchObject({
       clients: 'full',
       roles: 'none',
       times: 'exact',
     });
-    expect(deriveCoverage(imported('none: the lines carry none, and stand 1 ms apart')).times).toBe('none');
+    expect(
+      inferCoverageFromRunHeader(imported('none: the lines carry none, and stand 1 ms apart')).times,
+    ).toBe('none');
   });
 });
 

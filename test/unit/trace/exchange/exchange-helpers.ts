@@ -8,7 +8,7 @@ import { importTrace } from '../../../../src-main/trace/exchange/import.ts';
 import type { ImportOutcome } from '../../../../src-main/trace/exchange/exchange-messages.ts';
 import type { ClusterState } from '../../../../src-main/trace/model/state.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
-import type { OpenTrace } from '../../../../src-main/trace/reader/open.ts';
+import type { TraceHandle } from '../../../../src-main/trace/reader/open.ts';
 
 export const FRESH_ID = '01890a5d-ac96-774b-bcce-b302099a8059';
 
@@ -67,7 +67,7 @@ export class ExchangeFolder {
 }
 
 /** Opens a trace, calls `use`, and closes the trace again. */
-export function withTrace<T>(file: string, use: (trace: OpenTrace) => T): T {
+export function withTrace<T>(file: string, use: (trace: TraceHandle) => T): T {
   const trace = openTrace(file);
   try {
     return use(trace);

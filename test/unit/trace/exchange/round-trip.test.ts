@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { createRunHeader } from '../../../../src-main/scenarios/header.ts';
-import { readProfile, resolveOptions } from '../../../../src-main/scenarios/profile.ts';
+import { readProfile, resolveProfileOptions } from '../../../../src-main/scenarios/profile.ts';
 import { recordSimulatedScenario } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import type { TextFormat } from '../../../../src-main/trace/model/exchange-formats.ts';
@@ -52,7 +52,7 @@ async function recorded(course: string): Promise<string> {
   const text = START + course;
   const scenario = parseScenario('there-and-back.yaml', text);
   const { nodes, profile, options: overrides } = scenario.cluster;
-  const options = resolveOptions(readProfile(profile), overrides);
+  const options = resolveProfileOptions(readProfile(profile), overrides);
   const header = createRunHeader({ title: scenario.title, profile, options, nodes, seed: 5, scenario: text });
   const traceFile = folder.file('qlab');
   await recordSimulatedScenario({ scenario, header, options, folder: folder.file('run'), traceFile });

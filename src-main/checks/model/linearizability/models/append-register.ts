@@ -1,4 +1,4 @@
-import type { SubsetModel, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 import { createObservedPrefixModel } from './observed-prefixes.ts';
@@ -36,7 +36,7 @@ export const appendKeyValueModel: Model<string> = {
  * Returns a model for subsets of a history, in which a read omits the parts written by the removed appends.
  * Returns undefined if the parts cannot be distinguished, in which case a read depends on every write.
  */
-function apart(history: readonly Operation[]): SubsetModel | undefined {
+function apart(history: readonly Operation[]): HistorySubsetModelOverrides | undefined {
   const written = history.filter(({ call }) => call !== 'read').map(({ value }) => String(value ?? ''));
   const parts = new Set(written.filter((part) => part !== ''));
   if (parts.size < written.filter((part) => part !== '').length) return undefined;

@@ -1,4 +1,4 @@
-import type { SubsetModel, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, Model } from '../model.ts';
 import type { Operation, TransactionStep, Value } from '../operation.ts';
 import { orderByPrecedence } from '../precedence.ts';
 import { formatValueList } from '../value-text.ts';
@@ -86,7 +86,7 @@ function hasDuplicateAppends(operations: readonly Operation[]): boolean {
  * Returns a model for subsets of a history, in which a read omits the elements of the removed appends.
  * Elements that were never appended are kept.
  */
-function apart(history: readonly Operation[]): SubsetModel {
+function apart(history: readonly Operation[]): HistorySubsetModelOverrides {
   const appended = new Elements(history);
   return {
     needs: () => false,

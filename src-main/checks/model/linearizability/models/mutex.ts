@@ -1,4 +1,4 @@
-import type { SubsetModel, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
 /**
@@ -46,7 +46,7 @@ export const mutexModel: Model<boolean> = {
  * Returns a model for subsets of a history. If each process releases only its own lock, an acquire and its
  * release can be removed as a pair without affecting anything else. Returns undefined otherwise.
  */
-function apart(history: readonly Operation[]): SubsetModel | undefined {
+function apart(history: readonly Operation[]): HistorySubsetModelOverrides | undefined {
   const held = new Map<string, Operation>();
   const partners = new Map<string, string>();
   for (const operation of history.toSorted((a, b) => a.invoked - b.invoked)) {

@@ -1,4 +1,4 @@
-import type { SubsetModel, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, Model } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
 import { orderByPrecedence, PrecedenceGraph } from '../precedence.ts';
 import { formatValueList } from '../value-text.ts';
@@ -96,7 +96,7 @@ function bySize(reads: readonly Read[]): readonly (readonly Read[])[] {
  * Returns a model for subsets of a history, in which a read omits the elements of the removed adds. Elements
  * that were never added are kept.
  */
-function apart(history: readonly Operation[]): SubsetModel {
+function apart(history: readonly Operation[]): HistorySubsetModelOverrides {
   const addedIn = (operations: readonly Operation[]): Set<Value> =>
     new Set(operations.flatMap(({ call, value = null }) => (call === 'add' ? [value] : [])));
   const added = addedIn(history);

@@ -8,7 +8,7 @@ import type {
   ImportOptions,
   ImportOutcome,
 } from '../../../../../src-main/trace/exchange/exchange-messages.ts';
-import { getRecordedIndex } from '../../../../../src-main/trace/model/state.ts';
+import { getLogIndexIfRecorded } from '../../../../../src-main/trace/model/state.ts';
 import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange-helpers.ts';
 import { etcdLog, type LogWriter } from './written-logs.ts';
 
@@ -155,7 +155,7 @@ describe('the logs of etcd members', () => {
     expect(Object.values(verdicts)).not.toContain('violated');
     expect(linearizability.verdict).toBe('unknown');
     const { nodes } = withTrace(out, (trace) => trace.query('stateAt', { atNs: 50e9 }));
-    expect(nodes.map((node) => getRecordedIndex(node, 'commit'))).toEqual([null, null, null]);
+    expect(nodes.map((node) => getLogIndexIfRecorded(node, 'commit'))).toEqual([null, null, null]);
   });
 
   it('do not reveal server names in a redacted export', async () => {
