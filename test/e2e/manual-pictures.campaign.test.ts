@@ -66,8 +66,8 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await page.getByRole('button', { name: 'Watch a leader crash' }).click({ timeout: WAIT_MS });
     await page.getByText('leads five nodes').first().waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('g');
-    await page.keyboard.press('e');
-    await page.keyboard.press('z');
+    await page.waitForURL(/[?&]at=[1-9]/);
+    await page.keyboard.press('0');
     await takeTimeline(page, 'timeline');
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BoundedRecentEntriesMap } from '../../../src-main/checks/model/recent-map.ts';
 
-describe('RecentMap', () => {
+describe('BoundedRecentEntriesMap', () => {
   it('keeps at least its capacity and reports each evicted value once', () => {
     const dropped: number[] = [];
     const map = new BoundedRecentEntriesMap<number, number>((value) => dropped.push(value), 10);
