@@ -15,7 +15,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import type { TraceCheckResult } from '../src-main/checks/model/verdict.ts';
-import type { Engine, ScenarioResult } from '../src-main/scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine, ScenarioResult } from '../src-main/scenarios/evaluate-scenario.ts';
 import type { ProtocolId } from '../src-main/consensus/protocols.ts';
 import { listApplicableProtocols } from '../src-main/scenarios/cluster-setup.ts';
 import {
@@ -44,7 +44,7 @@ const MANY_CLIENTS = 4;
 
 interface Run {
   readonly name: string;
-  readonly engine: Engine;
+  readonly engine: ScenarioEngine;
   readonly seed: number;
   readonly protocol: ProtocolId;
   /** True to run the scenario without its planted bug. */

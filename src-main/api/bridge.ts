@@ -21,7 +21,7 @@ export interface BrowserFile {
 export interface GeneratedReport {
   /** The file name without an extension, such as `leader-crash-report`. */
   name: string;
-  /** `pdf` prints the HTML page to a PDF file. It is available only if `Capabilities.pdf` says so. */
+  /** `pdf` prints the HTML page to a PDF file. It is available only if `AvailableFeatures.pdf` says so. */
   format: 'html' | 'pdf';
   /** A self-contained HTML page. */
   html: string;

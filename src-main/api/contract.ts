@@ -30,21 +30,21 @@ export type RunId = string;
 /**
  * Whether a feature is available in this environment (desktop app or browser), with the reason if it is not.
  */
-export interface Capability {
+export interface FeatureAvailability {
   available: boolean;
   reason?: string;
 }
 
-export interface Capabilities {
+export interface AvailableFeatures {
   host: 'desktop' | 'browser';
   platform: string;
   version: string;
   /** Whether nodes can be paused with SIGSTOP. */
-  pause: Capability;
+  pause: FeatureAvailability;
   /** Whether a native dialog for opening files is available. Without one, the UI uploads the file. */
-  openDialog: Capability;
+  openDialog: FeatureAvailability;
   /** Whether reports can be saved as PDF. HTML is always available. */
-  pdf: Capability;
+  pdf: FeatureAvailability;
   limits: { nodesMin: number; nodesMax: number; clientsMax: number; uploadBytesMax: number };
   dataFolder: string;
 }
@@ -273,7 +273,7 @@ export interface HelpPageSummary {
 
 /** Maps each API method to its parameters and result. */
 export interface ApiMethods {
-  capabilities: { params: object; answer: Capabilities };
+  capabilities: { params: object; answer: AvailableFeatures };
   listRuns: { params: object; answer: { runs: RunSummary[] } };
   listProfiles: { params: object; answer: { profiles: TimerProfileSummary[] } };
   listScenarios: { params: object; answer: { scenarios: ScenarioSummary[] } };

@@ -17,7 +17,7 @@ export type * from '../trace/model/state.ts';
 export { getAppliedIndex, formatEntryTerm, getLogIndexIfRecorded } from '../trace/model/state.ts';
 export { parseRecordedCommand } from '../trace/model/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/columns.ts';
-export type { Columns } from '../trace/model/columns.ts';
+export type { ColumnarRows } from '../trace/model/columns.ts';
 export { getImportFormat } from '../trace/model/imported.ts';
 export * from '../trace/model/certainty.ts';
 export * from '../trace/model/coverage.ts';

@@ -13,7 +13,7 @@ import {
   runClaimExperiments,
 } from '../experiments/claims/run-claims.ts';
 import { CLAIMS_SOURCE_NOTICE } from '../experiments/model/claim.ts';
-import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';
+import { ENGINES, type ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import type { ClaimMetric, ClaimReport } from '../experiments/model/claim.ts';
 import { ResultsFileError } from '../experiments/trials/results-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
@@ -59,7 +59,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 
-function readEngineFlag({ engine: name }: ClaimsFlags): Engine | undefined {
+function readEngineFlag({ engine: name }: ClaimsFlags): ScenarioEngine | undefined {
   const engine = ENGINES.find((known) => known === name);
   if (name === undefined || engine !== undefined) return engine;
   throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);

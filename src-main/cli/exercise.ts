@@ -14,7 +14,7 @@ import {
 import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
 import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
 import { generateRandomSeed } from '../scenarios/header.ts';
-import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';
+import { ENGINES, type ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
 import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
@@ -105,7 +105,7 @@ function openOne(name: string): Exercise {
 /** The number of seeds to try on real processes for an exercise that cannot be simulated. */
 const SEEDS_ON_PROCESSES = 3;
 
-function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): Engine {
+function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): ScenarioEngine {
   const engine = ENGINES.find((known) => known === asked);
   if (engine === undefined) throw new UsageError(`Unknown engine "${asked}". Use ${ENGINES.join(' or ')}.`);
   return engine;
@@ -132,7 +132,7 @@ function list(course: Course, json: boolean): void {
     );
 }
 
-function partOf(exercise: Exercise, wanted: string, engine: Engine): AttemptScript {
+function partOf(exercise: Exercise, wanted: string, engine: ScenarioEngine): AttemptScript {
   const parts = [
     ...listAttemptScripts(exercise, engine),
     ...[getBonusScript(exercise)].filter((part) => part !== undefined),

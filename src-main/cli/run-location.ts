@@ -19,7 +19,7 @@ import { restoreTraceBackup, moveTraceToBackup, findBackupPath } from '../lab/re
 import { removeTrace } from '../trace/side-files.ts';
 import { getTraceFilePath } from '../lab/run-folder.ts';
 import { registerFilesForCleanup, createScratchFolder } from '../runtime/scratch.ts';
-import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { APPLICATION_ID } from '../trace/schema.ts';
 import { UsageError } from './output.ts';
 
@@ -39,7 +39,7 @@ export interface RunOutputLocation {
 export function chooseRunLocation(
   flags: { keepDisks?: string; trace?: string },
   runId: string,
-  engine: Engine = 'process',
+  engine: ScenarioEngine = 'process',
 ): RunOutputLocation {
   if (flags.keepDisks !== undefined) requireEmpty(flags.keepDisks);
   const traceFile = flags.trace === undefined ? undefined : validateTracePath(flags.trace);

@@ -28,7 +28,7 @@ import {
   parseIntegerFlag,
   pluralize,
 } from './output.ts';
-import { formatMeasure, type RunMeasure } from '../trace/model/certainty.ts';
+import { formatMeasure, type RunMetricName } from '../trace/model/certainty.ts';
 import { describeMissingCoverage, isClientHistory } from '../trace/model/coverage.ts';
 
 export function addTraceCommand(program: Command, finish: (code: number) => void): void {
@@ -224,7 +224,7 @@ async function info(
     return;
   }
   const { coverage } = found;
-  const shown = (measure: RunMeasure, value: number): string => formatMeasure(measure, coverage, value);
+  const shown = (measure: RunMetricName, value: number): string => formatMeasure(measure, coverage, value);
   print(
     formatTextTable([
       ['title', found.title],

@@ -1,13 +1,9 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
-import type {
-  AuditRequest,
-  DiskAuditResultWithRunActivity,
-  AuditResponse,
-} from '../node/audit/audit-messages.ts';
+import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../node/audit/audit-messages.ts';
 import { SupervisedChildProcess } from './child.ts';
 import type { ChildProcessReaper } from './reaper.ts';
 
-export type { DiskAuditResultWithRunActivity } from '../node/audit/audit-messages.ts';
+export type { CompleteAuditResult } from '../node/audit/audit-messages.ts';
 
 export interface AuditOptions {
   /** Whether to report the acknowledgement time of each write. Defaults to true. */
@@ -25,8 +21,8 @@ export async function auditDisks(
   disks: readonly string[],
   reaper: ChildProcessReaper,
   { times = true, spawned }: AuditOptions = {},
-): Promise<DiskAuditResultWithRunActivity> {
-  let result: DiskAuditResultWithRunActivity | undefined;
+): Promise<CompleteAuditResult> {
+  let result: CompleteAuditResult | undefined;
   let failure: string | undefined;
   const child = new SupervisedChildProcess<AuditResponse, AuditRequest>('audit', reaper, (message) => {
     if (message.kind === 'audited') result = message.result;

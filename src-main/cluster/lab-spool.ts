@@ -5,10 +5,10 @@
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { openSpool, type Spool } from '../trace/spool/open-spool.ts';
+import { openSpool, type EventSpoolFile } from '../trace/spool/open-spool.ts';
 
 export class SupervisorEventWriter {
-  readonly #spool: Spool;
+  readonly #spool: EventSpoolFile;
   readonly #onFailure: (error: string) => void;
   #reportedFailure = false;
 

@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { createScratchFolder } from '../runtime/scratch.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
 import { recordSimulatedScenario } from '../scenarios/run-simulated.ts';
 import { openTrace } from '../trace/reader/open.ts';
@@ -29,7 +29,7 @@ interface RunLocation {
 }
 
 export interface ScriptedAttemptOptions {
-  readonly engine: Engine;
+  readonly engine: ScenarioEngine;
   readonly seed: number;
   readonly place: (runId: string) => RunLocation;
   readonly signal?: AbortSignal;
@@ -78,7 +78,7 @@ export async function runAndRecordAttempt(
  * Returns a function that runs scripted attempts, recording each in a scratch folder that is deleted
  * afterwards.
  */
-export function createRecordingAttemptRunner(engine: Engine): ScriptedAttemptRunner {
+export function createRecordingAttemptRunner(engine: ScenarioEngine): ScriptedAttemptRunner {
   const place = (): RunLocation => {
     const { folder, remove } = createScratchFolder('exercise');
     const traceFile = path.join(folder, 'run.qlab');

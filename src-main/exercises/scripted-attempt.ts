@@ -3,7 +3,7 @@ import { invariant } from '../consensus/invariant.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import { assertPlatformSupportsScenario, resolveClusterSetup } from '../scenarios/cluster-setup.ts';
 import { createInitialNodeIds } from '../scenarios/header.ts';
-import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from '../scenarios/virtual-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
@@ -46,7 +46,7 @@ export function getBonusScript(exercise: Exercise): AttemptScript | undefined {
  */
 export function listAttemptScripts(
   { minutes, solution, decoys }: Exercise,
-  engine: Engine,
+  engine: ScenarioEngine,
 ): [AttemptScript, AttemptScript, ...AttemptScript[]] {
   const idle = engine === 'process' ? IDLE_ON_PROCESSES : `${minutes * 2}m`;
   return [
@@ -82,7 +82,7 @@ export function planScriptedAttempt(
   exercise: Exercise,
   { name, steps }: AttemptScript,
   seed: number,
-  engine: Engine,
+  engine: ScenarioEngine,
 ): ScriptedAttemptPlan {
   if (engine === 'simulation' && !exercise.engines.includes(engine))
     throw new FileError(

@@ -2,7 +2,7 @@
  * Verifies an exercise: its solution must solve it, every action in the solution must be necessary, and
  * neither doing nothing nor the deliberately wrong solutions (decoys) may solve it.
  */
-import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import type { Exercise } from './exercise.ts';
 import type { GradedObjective } from './model/graded.ts';
 import {
@@ -46,7 +46,7 @@ const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 export async function verifyExercise(
   exercise: Exercise,
   seeds: readonly number[],
-  engine: Engine = 'simulation',
+  engine: ScenarioEngine = 'simulation',
 ): Promise<ExerciseVerification> {
   const problems: string[] = [];
   /** Objectives that at least one attempt did not meet. */

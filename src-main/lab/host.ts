@@ -4,7 +4,7 @@
  */
 import { explainPauseUnsupported } from '../runtime/platform.ts';
 import { getAppVersion } from '../runtime/version.ts';
-import type { Capabilities } from '../api/contract.ts';
+import type { AvailableFeatures } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { UPLOAD_BYTES_MAX } from './file-opener.ts';
 
@@ -25,7 +25,7 @@ export interface HostEnvironment {
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 
-export function getHostCapabilities(host: HostEnvironment, dataFolder: string): Capabilities {
+export function getHostCapabilities(host: HostEnvironment, dataFolder: string): AvailableFeatures {
   const noPause = explainPauseUnsupported();
   return {
     host: host.kind,

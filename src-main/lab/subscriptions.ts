@@ -16,7 +16,7 @@ export interface SubscriptionServices {
 }
 
 /** A UI client that has subscribed to a stream. */
-export interface Subscriber {
+export interface UpdateSubscriber {
   /** Sends a snapshot, and resolves once the UI has received it. */
   readonly push: (snapshot: unknown) => Promise<void>;
   /** Called with the reason when the stream ends. */
@@ -27,7 +27,7 @@ export interface Subscriber {
 export function subscribe(
   { runs, checks, transfers, experiments }: SubscriptionServices,
   subscription: ParsedSubscription,
-  subscriber: Subscriber,
+  subscriber: UpdateSubscriber,
 ): () => void {
   switch (subscription.stream) {
     case 'runs':
@@ -75,7 +75,7 @@ type Watch<S extends StreamName> = (
 ) => () => void;
 
 function follow<S extends StreamName>(
-  { push, ended }: Subscriber,
+  { push, ended }: UpdateSubscriber,
   watch: Watch<S>,
   pace?: SnapshotThrottleFunction<StreamSnapshot<S>>,
 ): () => void {

@@ -4,7 +4,7 @@ import type { AnyProtocol } from '../consensus/protocols.ts';
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import { openSpool } from '../trace/spool/open-spool.ts';
-import type { Spool } from '../trace/spool/open-spool.ts';
+import type { EventSpoolFile } from '../trace/spool/open-spool.ts';
 import { ProcessClock } from './clock.ts';
 import { InjectedDiskFaults } from './disk/disk-faults.ts';
 import { KeyValueStateMachine } from './disk/key-value-machine.ts';
@@ -34,7 +34,7 @@ import type { TcpPackedMessage } from './transport/wire.ts';
 
 /** Runs one node with a real clock, disk and network. */
 export class NodeProcess {
-  readonly #recorder: Spool;
+  readonly #recorder: EventSpoolFile;
   readonly #log: LogStore;
   readonly #machine: KeyValueStateMachine;
   readonly #network: TcpNetwork;

@@ -3,7 +3,7 @@
  * processes and for the simulation.
  */
 import type { CheckProgress } from '../checks/model/verdict.ts';
-import type { DiskAuditResultWithRunActivity } from '../cluster/audit.ts';
+import type { CompleteAuditResult } from '../cluster/audit.ts';
 import { checkTraceFile, toRunVerdict } from '../cluster/check-trace-file.ts';
 import type { RunVerdict } from '../cluster/checker-supervisor.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
@@ -24,7 +24,7 @@ import type { Scenario } from './scenario.ts';
 
 export interface ScenarioResult {
   ok: boolean;
-  engine: Engine;
+  engine: ScenarioEngine;
   protocol: string;
   nodes: number;
   seed: number;
@@ -80,13 +80,13 @@ export interface ScenarioResult {
   trace: { file: string; events: number; messages: number; complete: boolean; gaps: number };
 }
 
-export type Engine = 'process' | 'simulation';
-export const ENGINES: readonly Engine[] = ['process', 'simulation'];
+export type ScenarioEngine = 'process' | 'simulation';
+export const ENGINES: readonly ScenarioEngine[] = ['process', 'simulation'];
 
 export interface FinishedScenarioRun {
   readonly scenario: Scenario;
   readonly traceFile: string;
-  readonly engine: Engine;
+  readonly engine: ScenarioEngine;
   readonly failure: string | null;
   readonly interrupted: boolean;
   /** The results of the expectations that were evaluated while the cluster was still running. */
@@ -115,9 +115,7 @@ export interface FinishedScenarioRun {
  */
 export async function evaluateScenario(
   run: FinishedScenarioRun,
-  audit: (
-    reaper: ChildProcessReaper,
-  ) => DiskAuditResultWithRunActivity | Promise<DiskAuditResultWithRunActivity>,
+  audit: (reaper: ChildProcessReaper) => CompleteAuditResult | Promise<CompleteAuditResult>,
 ): Promise<ScenarioResult> {
   const reaper = new ChildProcessReaper();
   try {
@@ -188,7 +186,7 @@ function hasFailedPermanently(
  * incomplete, falls back to the verdict of the `acknowledged-never-lost` rule, which checked every write in
  * the trace.
  */
-function lostWrites({ isWhole, lost }: DiskAuditResultWithRunActivity, { rules }: RunVerdict): number | null {
+function lostWrites({ isWhole, lost }: CompleteAuditResult, { rules }: RunVerdict): number | null {
   if (isWhole) return lost.length;
   const ruleVerdict = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
   return ruleVerdict?.verdict === 'holds' ? 0 : (ruleVerdict?.lostWrites ?? null);

@@ -1,6 +1,6 @@
 /** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
 import { isMember } from '../consensus/members.ts';
-import type { DiskAuditResultWithRunActivity } from '../cluster/audit.ts';
+import type { CompleteAuditResult } from '../cluster/audit.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
@@ -20,7 +20,7 @@ export interface FinishedRunObservations {
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /** The contents of the nodes' disks at the end of the run. */
-  readonly audit: DiskAuditResultWithRunActivity;
+  readonly audit: CompleteAuditResult;
   /** The number of acknowledged writes that were lost, or null if it cannot be determined. */
   readonly lost: number | null;
   readonly findings: readonly { readonly rule: string; readonly text: string }[];
@@ -93,7 +93,7 @@ function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): Ex
   return { text, met: slowest <= withinMs, measured: formatMilliseconds(slowest) };
 }
 
-function checkCompacted({ configuration, disks }: DiskAuditResultWithRunActivity): ExpectationResult {
+function checkCompacted({ configuration, disks }: CompleteAuditResult): ExpectationResult {
   const members = disks.filter(({ node }) => isMember(configuration, node));
   const whole = members.filter(({ snapshot, compacted }) => snapshot === null || compacted === 0);
   const text = 'every member took a snapshot and compacted its log';

@@ -29,7 +29,7 @@ export interface EntryBatch {
  * A tree of log entries. It is usually a single chain, and branches only where two leaders append at the same
  * index.
  */
-export class EntryTree {
+export class LogEntryTree {
   /** The entries at each log index. */
   readonly #byIndex: (EntryTreeNode[] | undefined)[] = [];
 

@@ -3,7 +3,7 @@
  */
 import { KeyValueStore } from '../consensus/kv/store.ts';
 import type { Entry } from '../consensus/replica.ts';
-import { collectLogEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts';
+import { collectLogEndingAt, expandEntryBatch, LogEntryTree } from './entry-tree.ts';
 import type { EventPayload, TraceEvent } from './model/events.ts';
 import { parseRecordedCommand, type CommittedPrefix } from './model/parse-recorded-command.ts';
 
@@ -15,7 +15,7 @@ export interface ForkInitialKeyValueState {
 }
 
 export class InheritedEntries {
-  readonly #tree = new EntryTree();
+  readonly #tree = new LogEntryTree();
   /**
    * Entries that could not be linked into the tree because they do not match their recorded log hash, for
    * example after redaction.

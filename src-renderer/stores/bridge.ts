@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
-import type { Capabilities } from '../../src-main/api/index.ts';
+import type { AvailableFeatures } from '../../src-main/api/index.ts';
 import type { ConnectionState, BackendConnection } from '../bridge/index.ts';
 import { makeStoreAppWide } from './scope.ts';
 
@@ -22,7 +22,7 @@ export const useConnectionStore = makeStoreAppWide(
   defineStore('connection', () => {
     const lab = useBridge();
     const state = ref<ConnectionState>(lab.connection);
-    const capabilities = shallowRef<Capabilities | null>(null);
+    const capabilities = shallowRef<AvailableFeatures | null>(null);
     lab.onConnection((now) => (state.value = now));
 
     async function load(): Promise<void> {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, useTemplateRef } from 'vue';
-import type { RunMeasure } from '../../src-main/api/index.ts';
+import type { RunMetricName } from '../../src-main/api/index.ts';
 import {
   getMeasureCertainty,
   formatDuration,
@@ -78,7 +78,7 @@ function showElection(at: number): void {
  * as a bound, becomes text, both in the table and in its CSV export.
  */
 function cell(
-  measure: RunMeasure,
+  measure: RunMetricName,
   value: number | null,
   format = formatMillisecondsValue,
 ): string | number | null {

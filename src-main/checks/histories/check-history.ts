@@ -1,7 +1,7 @@
 /** Checks a client history for linearizability against a model, and explains any violation. */
 import { checkLinearizability, type LinearizabilityResult, type SearchLimits } from '../judge/judge.ts';
 import { explainViolation, type ViolationExplanation } from '../model/linearizability/explain.ts';
-import type { Model } from '../model/linearizability/model.ts';
+import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
 import { groupBySharedRegisters, splitByRegister } from '../model/linearizability/models/rw-register.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
@@ -70,7 +70,7 @@ export async function checkHistoryLinearizability(
 
 /** Checks operations against a known model. */
 export async function checkOperationsAgainstModel(
-  model: Model,
+  model: ConsistencyModel,
   operations: readonly Operation[],
   { limits, moment, tell }: HistoryCheckOptions,
 ): Promise<HistoryCheckResult> {
@@ -101,11 +101,11 @@ function noModelResult({ call, message }: UnsupportedCallError): HistoryCheckRes
  * non-linearizable register decides the verdict.
  */
 async function checkAgainstModel(
-  model: Model,
+  model: ConsistencyModel,
   operations: readonly Operation[],
   limits: SearchLimits,
   tell?: HistoryCheckOptions['tell'],
-): Promise<{ readonly model: Model; readonly judgement: LinearizabilityResult }> {
+): Promise<{ readonly model: ConsistencyModel; readonly judgement: LinearizabilityResult }> {
   const register = model.name === 'rw-register' ? findModel('cas-register', model.initialValue) : undefined;
   if (register === undefined)
     return { model, judgement: await checkLinearizability(model, operations, limits, tell) };

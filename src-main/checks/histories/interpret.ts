@@ -5,7 +5,7 @@
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { toCanonicalEdn } from '../../trace/exchange/edn.ts';
 import { isPair, hasKeyInValue, ednToPlainText, extractKey } from '../../trace/exchange/history-line.ts';
-import type { Model } from '../model/linearizability/model.ts';
+import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { formatValue } from '../model/linearizability/value-text.ts';
@@ -20,7 +20,7 @@ import { isTransactional, parseTransaction } from './transactions.ts';
 import { toModelValueList, toModelValue } from './values.ts';
 
 export interface ModelWithOperations {
-  readonly model: Model;
+  readonly model: ConsistencyModel;
   /** True if the model was inferred rather than specified by the user. */
   readonly isFitted: boolean;
   readonly operations: readonly Operation[];
@@ -99,7 +99,7 @@ function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly His
  * Converts a call to an operation. Returns undefined if the call certainly had no effect, or is a read with
  * an unknown result.
  */
-function operationOf(call: HistoryCall, model: Model): Operation | undefined {
+function operationOf(call: HistoryCall, model: ConsistencyModel): Operation | undefined {
   const { id, process, key, outcome, isUnequal, invoked, completed } = call;
   const hasTransactions = model.calls.includes('txn');
   const name = hasTransactions ? 'txn' : getCanonicalCallName(call);
@@ -126,7 +126,10 @@ function operationOf(call: HistoryCall, model: Model): Operation | undefined {
   return isKnown ? { ...operation, ...resultOf(call, model) } : operation;
 }
 
-function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'value' | 'expected'>> {
+function argumentsOf(
+  call: HistoryCall,
+  model: ConsistencyModel,
+): Partial<Pick<Operation, 'value' | 'expected'>> {
   switch (getCanonicalCallName(call)) {
     case 'cas': {
       const [expected, value] = pairOf(call);
@@ -154,7 +157,10 @@ function pairOf(call: HistoryCall): readonly [Value, Value] {
   return [toModelValue(asked[0]), toModelValue(asked[1])];
 }
 
-function resultOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'result' | 'elements'>> {
+function resultOf(
+  call: HistoryCall,
+  model: ConsistencyModel,
+): Partial<Pick<Operation, 'result' | 'elements'>> {
   const name = getCanonicalCallName(call);
   if (name === 'cas') return { result: call.outcome === 'ok' };
   if (name !== 'read' && name !== 'dequeue') return {};
@@ -167,7 +173,7 @@ function requireSet(call: HistoryCall): readonly Value[] {
   return elements;
 }
 
-function requireResult(call: HistoryCall, model: Model): Value {
+function requireResult(call: HistoryCall, model: ConsistencyModel): Value {
   const result = toModelValue(call.gave);
   // Treat a read of nil as 0, because a counter may not exist until the first add.
   if (model.name === 'counter' && result === null) return 0;

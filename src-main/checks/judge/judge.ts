@@ -5,7 +5,7 @@
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { Model } from '../model/linearizability/model.ts';
+import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
 import { findLinearization, type SearchResult, type SearchVerdict } from '../model/linearizability/search.ts';
 import type { SearchTaskResult, SearchTask } from './search-messages.ts';
@@ -54,7 +54,7 @@ export interface LinearizabilityResult {
  * @param onProgress Receives the number of objects checked so far and the total.
  */
 export async function checkLinearizability(
-  model: Model,
+  model: ConsistencyModel,
   operations: readonly Operation[],
   limits: SearchLimits = DEFAULT_SEARCH_LIMITS,
   onProgress: (judged: number, of: number) => void = () => undefined,
@@ -88,7 +88,7 @@ export async function checkLinearizability(
 
 /** Checks objects on the calling thread, smallest first, until the deadline. */
 function searchInline(
-  model: Model,
+  model: ConsistencyModel,
   objects: readonly Omit<CheckedObject, 'result'>[],
   { cacheBytesMax }: SearchLimits,
   untilMs: number,
@@ -120,7 +120,7 @@ function groupByKey(operations: readonly Operation[]): Omit<CheckedObject, 'resu
 }
 
 function searchInWorkers(
-  model: Model,
+  model: ConsistencyModel,
   objects: readonly Omit<CheckedObject, 'result'>[],
   { cacheBytesMax, threads }: SearchLimits,
   untilMs: number,

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Engine } from '../../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport, ClaimListItem } from '../model/claim.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { parseTrialTracePath } from '../trials/trial.ts';
@@ -100,7 +100,7 @@ function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
  *
  * @param engine The engine, if it overrides the one in the claim's file.
  */
-export function formatRerunCommand(id: string, engine?: Engine): string {
+export function formatRerunCommand(id: string, engine?: ScenarioEngine): string {
   const by = engine === undefined ? '' : ` --engine ${engine}`;
   return formatCliCommand(`experiment claims --only claim=${id}${by}`);
 }

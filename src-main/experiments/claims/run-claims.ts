@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
-import type { Engine } from '../../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport } from '../model/claim.ts';
 import { switchExperimentEngine } from '../trials/experiment.ts';
 import { getResultsFilePath, createTimestampedFolderName } from '../trials/results-location.ts';
@@ -27,7 +27,7 @@ export interface ClaimTestOptions {
    * The engine to use for every experiment that supports it. By default, each experiment uses the engine
    * named in its file.
    */
-  readonly engine?: Engine | undefined;
+  readonly engine?: ScenarioEngine | undefined;
   readonly signal?: AbortSignal;
   /** Called with an experiment's results folder when the experiment starts. */
   readonly begun?: (folder: string) => void;
@@ -39,7 +39,7 @@ export interface ClaimTestOptions {
  * Returns the claims with their experiments switched to `engine`. Experiments that do not support it keep the
  * engine in their file.
  */
-export function applyEngineOverride(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
+export function applyEngineOverride(claims: readonly ClaimFile[], engine: ScenarioEngine): ClaimFile[] {
   return claims.map((claim) => ({
     ...claim,
     parts: claim.parts.map((part) => ({

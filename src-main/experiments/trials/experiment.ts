@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
-import type { Engine } from '../../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { getResourceFolder } from '../../runtime/resources.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { FileError } from '../../scenarios/text-file.ts';
@@ -115,7 +115,7 @@ function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): voi
  * Switches the experiment to another engine. Throws {@link FileError} if its scenario does not support that
  * engine.
  */
-export function switchExperimentEngine(experiment: Experiment, engine: Engine): Experiment {
+export function switchExperimentEngine(experiment: Experiment, engine: ScenarioEngine): Experiment {
   const refusing = experiment.points.find(({ scenario }) => !scenario.engines.includes(engine));
   if (refusing !== undefined)
     throw new FileError(
@@ -136,7 +136,7 @@ export function assertPlatformSupportsTrials(experiment: Experiment): void {
     assertPlatformSupportsScenario({ ...pointAt(experiment, at).scenario, title: experiment.title });
 }
 
-function chooseFor(engine: Engine, experiment: Experiment): Experiment {
+function chooseFor(engine: ScenarioEngine, experiment: Experiment): Experiment {
   if (engine === 'simulation') return experiment;
   const isLeftOut = ({ labels }: ExperimentGridPoint): boolean =>
     Object.entries(experiment.onlySimulated).some(([name, values]) =>

@@ -58,8 +58,8 @@ export interface AckTimesAndElectionTerms {
   /** The terms in which a node started an election. */
   contestedTerms: Term[];
 }
-export type DiskAuditResultWithRunActivity = DiskAuditResult & AckTimesAndElectionTerms;
+export type CompleteAuditResult = DiskAuditResult & AckTimesAndElectionTerms;
 
 export type AuditResponse =
-  | { kind: 'audited'; result: DiskAuditResultWithRunActivity }
+  | { kind: 'audited'; result: CompleteAuditResult }
   | { kind: 'failed'; error: string };

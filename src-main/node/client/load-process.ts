@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { openSpool } from '../../trace/spool/open-spool.ts';
-import type { Spool } from '../../trace/spool/open-spool.ts';
+import type { EventSpoolFile } from '../../trace/spool/open-spool.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import { LOAD_GENERATOR_NAME } from '../node-messages.ts';
 import type {
@@ -31,7 +31,7 @@ const numbersPerIncarnation = 1e9;
  * request.
  */
 export class LoadGeneratorProcess {
-  readonly #recorder: Spool;
+  readonly #recorder: EventSpoolFile;
   readonly #clock = new FreezableClock(new ProcessClock());
   readonly #session: ClientSession;
   readonly #workload: Workload;

@@ -5,7 +5,12 @@
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
 import type { Configuration, LogIndex, StorageRow } from '../../consensus/replica.ts';
-import { collectLogEndingAt, EntryTree, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
+import {
+  collectLogEndingAt,
+  LogEntryTree,
+  type EntryBatch,
+  type HashedEntry,
+} from '../../trace/entry-tree.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import {
@@ -44,7 +49,7 @@ function describePendingWrites(nodes: readonly NodeState[]): string[] {
   ];
 }
 
-function nodeAtMoment(state: NodeState, configuration: Configuration, tree: EntryTree): ReconstructedNode {
+function nodeAtMoment(state: NodeState, configuration: Configuration, tree: LogEntryTree): ReconstructedNode {
   const { id, term, votedFor, lastIndex, compacted, snapshot, role, commit } = state;
   const storageId = requireStorageId(state);
   const log = logOf(state, tree);
@@ -74,7 +79,7 @@ function nodeAtMoment(state: NodeState, configuration: Configuration, tree: Entr
   return nodeWith(facts, log);
 }
 
-function nodeAsWritten(facts: RestoredNode, tree: EntryTree): ReconstructedNode {
+function nodeAsWritten(facts: RestoredNode, tree: LogEntryTree): ReconstructedNode {
   const { id, lastIndex, lastHash, term } = facts;
   const tip = tree.find(lastIndex, lastHash);
   if (tip === undefined && lastIndex > 0)
@@ -86,7 +91,7 @@ function nodeWith(facts: RestoredNode, log: readonly HashedEntry[]): Reconstruct
   return { facts, log, open: [], rows: () => rowsOf(facts, log) };
 }
 
-function logOf(state: NodeState, tree: EntryTree): readonly HashedEntry[] {
+function logOf(state: NodeState, tree: LogEntryTree): readonly HashedEntry[] {
   const { id, lastIndex, lastHash, log: runs, snapshot } = state;
   if (lastIndex === 0) return [];
   const lastTerm = runs.at(-1)?.term ?? snapshot?.term ?? 0;
@@ -136,8 +141,8 @@ function configurationAt(facts: RestoredNode, log: readonly HashedEntry[], index
 }
 
 /** Reads all entries whose content is in the trace. */
-function readEntryTree(trace: SqliteDatabase): EntryTree {
-  const tree = new EntryTree();
+function readEntryTree(trace: SqliteDatabase): LogEntryTree {
+  const tree = new LogEntryTree();
   const creations = trace
     .prepare(
       `SELECT body FROM event WHERE kind IN ('append', 'inherited') AND body ->> '$.entries' IS NOT NULL

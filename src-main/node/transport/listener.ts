@@ -24,7 +24,7 @@ export interface ListenerEvents {
 }
 
 /** Accepts and authenticates connections on 127.0.0.1. */
-export class Listener {
+export class TcpListener {
   readonly #server: Server;
   readonly #self: LocalIdentity;
   readonly #events: ListenerEvents;

@@ -11,7 +11,7 @@ import type { InboundConnections } from '../faults/wire-faults.ts';
 import type { PeerAddress } from '../node-messages.ts';
 import type { ConnectionFaultEffects } from './connection-fault-effects.ts';
 import type { LocalIdentity } from './handshake.ts';
-import { Listener } from './listener.ts';
+import { TcpListener } from './listener.ts';
 import type { AcceptedConnection } from './listener.ts';
 import { OutgoingLink } from './outgoing-link.ts';
 import {
@@ -78,7 +78,7 @@ export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections
   readonly #self: LocalIdentity;
   readonly #recorder: TraceEventRecorder;
   readonly #links = new Map<NodeId, OutgoingLink>();
-  readonly #listener: Listener;
+  readonly #listener: TcpListener;
   readonly #inbound = new Map<NodeId, AcceptedConnection>();
   /** The fault effects that apply to connections from each sender. */
   readonly #disturbances = new Map<NodeId, ConnectionFaultEffects>();
@@ -95,7 +95,7 @@ export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections
     }
     const knows = (role: 'peer' | 'client', id: string): boolean =>
       role === 'peer' ? this.#links.has(id) : clients.includes(id);
-    this.#listener = new Listener(self, knows, {
+    this.#listener = new TcpListener(self, knows, {
       ignores: ({ role, id }) => role === 'peer' && this.#disturbances.get(id)?.deaf === true,
       opened: (guest) => this.#opened(guest),
       payload: (guest, payload) => this.#payload(guest, payload),

@@ -35,7 +35,7 @@ export function captureWaitStartPosition(live: ClusterObserver): WaitStartPositi
  * recorded `wait` event, if that is known. The count that was read when the wait started may be too low,
  * because updates of the cluster state arrive with a delay.
  */
-export function alignWaitStartWithRecordedEvent(
+export function correctCountAtStartOfWait(
   since: WaitStartPosition,
   wait: EventId,
   { waits = [], state }: ObservedClusterState,

@@ -26,7 +26,7 @@ import { TargetResolver } from './target-resolver.ts';
 import {
   ConditionEvaluator,
   captureWaitStartPosition,
-  alignWaitStartWithRecordedEvent,
+  correctCountAtStartOfWait,
   type WaitStartPosition,
 } from './conditions.ts';
 import { StepExpectationChecker } from './step-expectation-checker.ts';
@@ -130,7 +130,7 @@ export class StepExecutor {
     const come = await this.#live.until(
       (seen) =>
         seen.atNs >= nowNs &&
-        this.conditions.holds(condition, alignWaitStartWithRecordedEvent(since, wait, seen), seen)
+        this.conditions.holds(condition, correctCountAtStartOfWait(since, wait, seen), seen)
           ? true
           : undefined,
       msMax,

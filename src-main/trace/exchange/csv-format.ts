@@ -1,5 +1,5 @@
 /** Exports a table of a trace as CSV with a header row. */
-import { getMeasureCertainty, type RunMeasure } from '../model/certainty.ts';
+import { getMeasureCertainty, type RunMetricName } from '../model/certainty.ts';
 import { formatCsvRow, type CsvCell } from '../model/csv.ts';
 import type { TraceEvent } from '../model/events.ts';
 import { formatEventId } from '../model/events.ts';
@@ -61,7 +61,7 @@ function eventCells(event: TraceEvent): CsvCell[] {
  * For each table, maps the columns that hold a measurement to the name of that metric. The "leaderless time"
  * metric is not listed, because it is the difference between two columns.
  */
-const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasure>>>> = {
+const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMetricName>>>> = {
   election: {
     detection_ms: 'detection',
     campaign_ms: 'campaign',

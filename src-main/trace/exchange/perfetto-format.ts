@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { getMeasureCertainty, formatMeasure, type RunMeasure } from '../model/certainty.ts';
+import { getMeasureCertainty, formatMeasure, type RunMetricName } from '../model/certainty.ts';
 import { describeMissingCoverage } from '../model/coverage.ts';
 import { describeEvent } from '../model/describe.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
@@ -74,7 +74,7 @@ class TraceEvents {
       const name = `election of ${this.#words.named(term)}`;
       const shown = (node: NodeId): NodeId => this.#from.redaction?.node(node) ?? node;
       const { coverage } = this.#from.header;
-      const isExact = (measure: RunMeasure): boolean => getMeasureCertainty(measure, coverage) === 'exact';
+      const isExact = (measure: RunMetricName): boolean => getMeasureCertainty(measure, coverage) === 'exact';
       const args = {
         leader: shown(leader),
         [fieldOf(this.#words.candidates)]: candidates.map(shown).join(' '),

@@ -61,10 +61,10 @@ export const MEASURE_COVERAGE_REQUIREMENTS = {
   roundTrips: { all: ['messages', 'clients'] },
   recoveredEntries: { all: ['roles', 'logs'] },
 } as const satisfies Record<string, MeasureCoverageRequirements>;
-export type RunMeasure = keyof typeof MEASURE_COVERAGE_REQUIREMENTS;
+export type RunMetricName = keyof typeof MEASURE_COVERAGE_REQUIREMENTS;
 
 /** Maps each cost metric to the entry in `MEASURE_COVERAGE_REQUIREMENTS` that determines whether it is exact. */
-export const COST_MEASURES: Readonly<Record<keyof ConsensusCosts, RunMeasure>> = {
+export const COST_MEASURES: Readonly<Record<keyof ConsensusCosts, RunMetricName>> = {
   messages: 'messageCost',
   bytes: 'byteCost',
   syncs: 'syncCost',
@@ -98,7 +98,7 @@ const BOUND_MIN = 1;
  * @param value The measured value, if any. A lower bound of zero is reported as unknown.
  */
 export function getMeasureCertainty(
-  measure: RunMeasure,
+  measure: RunMetricName,
   coverage: Coverage,
   value: number | null = null,
 ): MeasureCertainty {
@@ -125,7 +125,7 @@ export function formatWithCertainty(text: string, certainty: MeasureCertainty): 
  * bound, and is `unknown` if the trace lacks the data.
  */
 export function formatMeasure(
-  measure: RunMeasure,
+  measure: RunMetricName,
   coverage: Coverage,
   value: number,
   format: (value: number) => string = String,

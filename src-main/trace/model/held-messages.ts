@@ -7,7 +7,7 @@ import type { TraceEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
 /** The maximum number of held messages that a node's state lists individually. */
-export const LISTED_HELD_MESSAGES_MAX = 200;
+export const MAX_HELD_MESSAGES_TO_LIST = 200;
 
 type Held = Pick<NodeState, 'held' | 'heldBehind'>;
 
@@ -27,7 +27,7 @@ export function applyMessageHoldEvent(node: Held, event: Extract<TraceEvent, { k
   const { message: id, from, type, term, atNs: sinceNs } = event;
   // Once the list has overflowed into the per-sender counts (`heldBehind`), new messages must be counted
   // there too. Otherwise they would be listed ahead of older messages.
-  if (node.held.length < LISTED_HELD_MESSAGES_MAX && Object.keys(node.heldBehind).length === 0)
+  if (node.held.length < MAX_HELD_MESSAGES_TO_LIST && Object.keys(node.heldBehind).length === 0)
     node.held.push({ id, from, type, term, sinceNs });
   else node.heldBehind[from] = (node.heldBehind[from] ?? 0) + 1;
 }

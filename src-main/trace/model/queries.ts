@@ -6,7 +6,7 @@
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
 import type { BallotProgress } from './ballot-progress.ts';
 import type { BallotOutcomeCounts, BallotOutcomeBucket, BallotRow } from './ballots.ts';
-import type { Columns } from './columns.ts';
+import type { ColumnarRows } from './columns.ts';
 import type { RunComparisonScope, ComparedEvent } from './run-outline.ts';
 import type { Coverage } from './coverage.ts';
 import type {
@@ -239,7 +239,7 @@ export interface TraceQueries {
       limit: number;
       heartbeats: boolean;
     };
-    answer: { rows: Columns<MessageRow>; crowded: MessageClass[]; haze: LinkTrafficCounts[] };
+    answer: { rows: ColumnarRows<MessageRow>; crowded: MessageClass[]; haze: LinkTrafficCounts[] };
   };
   message: { params: { id: MessageId }; answer: MessageDetail | null };
   events: {

@@ -7,14 +7,14 @@ import { createEventHeader, SpoolWriter } from './writer.ts';
 import type { SpoolOptions } from './writer.ts';
 
 /** The interface through which a process records its events. */
-export type Spool = Pick<SpoolWriter, 'now' | 'nextId' | 'record' | 'flush' | 'close'>;
+export type EventSpoolFile = Pick<SpoolWriter, 'now' | 'nextId' | 'record' | 'flush' | 'close'>;
 
 /**
  * Opens a spool, or a no-op replacement if the run has no trace.
  *
  * @throws If the file cannot be created.
  */
-export function openSpool(options: SpoolOptions, untraced = false): Spool {
+export function openSpool(options: SpoolOptions, untraced = false): EventSpoolFile {
   return untraced ? new NullSpool(options) : new SpoolWriter(options);
 }
 
@@ -22,7 +22,7 @@ export function openSpool(options: SpoolOptions, untraced = false): Spool {
  * A spool that discards all events. It still assigns sequence numbers, so that events can refer to each
  * other.
  */
-export class NullSpool implements Spool {
+export class NullSpool implements EventSpoolFile {
   readonly source: SourceId;
   readonly incarnation: number;
   readonly #originNs: bigint;

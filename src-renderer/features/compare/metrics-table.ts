@@ -15,7 +15,7 @@ import type {
   ProtocolVocabulary,
   ConsensusCosts,
   RunMetrics,
-  RunMeasure,
+  RunMetricName,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { median } from '../../components/charts/statistics.ts';
@@ -56,7 +56,7 @@ export interface MetricGroup {
 const ELECTIONS_SHOWN = 12;
 
 /** Marks each value of a row as a lower bound or as unknown, according to what its trace records. */
-type Qualify = (measure: RunMeasure, row: MetricRow) => MetricRow;
+type Qualify = (measure: RunMetricName, row: MetricRow) => MetricRow;
 
 function qualifier(runA: RunMetricsInput, runB: RunMetricsInput): Qualify {
   return (measure, row) => {
@@ -78,7 +78,7 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     name: string,
     of: (run: RunMetricsInput) => number | null,
     unit: MetricRow['unit'] = 'count',
-    measure?: RunMeasure,
+    measure?: RunMetricName,
   ): MetricRow => {
     const plain = { name, a: of(a), b: of(b), unit };
     return measure === undefined ? plain : qualify(measure, plain);
@@ -230,7 +230,7 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
     const row = (
       name: string,
       of: (election: ElectionRow) => number | null,
-      measure: RunMeasure,
+      measure: RunMetricName,
     ): MetricRow => qualify(measure, { name, a: inA ? of(inA) : null, b: inB ? of(inB) : null, unit: 'ms' });
     return {
       title: `Election ${at + 1}: ${who(runA, inA)} / ${who(runB, inB)}`,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { RunMeasure } from '../../../src-main/api/index.ts';
+import type { RunMetricName } from '../../../src-main/api/index.ts';
 import {
   getMeasureCertainty,
   formatMillisecondsValue,
@@ -24,7 +24,7 @@ const figures = computed(() => {
   const whole = props.data?.whole;
   const answers = (...counts: readonly (number | undefined)[]): string =>
     counts.map((one) => formatCount(one ?? 0)).join(' · ');
-  const ms = (value: number | null | undefined, subject: DistributionMetric, measure: RunMeasure) => {
+  const ms = (value: number | null | undefined, subject: DistributionMetric, measure: RunMetricName) => {
     const certainty = getMeasureCertainty(measure, run.coverage, value);
     if (certainty === 'unknown') return { value: 'unknown', unit: '' };
     if (value === null || value === undefined) return { value: '–', unit: '' };

@@ -15,7 +15,7 @@ import type {
   ElectionRow,
   EventDetail,
   ProtocolVocabulary,
-  RunMeasure,
+  RunMetricName,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { formatElectionTerm, formatTimeToFirstCommit, formatVoters } from '../../wording/election-times.ts';
@@ -75,7 +75,7 @@ function electionTimes(row: ElectionRow, words: ProtocolVocabulary, coverage: Co
   ];
 }
 
-function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): string {
+function msText(measure: RunMetricName, coverage: Coverage, ms: number | null): string {
   return formatWithCertainty(
     ms === null ? '–' : formatMilliseconds(ms),
     getMeasureCertainty(measure, coverage, ms),

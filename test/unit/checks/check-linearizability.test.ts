@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../src-main/checks/judge/judge.ts';
 import { findModel } from '../../../src-main/checks/model/linearizability/models/index.ts';
-import type { Model } from '../../../src-main/checks/model/linearizability/model.ts';
+import type { ConsistencyModel } from '../../../src-main/checks/model/linearizability/model.ts';
 import type { Operation } from '../../../src-main/checks/model/linearizability/operation.ts';
 
-const queue = findModel('queue') as Model;
+const queue = findModel('queue') as ConsistencyModel;
 
 /**
  * A history with too many possible orderings to search. No ordering is valid, because the dequeued value was

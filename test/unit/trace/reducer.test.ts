@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { countHeldMessages, LISTED_HELD_MESSAGES_MAX } from '../../../src-main/trace/model/held-messages.ts';
+import { countHeldMessages, MAX_HELD_MESSAGES_TO_LIST } from '../../../src-main/trace/model/held-messages.ts';
 import {
   createInitialClusterState,
   reduceClusterState,
@@ -111,21 +111,21 @@ describe('held messages', () => {
       'n1',
       { kind: 'release', message, how: 'deliver' },
     ];
-    const all = Array.from({ length: LISTED_HELD_MESSAGES_MAX + 3 }, (_, seq) => each(seq));
+    const all = Array.from({ length: MAX_HELD_MESSAGES_TO_LIST + 3 }, (_, seq) => each(seq));
     const full = n1(...all, each(0, 'n3'));
-    expect(full.held).toHaveLength(LISTED_HELD_MESSAGES_MAX);
+    expect(full.held).toHaveLength(MAX_HELD_MESSAGES_TO_LIST);
     expect(full.heldBehind).toEqual({ n2: 3, n3: 1 });
     expect([countHeldMessages(full), countHeldMessages(full, 'n2'), countHeldMessages(full, 'n3')]).toEqual([
-      LISTED_HELD_MESSAGES_MAX + 4,
-      LISTED_HELD_MESSAGES_MAX + 3,
+      MAX_HELD_MESSAGES_TO_LIST + 4,
+      MAX_HELD_MESSAGES_TO_LIST + 3,
       1,
     ]);
     // When the list of held messages is full, further ones are only counted. A newer message must not enter
     // the list ahead of them.
-    const fewer = n1(...all, letPass('n2/1/0'), letPass(`n2/1/${LISTED_HELD_MESSAGES_MAX}`), each(900));
-    expect(fewer.held).toHaveLength(LISTED_HELD_MESSAGES_MAX - 1);
+    const fewer = n1(...all, letPass('n2/1/0'), letPass(`n2/1/${MAX_HELD_MESSAGES_TO_LIST}`), each(900));
+    expect(fewer.held).toHaveLength(MAX_HELD_MESSAGES_TO_LIST - 1);
     expect(fewer.heldBehind).toEqual({ n2: 3 });
-    const last = [0, 1, 2].map((at) => letPass(`n2/1/${LISTED_HELD_MESSAGES_MAX + at}`));
+    const last = [0, 1, 2].map((at) => letPass(`n2/1/${MAX_HELD_MESSAGES_TO_LIST + at}`));
     expect(n1(...all, ...last).heldBehind).toEqual({});
   });
 });

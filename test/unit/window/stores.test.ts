@@ -173,7 +173,9 @@ describe('control of the cluster', () => {
     expect(useClusterControlStore().ready).toBe(
       'you are looking at the run as it was 1,500 ms ago. Press End to follow live.',
     );
-    await expect(useClusterControlStore().execute({ kind: 'heal' })).rejects.toThrow('as it was 1,500 ms ago');
+    await expect(useClusterControlStore().execute({ kind: 'heal' })).rejects.toThrow(
+      'as it was 1,500 ms ago',
+    );
   });
 
   it('is disabled for saved traces and while the lab is unreachable', async () => {

@@ -5,7 +5,7 @@
  * non-linearizable but explains nothing. A set is therefore valid only if it includes every write that its
  * results may depend on. If the whole history were linearizable, such a set would be too.
  */
-import type { HistorySubsetModelOverrides, Model } from './model.ts';
+import type { HistorySubsetModelOverrides, ConsistencyModel } from './model.ts';
 import { truncateHistoryAt, type Operation } from './operation.ts';
 import { findLinearization, STEPS_PER_BUDGET_CHECK, type SearchResult } from './search.ts';
 
@@ -41,13 +41,13 @@ const NEAR_MIN = 4;
 
 /**
  * Returns a small set of contradicting operations, in invocation order. An operation whose result is
- * irrelevant is reduced to a plain write (see {@link Model.effectOf}). Of two sets of equal size, the one
+ * irrelevant is reduced to a plain write (see {@link ConsistencyModel.effectOf}). Of two sets of equal size, the one
  * later in the history is preferred.
  *
  * @param found The search result for the history, which must be non-linearizable.
  */
 export function findMinimalContradiction(
-  model: Model,
+  model: ConsistencyModel,
   operations: readonly Operation[],
   found: SearchResult,
 ): readonly Operation[] {
@@ -75,7 +75,11 @@ export function findMinimalContradiction(
  * Returns the history as of the failing operation's return. Later invocations are dropped, and operations
  * still in flight become pending.
  */
-function historyUntil(failing: Operation, operations: readonly Operation[], model: Model): Operation[] {
+function historyUntil(
+  failing: Operation,
+  operations: readonly Operation[],
+  model: ConsistencyModel,
+): Operation[] {
   return truncateHistoryAt(operations, failing.completed ?? Infinity).filter(
     (operation) => operation.completed !== null || !model.reads(operation),
   );
@@ -88,9 +92,9 @@ function historyUntil(failing: Operation, operations: readonly Operation[], mode
 type Kept = ReadonlyMap<string, Operation>;
 
 class HistoryShrinker {
-  readonly #model: Model;
+  readonly #model: ConsistencyModel;
   /** The original model, without the adjustments for removed operations. */
-  readonly #whole: Model;
+  readonly #whole: ConsistencyModel;
   readonly #all: readonly Operation[];
   readonly #among: HistorySubsetModelOverrides['among'];
   readonly #isFree: boolean;
@@ -98,7 +102,7 @@ class HistoryShrinker {
   /** The step limit for a single search. */
   #stepsMax: number;
 
-  constructor(model: Model, all: readonly Operation[]) {
+  constructor(model: ConsistencyModel, all: readonly Operation[]) {
     const apart = model.apart?.(all);
     this.#model = { ...model, ...apart };
     this.#whole = model;
@@ -249,8 +253,8 @@ export function estimateSearchStepCost(operations: readonly Operation[]): number
 /**
  * True if the set includes every write that its results may depend on. `history` must be in invocation order.
  */
-export function includesAllWritesItDependsOn(
-  model: Model,
+export function isClosedUnderWriteDependencies(
+  model: ConsistencyModel,
   history: readonly Operation[],
   set: readonly Operation[],
 ): boolean {
@@ -263,7 +267,7 @@ export function includesAllWritesItDependsOn(
  * operation had certainly overwritten are excluded.
  */
 function* sourcesOutside(
-  model: Model,
+  model: ConsistencyModel,
   history: readonly Operation[],
   kept: Kept,
   operation: Operation,

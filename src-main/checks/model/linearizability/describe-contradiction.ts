@@ -1,11 +1,11 @@
 /** Describes a linearizability violation in plain language, for students. */
 import type { LastValidOrder } from './last-order.ts';
-import type { Model } from './model.ts';
+import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 import { formatOperation, formatValue } from './value-text.ts';
 
 export interface Contradiction {
-  readonly model: Model;
+  readonly model: ConsistencyModel;
   /** The name of the object, such as `key k1` or `the register`. */
   readonly object: string;
   /** The contradicting operations, in invocation order. */
@@ -97,7 +97,7 @@ function reasonText(contradiction: Contradiction): string {
 }
 
 /** True for a read whose result comes from a single write, rather than from a sum or from several keys. */
-export function readsSingleWrite(model: Model, operation: Operation): boolean {
+export function readsSingleWrite(model: ConsistencyModel, operation: Operation): boolean {
   const isWhole = model.apart === undefined && model.isIndivisible !== true && operation.steps === undefined;
   return isWhole && model.reads(operation);
 }
@@ -124,7 +124,7 @@ function originText({ model, few, last: { failing }, origin }: Contradiction): s
 }
 
 /** Describes the possible states, such as `holds 2 or 3` or `is held`. */
-function holdsText(model: Model, states: readonly unknown[]): string {
+function holdsText(model: ConsistencyModel, states: readonly unknown[]): string {
   const texts = states.map((state) => model.describe(state)).join(' or ');
   return `${model.name === 'mutex' ? 'is' : 'holds'} ${texts}`;
 }

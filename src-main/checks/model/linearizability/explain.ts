@@ -4,7 +4,7 @@
  */
 import { findMinimalContradiction } from './contradiction.ts';
 import { findLastValidOrder } from './last-order.ts';
-import type { Model } from './model.ts';
+import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 import type { SearchResult } from './search.ts';
 import {
@@ -59,7 +59,7 @@ export interface ExplainedOperation {
  * @param moment Formats a timestamp of the history, such as `1.342076 s`.
  */
 export function explainViolation(
-  model: Model,
+  model: ConsistencyModel,
   operations: readonly Operation[],
   found: SearchResult,
   key: string | undefined,
@@ -94,7 +94,7 @@ export function explainViolation(
   };
 }
 
-function objectText({ name }: Model, key: string | undefined): string {
+function objectText({ name }: ConsistencyModel, key: string | undefined): string {
   if (name === 'list-append' || name === 'rw-register') return 'the store';
   return key === undefined ? `the ${name}` : `key ${key}`;
 }
@@ -103,7 +103,11 @@ function objectText({ name }: Model, key: string | undefined): string {
  * Returns the last operation that wrote the value that the read returned. If no such write was invoked early
  * enough for the read to see it, returns a later one.
  */
-function findWriter(model: Model, operations: readonly Operation[], read: Operation): Operation | undefined {
+function findWriter(
+  model: ConsistencyModel,
+  operations: readonly Operation[],
+  read: Operation,
+): Operation | undefined {
   if (!readsSingleWrite(model, read)) return undefined;
   const writers = operations.filter((other) => model.needs({ ...read, completed: null }, other));
   const inTime = writers.filter(({ invoked }) => invoked <= (read.completed ?? Infinity));

@@ -3,7 +3,7 @@
  * and an order that was valid until then.
  */
 import { estimateSearchStepCost } from './contradiction.ts';
-import type { Model } from './model.ts';
+import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 import { findLinearization, type SearchResult } from './search.ts';
 
@@ -33,7 +33,7 @@ const LINEAR_SCAN_MAX = 64;
  *
  * @param few A non-linearizable set of operations, already shrunk to those that contradict each other.
  */
-export function findLastValidOrder(model: Model, few: readonly Operation[]): LastValidOrder {
+export function findLastValidOrder(model: ConsistencyModel, few: readonly Operation[]): LastValidOrder {
   const returns = few.filter(({ completed }) => completed !== null).toSorted(byReturn);
   const at = findFirstFailing(
     returns.length,
@@ -78,7 +78,7 @@ function byReturn(a: Operation, b: Operation): number {
  * unknown.
  */
 function knownBy(
-  model: Model,
+  model: ConsistencyModel,
   few: readonly Operation[],
   returns: readonly Operation[],
   count: number,
@@ -93,12 +93,15 @@ function knownBy(
     .filter((operation) => operation.completed !== null || !model.reads(operation));
 }
 
-function orderOf(model: Model, operations: readonly Operation[]): readonly Operation[] | undefined {
+function orderOf(
+  model: ConsistencyModel,
+  operations: readonly Operation[],
+): readonly Operation[] | undefined {
   const { verdict, order } = search(model, operations);
   return verdict === 'linearizable' ? order.flatMap((at) => operations[at] ?? []) : undefined;
 }
 
-function search(model: Model, operations: readonly Operation[]): SearchResult {
+function search(model: ConsistencyModel, operations: readonly Operation[]): SearchResult {
   let looks = 0;
   const looksMax = LOOKS_MAX / estimateSearchStepCost(operations);
   return findLinearization(model, operations, {
@@ -107,7 +110,7 @@ function search(model: Model, operations: readonly Operation[]): SearchResult {
   });
 }
 
-function stepsOf(model: Model, order: readonly Operation[]): LastValidOrder['steps'] {
+function stepsOf(model: ConsistencyModel, order: readonly Operation[]): LastValidOrder['steps'] {
   let state = model.initial;
   return order.map((operation) => {
     state = model.step(state, operation) ?? state;
@@ -120,7 +123,7 @@ function stepsOf(model: Model, order: readonly Operation[]): LastValidOrder['ste
  * could take.
  */
 function statesFound(
-  model: Model,
+  model: ConsistencyModel,
   others: readonly Operation[],
   failing: Operation,
 ): readonly unknown[] | undefined {

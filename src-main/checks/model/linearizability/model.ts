@@ -17,10 +17,10 @@ export interface ValueTransition {
  * Omitted members default to those of the model.
  */
 export interface HistorySubsetModelOverrides {
-  /** Like {@link Model.needs}, for operations whose results were adjusted by {@link HistorySubsetModelOverrides.among}. */
-  readonly needs: Model['needs'];
-  readonly replaces?: Model['replaces'];
-  readonly effectOf?: Model['effectOf'];
+  /** Like {@link ConsistencyModel.needs}, for operations whose results were adjusted by {@link HistorySubsetModelOverrides.among}. */
+  readonly needs: ConsistencyModel['needs'];
+  readonly replaces?: ConsistencyModel['replaces'];
+  readonly effectOf?: ConsistencyModel['effectOf'];
   /** Set if no operation depends on another, so every subset is self-contained. */
   readonly isFree?: true;
   /** Adjusts the results of the given operations as if the rest of the history had never happened. */
@@ -31,7 +31,7 @@ export interface HistorySubsetModelOverrides {
  * A deterministic sequential object. To add a model, define its initial state, the effect of each call, and
  * which states are equivalent. `State` values must be immutable.
  */
-export interface Model<State = unknown> {
+export interface ConsistencyModel<State = unknown> {
   readonly name: string;
   readonly initial: State;
   /** The names of the supported calls. */
@@ -55,11 +55,11 @@ export interface Model<State = unknown> {
    */
   readonly search?: (operations: readonly Operation[], budget: SearchBudget) => SearchResult | undefined;
   /** Returns the same model with a different initial value. Absent if the initial state is fixed. */
-  readonly startingWith?: (value: Value) => Model;
+  readonly startingWith?: (value: Value) => ConsistencyModel;
   /** The initial value, if the user specified one. */
   readonly initialValue?: Value;
   /** Returns a model in which states that this history cannot distinguish are merged. */
-  readonly seenBy?: (history: readonly Operation[]) => Model;
+  readonly seenBy?: (history: readonly Operation[]) => ConsistencyModel;
   /** True if no read observed this state, or any state reachable from it without an overwrite. */
   isUnseen?(state: State): boolean;
   /**

@@ -3,7 +3,7 @@
  * results. The search reads no clock; the caller decides when it has run too long.
  */
 import { IntegerEncodedOperationValues } from './encoded-values.ts';
-import type { ValueTransition, Model } from './model.ts';
+import type { ValueTransition, ConsistencyModel } from './model.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';
 import { GeneralLinearizationSearch } from './state-search.ts';
@@ -14,7 +14,7 @@ export { STEPS_PER_BUDGET_CHECK } from './search-result.ts';
 
 /** Searches for a linearization of the operations on one object. They can be passed in any order. */
 export function findLinearization<State>(
-  model: Model<State>,
+  model: ConsistencyModel<State>,
   operations: readonly Operation[],
   budget: SearchBudget,
 ): SearchResult {
@@ -31,7 +31,7 @@ export function findLinearization<State>(
 }
 
 function searchSorted<State>(
-  model: Model<State>,
+  model: ConsistencyModel<State>,
   operations: readonly Operation[],
   budget: SearchBudget,
 ): SearchResult {
@@ -72,7 +72,7 @@ function searchWithRestarts(
  * described that way.
  */
 function exchangesOf<State>(
-  { exchange }: Model<State>,
+  { exchange }: ConsistencyModel<State>,
   operations: readonly Operation[],
 ): readonly ValueTransition[] | undefined {
   if (exchange === undefined) return undefined;

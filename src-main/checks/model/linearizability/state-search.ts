@@ -5,7 +5,7 @@
 import { LinkedOperationLists } from './operation-lists.ts';
 import { VisitedConfigurations } from './visited-configurations.ts';
 import { ZobristSetHash } from './fingerprint.ts';
-import type { Model } from './model.ts';
+import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 import { RemainingOperations } from './remaining-operations.ts';
 import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
@@ -40,7 +40,7 @@ export class GeneralLinearizationSearch<State> {
   #stuckAt = 0;
   #steps = 0;
 
-  constructor(model: Model<State>, operations: readonly Operation[], budget: SearchBudget) {
+  constructor(model: ConsistencyModel<State>, operations: readonly Operation[], budget: SearchBudget) {
     this.#budget = budget;
     this.#tried = new VisitedConfigurations(budget.cacheBytesMax);
     this.#transitions = new TransitionCache(model, operations);

@@ -1,4 +1,4 @@
-import type { Model } from './model.ts';
+import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 
 const IMPOSSIBLE = -1;
@@ -13,7 +13,7 @@ const STEP_BYTES = 40;
 /** Numbers the states of a model and memoizes the transition for each state and operation. */
 export class TransitionCache<State> {
   readonly initial: number;
-  readonly #model: Model<State>;
+  readonly #model: ConsistencyModel<State>;
   readonly #operations: readonly Operation[];
   readonly #states: State[] = [];
   readonly #numbers = new Map<string | number | boolean | null, number>();
@@ -23,7 +23,7 @@ export class TransitionCache<State> {
   /** The approximate memory use of the cache. */
   bytes = 0;
 
-  constructor(model: Model<State>, operations: readonly Operation[]) {
+  constructor(model: ConsistencyModel<State>, operations: readonly Operation[]) {
     this.#model = model;
     this.#operations = operations;
     this.initial = this.#numberOf(model.initial);

@@ -3,7 +3,7 @@
  * reproduces every result, the history is linearizable without a search. Otherwise the result is
  * inconclusive, because another order may be valid.
  */
-import type { Model } from './model.ts';
+import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 
 export interface OperationInApplyOrder {
@@ -24,7 +24,10 @@ export interface WitnessReport {
 }
 
 /** Verifies the applied order. Takes O(n log n) time for n operations on any number of keys. */
-export function verifyWitnessOrder(model: Model, placed: readonly OperationInApplyOrder[]): WitnessReport {
+export function verifyWitnessOrder(
+  model: ConsistencyModel,
+  placed: readonly OperationInApplyOrder[],
+): WitnessReport {
   const order = placed.toSorted((a, b) => a.at - b.at);
   const flaw = findRealTimeViolation(order) ?? findModelViolation(model, order);
   return { verdict: flaw === undefined ? 'linearizable' : 'not-shown', operations: placed.length, flaw };
@@ -58,7 +61,7 @@ function findRealTimeViolation(order: readonly OperationInApplyOrder[]): Witness
 }
 
 function findModelViolation<State>(
-  model: Model<State>,
+  model: ConsistencyModel<State>,
   order: readonly OperationInApplyOrder[],
 ): WitnessReport['flaw'] {
   const states = new Map<string | undefined, { state: State; by: string | undefined }>();

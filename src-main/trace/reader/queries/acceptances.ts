@@ -15,7 +15,7 @@ import { findDiskWriteAfterEvent } from './durable.ts';
 const SLOTS_AT_ONCE_MAX = 10_000;
 
 /** The values that one node accepted for a range of slots in one ballot. */
-export interface AcceptedValueRange extends Readonly<PaxosSlotRange> {
+export interface AcceptedSlotRange extends Readonly<PaxosSlotRange> {
   readonly node: NodeId;
   /** The ballot in which the values were first proposed. */
   readonly term: Term;
@@ -30,13 +30,13 @@ export function readAcceptedValues(
   node: NodeId,
   { first, last }: PaxosSlotRange,
   atNs: Nanoseconds,
-): AcceptedValueRange[] {
+): AcceptedSlotRange[] {
   return trace
     .statement(
       `SELECT node, first, last, term, ballot, from_ns AS fromNs, to_ns AS toNs FROM entry INDEXED BY entry_by_end
       WHERE node = ? AND last >= ? AND last < ? AND first <= ? AND ballot IS NOT NULL AND from_ns <= ?`,
     )
-    .all(node, first, last + SLOTS_AT_ONCE_MAX, last, atNs) as AcceptedValueRange[];
+    .all(node, first, last + SLOTS_AT_ONCE_MAX, last, atNs) as AcceptedSlotRange[];
 }
 
 export type AcceptEventRef = Pick<EventHeader, 'source' | 'incarnation' | 'seq' | 'atNs'>;
@@ -47,7 +47,7 @@ export type AcceptEventRef = Pick<EventHeader, 'source' | 'incarnation' | 'seq' 
  */
 export function findAcceptance(
   trace: TraceConnection,
-  { node, fromNs }: AcceptedValueRange,
+  { node, fromNs }: AcceptedSlotRange,
   slot: LogIndex,
 ): AcceptEventRef | undefined {
   return trace
@@ -65,7 +65,7 @@ export function findAcceptance(
  */
 export function wasAcceptedValueDurable(
   trace: TraceConnection,
-  held: AcceptedValueRange,
+  held: AcceptedSlotRange,
   slot: LogIndex,
   atNs: Nanoseconds,
 ): boolean {

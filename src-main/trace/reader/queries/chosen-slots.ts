@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../model/events.ts';
 import type { LogTermRange, NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readAcceptedValues, wasAcceptedValueDurable } from './acceptances.ts';
-import type { AcceptedValueRange } from './acceptances.ts';
+import type { AcceptedSlotRange } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
 
 /**
@@ -98,8 +98,8 @@ function heldBySlot(
   voters: readonly NodeId[],
   slots: readonly LogIndex[],
   atNs: Nanoseconds,
-): Map<LogIndex, AcceptedValueRange[]> {
-  const bySlot = new Map<LogIndex, AcceptedValueRange[]>(slots.map((slot) => [slot, []]));
+): Map<LogIndex, AcceptedSlotRange[]> {
+  const bySlot = new Map<LogIndex, AcceptedSlotRange[]>(slots.map((slot) => [slot, []]));
   const span = { first: slots[0] ?? 0, last: slots.at(-1) ?? 0 };
   for (const node of voters) {
     for (const values of readAcceptedValues(trace, node, span, atNs)) {
@@ -116,16 +116,16 @@ function heldBySlot(
  * ballots must propose the chosen value, so this returns the ballot that first proposed the most recently
  * accepted value. Returns 0 if the remaining events do not show that a quorum held that value.
  */
-function compactedValue(values: readonly AcceptedValueRange[], accept: number): Term {
+function compactedValue(values: readonly AcceptedSlotRange[], accept: number): Term {
   const newest = values.reduce((best, one) => (one.ballot > best.ballot ? one : best), NOTHING);
   return holdersOf(values.filter(({ term }) => term === newest.term)).size >= accept ? newest.term : 0;
 }
 
-const NOTHING: Pick<AcceptedValueRange, 'term' | 'ballot'> = { term: 0, ballot: 0 };
+const NOTHING: Pick<AcceptedSlotRange, 'term' | 'ballot'> = { term: 0, ballot: 0 };
 
 function valueOfQuorum(
   trace: TraceConnection,
-  values: readonly AcceptedValueRange[],
+  values: readonly AcceptedSlotRange[],
   accept: number,
   slot: LogIndex,
   atNs: Nanoseconds,
@@ -139,7 +139,7 @@ function valueOfQuorum(
   return null;
 }
 
-function holdersOf(values: readonly AcceptedValueRange[]): Set<NodeId> {
+function holdersOf(values: readonly AcceptedSlotRange[]): Set<NodeId> {
   return new Set(values.map(({ node }) => node));
 }
 

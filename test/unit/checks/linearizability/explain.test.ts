@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   findMinimalContradiction,
-  includesAllWritesItDependsOn,
+  isClosedUnderWriteDependencies,
 } from '../../../../src-main/checks/model/linearizability/contradiction.ts';
 import {
   explainViolation,
   type ViolationExplanation,
 } from '../../../../src-main/checks/model/linearizability/explain.ts';
-import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
+import type { ConsistencyModel } from '../../../../src-main/checks/model/linearizability/model.ts';
 import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
@@ -21,7 +21,7 @@ import {
 
 const patient = { isOver: () => false, cacheBytesMax: 256 * 1024 * 1024 };
 
-function model(name: string): Model {
+function model(name: string): ConsistencyModel {
   const found = findModel(name);
   if (found === undefined) throw new Error(`no model ${name}`);
   return found;
@@ -55,7 +55,7 @@ function explained(name: string, history: readonly Operation[]): ViolationExplan
  * its effect, so that its result is not checked.
  */
 function* subsets(
-  of: Model,
+  of: ConsistencyModel,
   history: readonly Operation[],
   sizeMax: number,
   from = 0,
@@ -71,7 +71,7 @@ function* subsets(
   }
 }
 
-const hasNoOrder = (of: Model, set: readonly Operation[]): boolean =>
+const hasNoOrder = (of: ConsistencyModel, set: readonly Operation[]): boolean =>
   findLinearization(of, set, patient).verdict === 'not-linearizable';
 
 describe('the explanation of a non-linearizable history', () => {
@@ -238,7 +238,7 @@ describe('a minimal contradiction', () => {
     for (let round = 0; round < 40; round++) {
       const history = linearizableHistory(shape, random).sort((a, b) => a.invoked - b.invoked);
       for (const set of subsets(cas, history, 7))
-        if (includesAllWritesItDependsOn(cas, history, set)) expect(hasNoOrder(cas, set)).toBe(false);
+        if (isClosedUnderWriteDependencies(cas, history, set)) expect(hasNoOrder(cas, set)).toBe(false);
     }
   });
 
@@ -258,7 +258,7 @@ describe('a minimal contradiction', () => {
         .filter(({ call, completed }) => call !== 'read' || completed !== null);
       const { length } = findMinimalContradiction(cas, history, found);
       for (const set of subsets(cas, known, length - 1))
-        if (includesAllWritesItDependsOn(cas, known, set)) expect(hasNoOrder(cas, set)).toBe(false);
+        if (isClosedUnderWriteDependencies(cas, known, set)) expect(hasNoOrder(cas, set)).toBe(false);
     }
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
+import type { ConsistencyModel } from '../../../../src-main/checks/model/linearizability/model.ts';
 import { MODEL_NAMES, findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
@@ -19,7 +19,7 @@ import {
 
 const patient = { isOver: () => false, cacheBytesMax: 256 * 1024 * 1024 };
 
-function model(name: string): Model {
+function model(name: string): ConsistencyModel {
   const found = findModel(name);
   if (found === undefined) throw new Error(`no model ${name}`);
   return found;
@@ -42,7 +42,7 @@ function op(
  * The reference checker: tries every ordering of the operations that is consistent with their real-time
  * order. It is slow but obviously correct.
  */
-function hasOrder(of: Model, left: readonly Operation[], state: unknown = of.initial): boolean {
+function hasOrder(of: ConsistencyModel, left: readonly Operation[], state: unknown = of.initial): boolean {
   if (left.every(({ completed }) => completed === null)) return true;
   const firstReturn = Math.min(...left.map(({ completed }) => completed ?? Infinity));
   return left.some((next) => {
@@ -197,7 +197,7 @@ function knownAt(history: readonly Operation[], at: number | undefined): Operati
 /**
  * Asserts that the order contains every completed operation, respects real time and produces every result.
  */
-function expectProof(of: Model, history: readonly Operation[], order: readonly number[]): void {
+function expectProof(of: ConsistencyModel, history: readonly Operation[], order: readonly number[]): void {
   const returned = [...history.keys()].filter((at) => history[at]?.completed !== null);
   const placedAt = new Set(order);
   expect(returned.filter((at) => !placedAt.has(at))).toEqual([]);

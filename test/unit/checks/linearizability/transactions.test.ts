@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
+import type { ConsistencyModel } from '../../../../src-main/checks/model/linearizability/model.ts';
 import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import {
   groupBySharedRegisters,
@@ -14,14 +14,14 @@ import { findLinearization } from '../../../../src-main/checks/model/linearizabi
 
 const BUDGET = { isOver: () => false, cacheBytesMax: 2 ** 26 };
 
-function model(name: string): Model {
+function model(name: string): ConsistencyModel {
   const found = findModel(name);
   if (found === undefined) throw new Error(`no model ${name}`);
   return found;
 }
 
 /** Returns the verdict of the generic search, without the model's specialised algorithm. */
-function searched({ search: _, ...plain }: Model, operations: readonly Operation[]): string {
+function searched({ search: _, ...plain }: ConsistencyModel, operations: readonly Operation[]): string {
   return findLinearization(plain, operations, BUDGET).verdict;
 }
 

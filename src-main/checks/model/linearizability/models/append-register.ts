@@ -1,10 +1,10 @@
-import type { HistorySubsetModelOverrides, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, ConsistencyModel } from '../model.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 import { createObservedPrefixModel } from './observed-prefixes.ts';
 
 /** A store with one string per key that supports appends. Every string starts empty. */
-export const appendKeyValueModel: Model<string> = {
+export const appendKeyValueModel: ConsistencyModel<string> = {
   name: 'append-kv',
   initial: '',
   calls: ['read', 'write', 'append'],

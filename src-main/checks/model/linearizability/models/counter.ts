@@ -1,12 +1,12 @@
-import type { Model } from '../model.ts';
+import type { ConsistencyModel } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
 import type { SearchResult } from '../search-result.ts';
 import { formatValue } from '../value-text.ts';
 
 /** A counter that starts at 0. Increments may be negative. */
-export const counterModel: Model<number> = startingWith(0);
+export const counterModel: ConsistencyModel<number> = startingWith(0);
 
-function startingWith(initial: Value): Model<number> {
+function startingWith(initial: Value): ConsistencyModel<number> {
   const first = Number(initial);
   return {
     name: 'counter',
@@ -19,7 +19,7 @@ function startingWith(initial: Value): Model<number> {
     },
     identify: (state) => state,
     search: (operations) => outOfBounds(first, operations),
-    startingWith: (value) => startingWith(value) as Model,
+    startingWith: (value) => startingWith(value) as ConsistencyModel,
     describe: formatValue,
     isKeyed: false,
     reads: ({ call }) => call === 'read',

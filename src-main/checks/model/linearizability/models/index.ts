@@ -1,4 +1,4 @@
-import type { Model } from '../model.ts';
+import type { ConsistencyModel } from '../model.ts';
 import type { Value } from '../operation.ts';
 import { appendKeyValueModel } from './append-register.ts';
 import { counterModel } from './counter.ts';
@@ -9,7 +9,7 @@ import { casRegisterModel, keyValueModel, registerModel } from './register.ts';
 import { rwRegisterModel } from './rw-register.ts';
 import { setModel } from './set.ts';
 
-const MODELS: readonly Model[] = [
+const MODELS: readonly ConsistencyModel[] = [
   registerModel,
   casRegisterModel,
   mutexModel,
@@ -21,7 +21,7 @@ const MODELS: readonly Model[] = [
   counterModel,
   listAppendModel,
   rwRegisterModel,
-] as readonly Model[];
+] as readonly ConsistencyModel[];
 
 export const MODEL_NAMES: readonly string[] = MODELS.map(({ name }) => name);
 
@@ -46,7 +46,7 @@ export const MODEL_DESCRIPTIONS: Readonly<Record<string, string>> = {
  *
  * @param initial Overrides the model's initial value.
  */
-export function findModel(name: string, initial?: Value): Model | undefined {
+export function findModel(name: string, initial?: Value): ConsistencyModel | undefined {
   const model = MODELS.find((one) => one.name === name);
   if (initial === undefined) return model;
   const begun = model?.startingWith?.(initial);

@@ -1,4 +1,4 @@
-import type { HistorySubsetModelOverrides, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, ConsistencyModel } from '../model.ts';
 import type { Operation, TransactionStep, Value } from '../operation.ts';
 import { orderByPrecedence } from '../precedence.ts';
 import { formatValueList } from '../value-text.ts';
@@ -7,7 +7,7 @@ import { buildListPrecedenceGraph } from './list-versions.ts';
 type Lists = ReadonlyMap<string, readonly Value[]>;
 
 /** Atomic transactions that append to lists and read them. Every list starts empty. */
-export const listAppendModel: Model<Lists> = {
+export const listAppendModel: ConsistencyModel<Lists> = {
   name: 'list-append',
   initial: new Map(),
   calls: ['txn'],

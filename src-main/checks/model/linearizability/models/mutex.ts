@@ -1,4 +1,4 @@
-import type { HistorySubsetModelOverrides, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, ConsistencyModel } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
 /**
@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts';
  * are internal calls that represent the unconditional effect of a successful acquire or release; they never
  * appear in a history.
  */
-export const mutexModel: Model<boolean> = {
+export const mutexModel: ConsistencyModel<boolean> = {
   name: 'mutex',
   initial: false,
   calls: ['acquire', 'release'],

@@ -1,4 +1,4 @@
-import type { Model } from '../model.ts';
+import type { ConsistencyModel } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
 /**
@@ -17,10 +17,13 @@ const UNSEEN: ObservedPrefix = { of: -1, length: -1 };
  * with every append and differ for every order, so merging all unobserved strings into one state keeps the
  * search small.
  */
-export function createObservedPrefixModel(whole: Model<string>, history: readonly Operation[]): Model {
+export function createObservedPrefixModel(
+  whole: ConsistencyModel<string>,
+  history: readonly Operation[],
+): ConsistencyModel {
   const texts = readIn(history);
   const places = new Map(texts.map((text) => [text, findPrefix(texts, text)]));
-  const model: Model<ObservedPrefix> = {
+  const model: ConsistencyModel<ObservedPrefix> = {
     ...whole,
     initial: findPrefix(texts, ''),
     step(state, { call, value, result }) {
@@ -36,7 +39,7 @@ export function createObservedPrefixModel(whole: Model<string>, history: readonl
     describe: ({ of, length }) => whole.describe(texts[of]?.slice(0, length) ?? ''),
     isUnseen: (state) => state === UNSEEN,
   };
-  return model as Model;
+  return model as ConsistencyModel;
 }
 
 /** Returns the distinct strings that were read, sorted. */

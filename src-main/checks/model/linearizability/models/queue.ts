@@ -1,9 +1,9 @@
-import type { Model } from '../model.ts';
+import type { ConsistencyModel } from '../model.ts';
 import type { Value } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 
 /** A FIFO queue. A dequeue from an empty queue returns null. */
-export const fifoQueueModel: Model<readonly Value[]> = {
+export const fifoQueueModel: ConsistencyModel<readonly Value[]> = {
   name: 'queue',
   initial: [],
   calls: ['enqueue', 'dequeue'],
@@ -35,7 +35,7 @@ interface Bag {
 }
 
 /** A queue that may return its items in any order. A dequeue from an empty queue returns null. */
-export const unorderedQueueModel: Model<Bag> = {
+export const unorderedQueueModel: ConsistencyModel<Bag> = {
   name: 'unordered-queue',
   initial: { items: [], lost: 0 },
   calls: fifoQueueModel.calls,

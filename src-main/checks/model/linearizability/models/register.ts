@@ -1,5 +1,5 @@
 /** Register models, in which a read returns the last value written. */
-import type { ValueTransition, Model } from '../model.ts';
+import type { ValueTransition, ConsistencyModel } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 
@@ -87,11 +87,11 @@ function createRegisterModel(
   calls: readonly string[],
   isKeyed: boolean,
   initial: Value = null,
-): Model<Value> {
+): ConsistencyModel<Value> {
   return {
     name,
     initial,
-    startingWith: (value) => createRegisterModel(name, calls, isKeyed, value) as Model,
+    startingWith: (value) => createRegisterModel(name, calls, isKeyed, value) as ConsistencyModel,
     calls,
     step,
     identify: (state) => state,

@@ -1,4 +1,4 @@
-import type { Model } from '../model.ts';
+import type { ConsistencyModel } from '../model.ts';
 import type { Operation, TransactionStep, Value } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
 
@@ -8,9 +8,9 @@ const NAMED_MAX = 4;
 type Registers = ReadonlyMap<string, Value>;
 
 /** Atomic transactions that read and write registers. Every register starts as nil. */
-export const rwRegisterModel: Model<Registers> = startingWith(null);
+export const rwRegisterModel: ConsistencyModel<Registers> = startingWith(null);
 
-function startingWith(initial: Value): Model<Registers> {
+function startingWith(initial: Value): ConsistencyModel<Registers> {
   return {
     name: 'rw-register',
     initial: new Map(),
@@ -34,7 +34,7 @@ function startingWith(initial: Value): Model<Registers> {
       registers.size === 0
         ? formatValue(initial)
         : [...registers].map(([key, value]) => `${formatValue(value)} at key ${key}`).join(' and '),
-    startingWith: (value) => startingWith(value) as Model,
+    startingWith: (value) => startingWith(value) as ConsistencyModel,
     isKeyed: false,
     reads: ({ steps = [] }) => steps.every(({ call }) => call === 'read'),
     needs: ({ steps = [], result, completed }, other) =>

@@ -1,10 +1,10 @@
-import type { HistorySubsetModelOverrides, Model } from '../model.ts';
+import type { HistorySubsetModelOverrides, ConsistencyModel } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
 import { orderByPrecedence, PrecedenceGraph } from '../precedence.ts';
 import { formatValueList } from '../value-text.ts';
 
 /** A grow-only set that starts empty. */
-export const setModel: Model<readonly Value[]> = {
+export const setModel: ConsistencyModel<readonly Value[]> = {
   name: 'set',
   initial: [],
   calls: ['add', 'read'],
