@@ -105,7 +105,9 @@ export default defineConfig({
       target: NODE,
       // Bundle these packages. Otherwise each child process would resolve and compile hundreds of files at
       // every start. It also leaves better-sqlite3 as the only dependency of an installed lab.
-      externalizeDeps: { exclude: ['commander', 'msgpackr', 'pino', 'uuid', 'ws', 'yaml', 'zod'] },
+      externalizeDeps: {
+        exclude: ['commander', 'csv-parse', 'msgpackr', 'pino', 'tar', 'uuid', 'ws', 'yaml', 'yauzl', 'zod'],
+      },
       license: { fileName: 'licences.md' },
       rolldownOptions: {
         input: entries,

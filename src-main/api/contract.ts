@@ -241,7 +241,7 @@ export interface ImportExportInProgress {
   kind: 'export' | 'import';
   /** The file name. */
   name: string;
-  phase: 'reading' | 'recording' | 'writing';
+  phase: 'extracting' | 'reading' | 'recording' | 'writing';
   /** The progress, from 0 to 1. */
   share: number;
 }

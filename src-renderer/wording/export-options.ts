@@ -70,6 +70,7 @@ export const EXPORT_FORMAT_DESCRIPTIONS: readonly { format: TextFormat; title: s
 ];
 
 const PHASES: Readonly<Record<ImportExportInProgress['phase'], string>> = {
+  extracting: 'extracting',
   reading: 'reading',
   recording: 'building the trace',
   writing: 'writing',

@@ -1,8 +1,8 @@
 /** Checks that the memory use of an import does not grow with the size of the logs. */
 import { closeSync, copyFileSync, openSync, readFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { LogLineParser } from '../../src-main/trace/exchange/server-logs/log-line.ts';
-import { parseLogFacts, detectLogSystem } from '../../src-main/trace/exchange/server-logs/log-system.ts';
+import { recognizeLine } from '../../src-main/trace/exchange/server-logs/log-system.ts';
+import { unwrapLine } from '../../src-main/trace/exchange/server-logs/reading/unwrap.ts';
 import { assertCheck } from './checks.ts';
 import { Cluster } from './cluster.ts';
 import { importLogs, type ImportResult } from './imported.ts';
@@ -42,15 +42,13 @@ async function importedMib(
   folder: string,
 ): Promise<ImportResult> {
   const texts = members.map((member) => readFileSync(Cluster.logOf(member), 'utf8').split(/(?<=\n)/));
-  const system = detectLogSystem(texts.flat().map((text) => text.trim()));
   const logs = members.map((member, at) => {
     const log = Cluster.logOf(member);
     const file = log.replace(/\.log$/, '.long.log');
     copyFileSync(log, file);
-    const reading = new LogLineParser(new Date().getUTCFullYear());
     const idle = (texts[at] ?? []).filter((text) => {
-      const line = reading.read(text.trim());
-      return line?.atUs !== undefined && system !== undefined && parseLogFacts(system, line).length === 0;
+      const found = unwrapLine(text.trim());
+      return found?.stamp !== undefined && recognizeLine(found.line) === undefined;
     });
     if (idle.length === 0) throw new Error(`${log} has no lines unrelated to Raft to use as padding.`);
     const out = openSync(file, 'a');

@@ -6,7 +6,8 @@ import { isJepsenLogLine } from './history-log.ts';
 import { readLines } from './lines.ts';
 import { ExchangeError } from './output-file.ts';
 import { NATIVE_FORMAT } from './native-format.ts';
-import { detectLogSystem } from './server-logs/log-system.ts';
+import { SUPPORTED_SERVERS } from './server-logs/log-system.ts';
+import { containsServerLog, isServerLogLine } from './server-logs/reading/scan-file.ts';
 
 interface FormatSignature {
   readonly format: ImportFormat;
@@ -49,8 +50,7 @@ const HEAD_LENGTH_MAX = 64 * 1024;
 /** The supported formats, for error messages. */
 const HISTORIES =
   'a Jepsen log or history.txt, a Jepsen, Maelstrom or Elle history in EDN or JSON, the operations from etcd’s robustness tests';
-const TRACES =
-  'the lab’s own ndjson, an etcd-io/raft trace, a CCF consensus trace, server logs of etcd, Consul, Nomad or Vault';
+const TRACES = `the lab’s own ndjson, an etcd-io/raft trace, a CCF consensus trace, server logs from ${SUPPORTED_SERVERS}`;
 
 /**
  * Chooses between the detected format and the one that the user specified. The user's choice wins among
@@ -70,7 +70,7 @@ function chooseFormat<Format extends ImportFormat>(
  * @throws ExchangeError with the list of supported formats.
  */
 export function detectImportFormat(file: string, named: ImportFormat | undefined): ImportFormat {
-  const format = chooseFormat(detectFromContents(file), named);
+  const format = chooseFormat(detectWithServerLogs(file), named);
   if (format !== undefined) return format;
   throw new ExchangeError(
     `${file} is not a trace or a file in a supported format (${IMPORT_FORMATS.join(', ')}). You can import ${TRACES}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${formatCliCommand('trace import')} --format".`,
@@ -107,7 +107,7 @@ function detectFromContents(file: string): ImportFormat | undefined {
   for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX })) {
     const head = text.slice(0, HEAD_LENGTH_MAX);
     if (isJepsenLogLine(head) || LOGGED_BY_JEPSEN.test(head)) return 'jepsen';
-    if (detectLogSystem([head]) !== undefined) return 'server-logs';
+    if (isServerLogLine(head)) return 'server-logs';
     if (CHECKED_BY_JEPSEN.test(head))
       throw new ExchangeError(
         `${file} contains the results of a test, not its history. Specify the history.edn next to it, or the folder.`,
@@ -120,4 +120,14 @@ function detectFromContents(file: string): ImportFormat | undefined {
   }
   if (lines === 0) throw new ExchangeError(`${file} is empty. Copy the original file again.`);
   return undefined;
+}
+
+/** A server log may be damaged, may be an export, or may have no identifying line near its start. */
+function detectWithServerLogs(file: string): ImportFormat | undefined {
+  try {
+    return detectFromContents(file) ?? (containsServerLog(file) ? 'server-logs' : undefined);
+  } catch (error) {
+    if (error instanceof ExchangeError && containsServerLog(file)) return 'server-logs';
+    throw error;
+  }
 }

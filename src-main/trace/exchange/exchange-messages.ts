@@ -46,7 +46,7 @@ export interface ImportOptions extends ImportedFile {
 
 export interface ImportExportProgress {
   /** The `reading` phase counts bytes of the file, and the other phases count events. */
-  readonly phase: 'reading' | 'recording' | 'writing';
+  readonly phase: 'extracting' | 'reading' | 'recording' | 'writing';
   readonly done: number;
   readonly total: number;
 }

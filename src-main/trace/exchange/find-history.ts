@@ -16,7 +16,7 @@ export interface FoundHistory {
  * The names of the files that can contain a history, in order of preference. `jepsen.log` is last because it
  * omits times and other details.
  */
-const HISTORIES = ['history.edn', 'history.txt', 'history.json', 'jepsen.log'] as const;
+export const HISTORY_FILE_NAMES = ['history.edn', 'history.txt', 'history.json', 'jepsen.log'] as const;
 /** How many folder levels to search. Two levels cover Jepsen's layout, `store/<test name>/<run time>`. */
 const DEPTH_MAX = 2;
 const ENTRIES_MAX = 10_000;
@@ -36,9 +36,13 @@ export function findHistory(folder: string): FoundHistory {
   const newest = runs.toSorted(byTime).at(-1);
   if (newest === undefined)
     throw new ExchangeError(
-      `${folder} contains no history. Expected one of ${HISTORIES.join(', ')} from a Jepsen or Maelstrom run, or client-1/operations.json and so on from an etcd robustness test report.`,
+      `${folder} contains no history. Expected one of ${HISTORY_FILE_NAMES.join(', ')} from a Jepsen or Maelstrom run, or client-1/operations.json and so on from an etcd robustness test report.`,
     );
   return { ...newest, runs: runs.length };
+}
+
+export function containsHistory(folder: string): boolean {
+  return runsIn(realpathSync(folder), DEPTH_MAX).length > 0;
 }
 
 type Run = Omit<FoundHistory, 'runs'>;
@@ -46,7 +50,7 @@ type Run = Omit<FoundHistory, 'runs'>;
 function runsIn(folder: string, depth: number): readonly Run[] {
   const entries = readdirSync(folder, { withFileTypes: true }).slice(0, ENTRIES_MAX);
   // Skip empty files. An aborted test leaves an empty history next to its log.
-  const history = HISTORIES.find((name) => sizeOf(path.join(folder, name)) > 0);
+  const history = HISTORY_FILE_NAMES.find((name) => sizeOf(path.join(folder, name)) > 0);
   const place = [path.basename(path.dirname(folder)), path.basename(folder)].filter(Boolean).join('/');
   if (history !== undefined) return [{ files: [path.join(folder, history)], name: `${place}/${history}` }];
   const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);

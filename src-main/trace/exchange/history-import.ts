@@ -82,8 +82,8 @@ export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRu
 }
 
 /** Returns the input files. There is more than one only if each client wrote a separate history file. */
-function filesOf({ file, more }: ImportJob): readonly [string, ...string[]] {
-  return [file, ...more.map((other) => other.file)];
+function filesOf({ file, inputs }: ImportJob): readonly [string, ...string[]] {
+  return [file, ...inputs.slice(1).map((other) => other.file)];
 }
 
 function surveyOf(job: ImportJob, format: HistoryFormat): Survey {

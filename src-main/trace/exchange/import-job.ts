@@ -8,6 +8,7 @@ import type { RunHeader } from '../trace-messages.ts';
 import { TraceRecording } from '../recorder/recording.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import type { InputFile } from './input-files.ts';
 import { ExchangeError } from './output-file.ts';
 import type { AnnotationRow, AnnotationTable } from './native-format.ts';
 import { ImportSpoolWriter } from './replayed-spools.ts';
@@ -17,8 +18,10 @@ export interface ImportJob {
   readonly file: string;
   /** The file name without its folder, for use in titles. */
   readonly name: string;
-  /** The additional files, for formats that accept several. */
-  readonly more: readonly { readonly file: string; readonly name: string }[];
+  /** All input files, starting with `file`. Only some formats accept more than one. */
+  readonly inputs: readonly InputFile[];
+  /** An existing folder for temporary files, which is removed after the import. */
+  readonly scratchFolder: string;
   readonly spools: ImportSpoolWriter;
   /** The run id to use if the file has none. */
   readonly freshId: string;

@@ -5,17 +5,19 @@ import { importEtcd } from './etcd-import.ts';
 import type { ImportFormat } from '../model/exchange-formats.ts';
 import { importCcf } from './ccf-import.ts';
 import { importHistory } from './history-import.ts';
-import { resolveHistoryFiles, type HistoryFiles } from './history-source.ts';
+import { resolveHistoryFiles } from './history-source.ts';
+import { containsHistory, isFolder } from './find-history.ts';
 import { recordImportedTrace } from './import-job.ts';
 import type { ImportedRun, ImportJob } from './import-job.ts';
-import { ExchangeError, UnrelatedFilesError, rejectExistingFile } from './output-file.ts';
+import { ExchangeError, rejectExistingFile } from './output-file.ts';
 import { importNativeFormat } from './native-import.ts';
 import type { ImportOptions, ImportOutcome, ImportExportProgress } from './exchange-messages.ts';
-import { detectImportFormat } from './detect-format.ts';
+
 import { SpoolReplayError } from './replayed-spools.ts';
 import { importServerLogs } from './server-logs/server-logs-import.ts';
-import { removePartialOutput, getDecompressedInputFolder } from './partial-output.ts';
-import { decompressInputs, type DecompressedInputFile } from './decompress.ts';
+import { removePartialOutput, getImportScratchFolder } from './partial-output.ts';
+import { findInputFiles, type InputFile } from './input-files.ts';
+import { selectInputs } from './select-inputs.ts';
 
 const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   ndjson: importNativeFormat,
@@ -40,53 +42,41 @@ export async function importTrace(
 ): Promise<ImportOutcome> {
   const { more = [], out, part, force } = options;
   rejectExistingFile(out, force);
-  const { files, taken } = resolveHistoryFiles(options.file);
-  const [first, ...others] = files;
-  const given = [
-    { file: first, name: taken?.name ?? options.name ?? basename(first) },
-    ...others.map((file) => ({ file, name: basename(file) })),
-    ...more.map((one) => ({ name: basename(one.file), ...one })),
-  ];
+  const isLogFolder =
+    isFolder(options.file) && (options.format === 'server-logs' || !containsHistory(options.file));
+  const history = isLogFolder ? undefined : resolveHistoryFiles(options.file);
+  const given = history?.taken === undefined ? [options] : history.files.map((file) => ({ file }));
+  const scratchFolder = getImportScratchFolder(part);
+  let found: readonly InputFile[] = [];
   try {
-    const outcome = await importFiles(await decompressInputs(given, part), options, taken, progress);
+    found = await findInputFiles([...given, ...more], scratchFolder, (done, total) =>
+      progress({ phase: 'extracting', done, total }),
+    );
+    const { format, inputs } = selectInputs(found, options, history?.taken === undefined ? 1 : given.length);
+    const [{ file }] = inputs;
+    const name = history?.taken?.name ?? (options.name ?? basename(options.file)).replace(/\.gz$/i, '');
+    const { freshId, labVersion, now } = options;
+    const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
+    const job = { file, name, inputs, scratchFolder, freshId, labVersion, now, progress: read };
+    const { run, events, gaps } = await recordImportedTrace(
+      part,
+      (spools) => READERS[format]({ ...job, spools }),
+      (done, total) => progress({ phase: 'recording', done, total }),
+    );
     rejectExistingFile(out, force);
     renameSync(part, out);
-    rmSync(getDecompressedInputFolder(part), { recursive: true, force: true });
-    return outcome;
+    rmSync(scratchFolder, { recursive: true, force: true });
+    const { header, status } = run;
+    const notes = [...(history?.taken === undefined ? [] : [history.taken.text]), ...(run.notes ?? [])];
+    return { runId: header.runId, format, events, gaps, status, ...(notes.length > 0 ? { notes } : {}) };
   } catch (error) {
     removePartialOutput(part);
     if (error instanceof SpoolReplayError)
       throw new ExchangeError(`${options.file}: ${error.message}.`, { cause: error });
+    // The user does not know the paths of extracted files.
+    if (error instanceof Error)
+      for (const { file, label } of found)
+        if (file.startsWith(scratchFolder)) error.message = error.message.replaceAll(file, () => label);
     throw error;
   }
-}
-
-/**
- * Imports files that have already been decompressed.
- *
- * @param taken The files that were selected, if the user specified a folder.
- */
-async function importFiles(
-  [first, ...others]: readonly DecompressedInputFile[],
-  { format: asked, more = [], part, freshId, labVersion, now }: ImportOptions,
-  taken: HistoryFiles['taken'],
-  progress: (at: ImportExportProgress) => void,
-): Promise<ImportOutcome> {
-  if (first === undefined) throw new ExchangeError('No file was given. Specify a file to import.');
-  const { file, name } = first;
-  const format = detectImportFormat(file, asked === 'auto' ? undefined : asked);
-  if (more.length > 0 && format !== 'server-logs')
-    throw new UnrelatedFilesError(
-      `${name} is in ${format} format, which is imported one file at a time. Only the server logs of a cluster can be imported together.`,
-    );
-  const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
-  const { run, events, gaps } = await recordImportedTrace(
-    part,
-    (spools) =>
-      READERS[format]({ file, name, more: others, spools, freshId, labVersion, now, progress: read }),
-    (done, total) => progress({ phase: 'recording', done, total }),
-  );
-  const { header, status, notes: importNotes = [] } = run;
-  const notes = taken === undefined ? importNotes : [taken.text, ...importNotes];
-  return { runId: header.runId, format, events, gaps, status, ...(notes.length > 0 ? { notes } : {}) };
 }

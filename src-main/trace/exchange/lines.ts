@@ -12,6 +12,11 @@ export interface NumberedLine {
 
 export interface ReadLinesOptions {
   readonly lineBytesMax: number;
+  /**
+   * Accepts invalid characters, and treats null bytes as line breaks. A log has null bytes where the machine lost
+   * power, or where the file was truncated while it was open.
+   */
+  readonly toleratesDamage?: boolean;
   /** Called as the file is read. */
   readonly progress?: (bytesRead: number, bytesTotal: number) => void;
 }
@@ -21,6 +26,9 @@ const LINE_FEED = 0x0a;
 /** The line terminator of files without line feeds, as on classic Mac OS. */
 const CARRIAGE_RETURN = 0x0d;
 const ESCAPE = '\u001b';
+const BINARY_SAMPLE_LENGTH = 8_192;
+/** The share of unreadable characters above which a file is taken to be binary. */
+const BINARY_SHARE = 0.1;
 
 /**
  * Yields the non-empty lines.
@@ -29,21 +37,25 @@ const ESCAPE = '\u001b';
  */
 export function* readLines(
   file: string,
-  { lineBytesMax, progress }: ReadLinesOptions,
+  { lineBytesMax, toleratesDamage = false, progress }: ReadLinesOptions,
 ): Generator<NumberedLine> {
   const fd = openToRead(file);
   try {
     const total = fstatSync(fd).size;
     let number = 0;
-    for (const { bytes, encoding, lineEnd, restBytes, readBytes } of wholeLines(file, fd)) {
-      const text = refusing(file, () => decodeText(bytes, encoding, number + 1));
+    for (const { bytes, encoding, lineEnd, restBytes, readBytes } of wholeLines(file, fd, toleratesDamage)) {
+      const text = toleratesDamage
+        ? decodeDamagedText(file, bytes, encoding, number === 0)
+        : refusing(file, () => decodeText(bytes, encoding, number + 1));
       // A log copied from a terminal contains colour codes.
       const plain = text.includes(ESCAPE) ? stripVTControlCharacters(text) : text;
       for (const piece of linesOf(plain, lineEnd)) {
         number++;
         if (piece.length > lineBytesMax) throw tooLong(file, number, lineBytesMax);
-        const line = piece.trim();
-        if (line !== '') yield { number, text: line };
+        for (const part of piece.includes('\0') ? piece.split(/\0+/) : [piece]) {
+          const line = part.trim();
+          if (line !== '') yield { number, text: line };
+        }
       }
       if (restBytes > lineBytesMax) throw tooLong(file, number + 1, lineBytesMax);
       progress?.(readBytes, total);
@@ -51,6 +63,21 @@ export function* readLines(
   } finally {
     closeSync(fd);
   }
+}
+
+/** @throws ExchangeError if the first lines are mostly not text. */
+function decodeDamagedText(
+  file: string,
+  bytes: Uint8Array,
+  encoding: TextEncoding,
+  isFirst: boolean,
+): string {
+  const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
+  const sample = isFirst ? text.replace(/\0{16,}/g, '').slice(0, BINARY_SAMPLE_LENGTH) : '';
+  const unreadable = sample.match(/(?![\t\n\r\p{Z}])[\p{Cc}\ufffd]/gu)?.filter((one) => one !== ESCAPE) ?? [];
+  if (unreadable.length > BINARY_SHARE * sample.length)
+    throw new ExchangeError(`${file} is not a text file. If it is compressed, decompress it first.`);
+  return text;
 }
 
 interface WholeLines {
@@ -64,7 +91,7 @@ interface WholeLines {
 }
 
 /** Yields chunks that end at a line boundary, so that no character is split. */
-function* wholeLines(file: string, fd: number): Generator<WholeLines> {
+function* wholeLines(file: string, fd: number, breaksAtNull: boolean): Generator<WholeLines> {
   let buffer = Buffer.allocUnsafe(CHUNK_BYTES);
   let held = readSync(fd, buffer);
   let readBytes = held;
@@ -74,7 +101,9 @@ function* wholeLines(file: string, fd: number): Generator<WholeLines> {
   for (let isLast = held === 0; ;) {
     const bytes = buffer.subarray(from, held);
     lineEnd ??= lineEndIn(bytes, encoding, isLast);
-    const to = isLast ? held : from + offsetAfterLast(lineEnd ?? LINE_FEED, bytes, encoding);
+    let to = isLast ? held : from + offsetAfterLast(lineEnd ?? LINE_FEED, bytes, encoding);
+    // A run of null bytes can be longer than any line.
+    if (breaksAtNull && to === from) to += offsetAfterLast(0, bytes, encoding);
     const restBytes = held - to;
     yield {
       bytes: buffer.subarray(from, to),

@@ -10,8 +10,8 @@ export function getImportSpoolFolder(part: string): string {
   return `${part}.spools`;
 }
 
-/** Returns the folder for decompressed input files. */
-export function getDecompressedInputFolder(part: string): string {
+/** Returns the folder for extracted input files and for the temporary data of an importer. */
+export function getImportScratchFolder(part: string): string {
   return `${part}.unpacked`;
 }
 
@@ -29,7 +29,7 @@ const SIDES = ['', ...SQLITE_SIDE_FILE_SUFFIXES, '.making', '.making-journal'];
  */
 export function removePartialOutput(part: string): void {
   const text = getRedactedEventsPath(part);
-  rmSync(getDecompressedInputFolder(part), { recursive: true, force: true });
+  rmSync(getImportScratchFolder(part), { recursive: true, force: true });
   for (const file of [part, `${part}.made`]) {
     for (const side of SIDES) rmSync(file + side, { force: true });
     rmSync(getImportSpoolFolder(file), { recursive: true, force: true });

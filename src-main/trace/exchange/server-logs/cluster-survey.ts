@@ -15,7 +15,7 @@ import {
 import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
 import { findLogGaps, type LogGap } from './log-gaps.ts';
 import { findLeadershipPeriods, type LeadershipPeriod, type ServerFacts } from './leaderships.ts';
-import type { MultiFileProgress, LogFile } from './log-files.ts';
+import type { ServerLog } from './log-line.ts';
 import { MixedServerLogError, scanServerLog, type ServerLogSummary } from './log-survey.ts';
 import { MemberRegistry } from './member-registry.ts';
 import { resolvePreVotes } from './pre-votes.ts';
@@ -44,9 +44,9 @@ export interface ClusterLogSummary {
  *
  * @throws ExchangeError with the file at fault and a suggested fix.
  */
-export function scanClusterLogs(files: readonly LogFile[], progress: MultiFileProgress): ClusterLogSummary {
+export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSummary {
   const members = new MemberRegistry();
-  const logs = resolvePreVotes(files.map((file) => survey(file, members, progress)));
+  const logs = resolvePreVotes(serverLogs.flatMap((log) => survey(log, members) ?? []));
   const servers = groupLogsByServer(logs, members);
   const serverFacts = servers.map((server): ServerFacts => ({
     node: server.node,
@@ -71,30 +71,20 @@ export function scanClusterLogs(files: readonly LogFile[], progress: MultiFilePr
     counted: collectReceivedVoteReplies(serverFacts, members),
     leaderships,
     holes: findLogGaps({ servers, clocks, tellers: together, causes, leaderships, members }),
-    lines: logs.reduce((sum, { lines }) => sum + lines, 0),
-    versions: [...new Set(logs.flatMap(({ system, version }) => version ?? system))],
+    lines: logs.reduce((sum, { lineCount }) => sum + lineCount, 0),
+    versions: [...new Set(logs.flatMap(({ system, product, version }) => version ?? product ?? system))],
   };
 }
 
-function survey(log: LogFile, members: MemberRegistry, progress: MultiFileProgress): ServerLogSummary {
-  let surveyed: ServerLogSummary | undefined;
+function survey(log: ServerLog, members: MemberRegistry): ServerLogSummary | undefined {
   try {
-    surveyed = scanServerLog(log, members, (bytes) => progress.of(log.file, bytes));
+    return scanServerLog(log, members);
   } catch (error) {
     if (!(error instanceof MixedServerLogError)) throw error;
-    throw new ExchangeError(
-      `${log.file} ${error.message}. Provide a separate log for each server, for example from "docker compose logs --no-log-prefix SERVICE".`,
-      { cause: error },
-    );
+    throw new ExchangeError(`${log.file} ${error.message}. Provide the logs of one cluster.`, {
+      cause: error,
+    });
   }
-  if (surveyed?.isReversed === true)
-    throw new ExchangeError(
-      `${log.file} lists its newest line first. Export the log with the oldest line first, or reverse it with "tac".`,
-    );
-  if (surveyed !== undefined) return surveyed;
-  throw new ExchangeError(
-    `${log.file} has no timestamps. Export the log with timestamps, for example with "journalctl -o short-iso-precise".`,
-  );
 }
 
 /**

@@ -35,7 +35,7 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     },
   ],
   [
-    /^serf: EventMemberJoin: (\S+) \S+$/i,
+    /^(?:serf: )?EventMemberJoin: (\S+) \S+$/i,
     (_fields, [name = '']) => {
       const called = shortName(name);
       return [

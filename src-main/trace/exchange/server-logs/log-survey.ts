@@ -3,15 +3,10 @@
  * covers, and the facts that can be matched with other logs. Memory use is bounded regardless of the log's
  * length.
  */
-import { statSync } from 'node:fs';
-import { readLines } from '../lines.ts';
 import type { LogFact, MemberRef } from './facts.ts';
-import { LogLineParser, type LogLine } from './log-line.ts';
-import type { LogSourceSystem } from './log-system.ts';
-import { parseLogFacts } from './log-system.ts';
-import { getMemberRefKind, type MemberRegistry, type MemberRefKind } from './member-registry.ts';
+import type { FactLine, ServerLog } from './log-line.ts';
+import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
 
-export const LINE_BYTES_MAX = 4 * 1024 * 1024;
 /**
  * The limit on election facts per file. A server that starts an election every second takes about a day to
  * reach it.
@@ -22,8 +17,6 @@ const SILENCES_MAX = 32;
 const MEMBERS_MAX = 1_000;
 
 const PASSING_US = 1_000_000;
-
-const RETURNS_MAX = 10;
 
 /**
  * Thrown if a file is not the log of a single server. The message completes a sentence that starts with the
@@ -50,12 +43,8 @@ export interface SilentInterval {
   readonly toUs: number;
 }
 
-export interface ServerLogSummary {
-  readonly file: string;
-  /** The file name without its folder. */
-  readonly name: string;
-  readonly system: LogSourceSystem;
-  readonly lines: number;
+export interface ServerLogSummary extends ServerLog {
+  readonly lineCount: number;
   readonly firstUs: number;
   readonly lastUs: number;
   readonly isZoned: boolean;
@@ -76,8 +65,7 @@ export interface ServerLogSummary {
    * leadership transfer.
    */
   readonly wonDirectlyUs: ReadonlySet<number>;
-  /** True if the timestamps mostly decrease from line to line. */
-  readonly isReversed: boolean;
+
   /**
    * The positions, in log order, of the cluster configurations that were immediately replaced by another.
    * They appear because a starting server replays all its past configurations.
@@ -96,32 +84,17 @@ const SHARED: ReadonlySet<LogFact['kind']> = new Set<CrossServerFact['kind']>([
   'start',
 ]);
 
-/** Runs the first pass over a log. Returns undefined if no line has a timestamp. */
-export function scanServerLog(
-  { file, name, system }: Pick<ServerLogSummary, 'file' | 'name' | 'system'>,
-  members: MemberRegistry,
-  progress: (bytesRead: number) => void,
-): ServerLogSummary | undefined {
+/** Runs the first pass over a log. Returns undefined if it has no lines. */
+export function scanServerLog(log: ServerLog, members: MemberRegistry): ServerLogSummary | undefined {
   const survey = new Survey(members);
-  const reading = new LogLineParser(getFileModifiedYear(file));
-  for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress })) {
-    const line = reading.read(text);
-    if (line !== undefined) survey.take(line, parseLogFacts(system, line));
-  }
-  return survey.found({ file, name, system });
-}
-
-/** Returns the year in which the file was last modified, for syslog lines that have no year. */
-export function getFileModifiedYear(file: string): number {
-  return statSync(file).mtime.getUTCFullYear();
+  for (const line of log.lines()) survey.take(line);
+  return survey.found(log);
 }
 
 class Survey {
   readonly #members: MemberRegistry;
   readonly #self = new Set<MemberRef>();
-  /** The server's most recent reference to itself, for each kind of reference. */
-  readonly #speaking = new Map<MemberRefKind, MemberRef>();
-  #returns = 0;
+
   readonly #others = new Set<MemberRef>();
   readonly #met = new Set<MemberRef>();
   readonly #shared: TimestampedLogFact<CrossServerFact>[] = [];
@@ -135,12 +108,7 @@ class Survey {
   readonly #wonDirectlyUs = new Set<number>();
   /** The time of the last role line, if that line may have been a pre-vote. */
   #mayBePreUs: number | undefined;
-  #previousUs: number | undefined;
-  /**
-   * The number of lines whose timestamp increases, minus the number whose timestamp decreases. Used to detect
-   * a log in reverse order.
-   */
-  #trend = 0;
+
   /** True if the process has just started and has not discovered any member yet. */
   #awaitsFirstMember = false;
   readonly #passingMembers = new Set<number>();
@@ -152,18 +120,17 @@ class Survey {
     this.#members = members;
   }
 
-  take({ atUs, withinUs, isZoned }: LogLine, facts: readonly LogFact[]): void {
+  take({ atUs, withinUs, isZoned, facts }: FactLine): void {
     this.#lines++;
-    if (atUs !== undefined) this.#noteTimestamp(atUs, isZoned);
+    this.#noteTimestamp(atUs, isZoned);
     for (const fact of facts) {
       this.#learn(fact);
-      if (fact.kind === 'role') this.#noteRole(fact, atUs ?? this.#lastUs);
-      if (this.#shared.length < KEPT_MAX && isShared(fact))
-        this.#shared.push({ fact, atUs: atUs ?? this.#lastUs, withinUs });
+      if (fact.kind === 'role') this.#noteRole(fact, atUs);
+      if (this.#shared.length < KEPT_MAX && isShared(fact)) this.#shared.push({ fact, atUs, withinUs });
     }
   }
 
-  found(log: Pick<ServerLogSummary, 'file' | 'name' | 'system'>): ServerLogSummary | undefined {
+  found(log: ServerLog): ServerLogSummary | undefined {
     if (this.#firstUs === undefined) return undefined;
     const own = [...this.#self].filter((ref) => getMemberRefKind(ref) !== 'name');
     this.#members.joinOwn(own);
@@ -171,7 +138,7 @@ class Survey {
     for (const ref of this.#self) this.#members.join([...own.slice(0, 1), ref]);
     return {
       ...log,
-      lines: this.#lines,
+      lineCount: this.#lines,
       firstUs: this.#firstUs,
       lastUs: this.#lastUs,
       isZoned: this.#isZoned,
@@ -183,7 +150,6 @@ class Survey {
       aloneUs: this.#aloneUs,
       hasPreVotes: this.#hasPreVotes,
       wonDirectlyUs: this.#wonDirectlyUs,
-      isReversed: this.#trend < -1,
       passingMembers: this.#passingMembers,
       version: this.#version,
     };
@@ -191,8 +157,6 @@ class Survey {
 
   #noteTimestamp(atUs: number, isZoned: boolean): void {
     this.#isZoned &&= isZoned;
-    this.#trend += Math.sign(atUs - (this.#previousUs ?? atUs));
-    this.#previousUs = atUs;
     if (this.#firstUs === undefined) this.#firstUs = atUs;
     else this.#noteSilence({ fromUs: this.#lastUs, toUs: atUs });
     this.#lastUs = Math.max(this.#lastUs, atUs);
@@ -201,20 +165,6 @@ class Survey {
   #noteRole({ to, mayBePre }: Extract<LogFact, { kind: 'role' }>, atUs: number): void {
     if (to === 'leader' && this.#mayBePreUs !== undefined) this.#wonDirectlyUs.add(this.#mayBePreUs);
     this.#mayBePreUs = mayBePre === true ? atUs : undefined;
-  }
-
-  /**
-   * Records how the server refers to itself. A server may restart with a new id but never returns to an
-   * earlier one, so such a return means that the file mixes several servers.
-   */
-  #noteSelf(member: MemberRef): void {
-    const kind = getMemberRefKind(member);
-    if (this.#speaking.get(kind) === member) return;
-    // A server can legitimately get an earlier address back, so tolerate that a limited number of times.
-    if (this.#self.has(member) && (kind !== 'address' || ++this.#returns > RETURNS_MAX))
-      throw new MixedServerLogError('contains lines from several servers');
-    this.#speaking.set(kind, member);
-    this.#self.add(member);
   }
 
   /** Records a member that the log mentions. */
@@ -244,7 +194,7 @@ class Survey {
   #learn(fact: LogFact): void {
     switch (fact.kind) {
       case 'self':
-        this.#noteSelf(fact.member);
+        this.#self.add(fact.member);
         break;
       case 'other':
         if (fact.member !== '') this.#others.add(fact.member);
@@ -253,7 +203,7 @@ class Survey {
         this.#awaitsFirstMember = true;
         break;
       case 'joined':
-        if (this.#awaitsFirstMember) this.#noteSelf(fact.member);
+        if (this.#awaitsFirstMember) this.#self.add(fact.member);
         this.#awaitsFirstMember = false;
         break;
       case 'because':

@@ -1,38 +1,57 @@
-/** Detects which system wrote a log from its lines. */
+/** The systems whose logs can be read, and how a line is attributed to one of them. */
 import { parseEtcdFacts } from './etcd-facts.ts';
 import type { LogFact } from './facts.ts';
 import { parseHashicorpFacts } from './hashicorp-facts.ts';
-import { LogLineParser, type LogLine } from './log-line.ts';
+import type { LogLine } from './log-line.ts';
 
-export const SUPPORTED_LOG_SYSTEMS = ['etcd', 'hashicorp/raft'] as const;
-export type LogSourceSystem = (typeof SUPPORTED_LOG_SYSTEMS)[number];
-
-/** The number of lines to examine. A log may start with another program's crash or with container output. */
-export const DETECTION_LINES_MAX = 5_000;
-
-const READERS: Readonly<Record<LogSourceSystem, (line: LogLine) => readonly LogFact[]>> = {
+const READERS = {
   etcd: parseEtcdFacts,
   'hashicorp/raft': parseHashicorpFacts,
-};
+} as const satisfies Record<string, (line: LogLine) => readonly LogFact[]>;
+
+export type LogSourceSystem = keyof typeof READERS;
+const SYSTEMS = Object.keys(READERS) as LogSourceSystem[];
+
+/** The supported products, for messages. */
+export const SUPPORTED_SERVERS = 'etcd, Consul, Nomad, Vault or another user of hashicorp/raft';
+
+/** The products that embed hashicorp/raft, recognised by the component that logs a line. */
+const PRODUCTS: readonly (readonly [part: RegExp, product: string])[] = [
+  [/^(?:agent\.server|consul)\b/, 'Consul'],
+  [/^nomad\b/, 'Nomad'],
+  [/^(?:storage|ha)\.raft\b/, 'Vault'],
+];
 
 /** The fact kinds that do not identify a system, because other programs log similar lines. */
 const COMMON: ReadonlySet<LogFact['kind']> = new Set<LogFact['kind']>(['stop', 'version', 'begin', 'alias']);
+
+export interface RecognizedLine {
+  readonly system: LogSourceSystem;
+  readonly product: string | undefined;
+  readonly facts: readonly LogFact[];
+  /** True if only that system writes such a line. */
+  readonly isIdentifying: boolean;
+}
 
 export function parseLogFacts(system: LogSourceSystem, line: LogLine): readonly LogFact[] {
   return READERS[system](line);
 }
 
-/** Returns the system that wrote the lines, or undefined if none of them identifies it. */
-export function detectLogSystem(texts: Iterable<string>): LogSourceSystem | undefined {
-  const lines = new LogLineParser(2000);
-  let looked = 0;
-  for (const text of texts) {
-    const line = lines.read(text);
-    const system =
-      line &&
-      SUPPORTED_LOG_SYSTEMS.find((one) => parseLogFacts(one, line).some(({ kind }) => !COMMON.has(kind)));
-    if (system !== undefined) return system;
-    if (++looked >= DETECTION_LINES_MAX) return undefined;
-  }
-  return undefined;
+/**
+ * Returns the facts in a line and the system that wrote it, or undefined if the line has no facts.
+ *
+ * @param likely The system to try first.
+ */
+export function recognizeLine(line: LogLine, likely?: LogSourceSystem): RecognizedLine | undefined {
+  let found = likely === undefined ? undefined : recognizeAs(likely, line);
+  for (const system of SYSTEMS) if (system !== likely) found ??= recognizeAs(system, line);
+  return found;
+}
+
+function recognizeAs(system: LogSourceSystem, line: LogLine): RecognizedLine | undefined {
+  const facts = parseLogFacts(system, line);
+  if (facts.length === 0) return undefined;
+  const isIdentifying = facts.some(({ kind }) => !COMMON.has(kind));
+  const product = isIdentifying ? PRODUCTS.find(([part]) => part.test(line.part))?.[1] : undefined;
+  return { system, product, facts, isIdentifying };
 }

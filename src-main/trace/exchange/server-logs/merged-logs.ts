@@ -4,13 +4,9 @@
  * line is held back until that line has been emitted.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
-import { readLines } from '../lines.ts';
 import { getRequiredCauseKey, getProducedCauseKey, type CauseKey, type CauseOccurrence } from './causes.ts';
 import { toCommonClock, type ServerClock } from './clocks.ts';
 import type { LogFact } from './facts.ts';
-import { LogLineParser } from './log-line.ts';
-import { LINE_BYTES_MAX, getFileModifiedYear } from './log-survey.ts';
-import { parseLogFacts } from './log-system.ts';
 import type { MemberRegistry } from './member-registry.ts';
 import { reclassifyPreVoteCandidacy } from './pre-votes.ts';
 import { findDuplicateLinesEndUs, type ServerWithLogs } from './servers.ts';
@@ -44,8 +40,6 @@ export interface MergeInput {
   readonly members: MemberRegistry;
   /** The actions of each server that are visible in other logs. */
   readonly causes: ReadonlyMap<CauseKey, CauseOccurrence>;
-  /** Receives the progress of reading each file. */
-  readonly progress: (file: string, bytesRead: number) => void;
 }
 
 export function* mergeLogs(merging: MergeInput): Generator<MergedLine> {
@@ -67,7 +61,7 @@ class Merge {
   constructor(merging: MergeInput) {
     this.#members = merging.members;
     this.#causes = merging.causes;
-    this.#streams = merging.servers.map((server, at) => readServerFacts(server, merging.clocks[at], merging));
+    this.#streams = merging.servers.map((server, at) => readServerFacts(server, merging.clocks[at]));
     this.#heads = this.#streams.map(nextOf);
   }
 
@@ -133,7 +127,6 @@ function nextOf(stream: Generator<MergedLine> | undefined): MergedLine | undefin
 function* readServerFacts(
   { node, logs }: ServerWithLogs,
   clock: ServerClock | undefined,
-  { progress }: MergeInput,
 ): Generator<MergedLine> {
   let lastUs = -Infinity;
   let isUp = false;
@@ -144,19 +137,13 @@ function* readServerFacts(
   let quiet = { fromUs: -Infinity, toUs: -Infinity };
   const at = (us: number): number => (clock === undefined ? us : toCommonClock(clock, us));
   for (const log of logs) {
-    const { file, system, passingMembers } = log;
+    const { passingMembers } = log;
     let members = 0;
-    const reading = new LogLineParser(getFileModifiedYear(file));
     const knownUs = findDuplicateLinesEndUs(log, lastUs);
-    const options = { lineBytesMax: LINE_BYTES_MAX, progress: (bytes: number) => progress(file, bytes) };
-    for (const { text } of readLines(file, options)) {
-      const line = reading.read(text);
-      if (line === undefined) continue;
-      const ownUs = Math.max(line.atUs ?? lastUs, lastUs);
-      if ((line.atUs ?? lastUs) <= knownUs) continue;
-      const facts = parseLogFacts(system, line).filter(
-        (fact) => fact.kind !== 'members' || !passingMembers.has(++members),
-      );
+    for (const line of log.lines()) {
+      const ownUs = Math.max(line.atUs, lastUs);
+      if (line.atUs <= knownUs) continue;
+      const facts = line.facts.filter((fact) => fact.kind !== 'members' || !passingMembers.has(++members));
       logsProcessStart ||= facts.some(({ kind }) => kind === 'begin');
       // Vault can recreate its Raft instance without restarting the process.
       const begins =
@@ -175,7 +162,7 @@ function* readServerFacts(
         yield {
           node,
           atUs: at(ownUs),
-          facts: facts.map((fact) => reclassifyPreVoteCandidacy(fact, line.atUs ?? ownUs, log)),
+          facts: facts.map((fact) => reclassifyPreVoteCandidacy(fact, line.atUs, log)),
         };
     }
   }

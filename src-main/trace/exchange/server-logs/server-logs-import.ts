@@ -2,13 +2,16 @@
  * Imports the server logs of a cluster as one run. The first pass identifies the servers, their clock offsets
  * and the leaders. The second merges all lines and converts them to events.
  */
+import { join } from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { createImportedHeader } from '../imported-header.ts';
 import type { ImportedRun, ImportJob } from '../import-job.ts';
 import { ExchangeError } from '../output-file.ts';
 import { SourceClock } from '../source-clock.ts';
 import { scanClusterLogs, type ClusterLogSummary } from './cluster-survey.ts';
-import { MultiFileProgress, identifyLogFiles } from './log-files.ts';
+import { chooseCluster } from './choose-cluster.ts';
+import { LineStore } from './reading/line-store.ts';
+import { readServerLogs } from './reading/read-logs.ts';
 import { mergeLogs } from './merged-logs.ts';
 import { buildImportNotes, type ImportNote } from './import-notes.ts';
 import { ServerLogEventBuilder, type EventSink } from './server-run.ts';
@@ -25,15 +28,23 @@ const TITLE_LENGTH_MAX = 120;
  * @throws ExchangeError with the file at fault and a suggested fix.
  */
 export function importServerLogs(job: ImportJob): ImportedRun {
-  const files = identifyLogFiles(job);
-  const progress = new MultiFileProgress(files, job.progress);
-  const cluster = scanClusterLogs(files, progress);
+  const store = new LineStore(join(job.scratchFolder, 'lines.db'));
+  try {
+    return buildRun(job, store);
+  } finally {
+    store.close();
+  }
+}
+
+function buildRun(job: ImportJob, store: LineStore): ImportedRun {
+  const files = readServerLogs(job.inputs, store, job.progress);
+  const chosen = chooseCluster(files.flatMap(({ logs }) => logs));
+  const cluster = scanClusterLogs(chosen.logs);
   const clock = new SourceClock(job.spools);
   const recording = new RunClock(clock, cluster);
   const run = new ServerLogEventBuilder(cluster, recording);
   const between = tasksBetweenLines(cluster, run);
-  progress.startSecondPass();
-  for (const line of mergeLogs({ ...cluster, progress: progress.of })) {
+  for (const line of mergeLogs(cluster)) {
     for (let task = between.at(-1); task !== undefined && task.atUs <= line.atUs; task = between.at(-1)) {
       between.pop();
       task.run();
@@ -43,9 +54,13 @@ export function importServerLogs(job: ImportJob): ImportedRun {
   run.finish();
   clock.record('lab', { kind: 'run-stopped', reason: 'end of the logs' });
   job.spools.close();
-  const remarks = buildImportNotes(cluster);
+  const problems = files.flatMap(({ input, logs, problem }) =>
+    problem !== undefined && (input.isNamed || logs.length > 0) ? [problem] : [],
+  );
+  const remarks = [...[...chosen.notes, ...problems].map((text) => ({ text })), ...buildImportNotes(cluster)];
+  const labels = [...new Set(chosen.logs.map(({ file }) => file))];
   const header = createImportedHeader(
-    { ...job, name: files.map(({ name }) => name).join(', ') },
+    { ...job, name: job.inputs.every(({ isNamed }) => isNamed) ? labels.join(', ') : job.name },
     {
       format: 'server-logs',
       protocol: 'raft',
@@ -54,7 +69,7 @@ export function importServerLogs(job: ImportJob): ImportedRun {
       lines: cluster.lines,
       hasTimestamps: true,
       notes: {
-        files: files.map(({ name }) => name),
+        files: labels,
         written: cluster.versions,
         times: 'as the servers logged them, aligned to a common clock',
         unknown: ['the contents of the Raft logs', 'committed entries', 'clients', 'most messages'],

@@ -1,7 +1,9 @@
 /** Groups log files by server. A rotated log has several files, and some logs never identify their server. */
+import { posix } from 'node:path';
 import type { NodeId } from '../../../consensus/replica.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import type { MemberRef } from './facts.ts';
+import { nameLogs } from './log-names.ts';
 import type { ServerLogSummary } from './log-survey.ts';
 import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
 import { toMemberNameRef } from './go-values.ts';
@@ -44,12 +46,15 @@ export function groupLogsByServer(
   members: MemberRegistry,
 ): ServerWithLogs[] {
   const owners = ownersOf(logs, members);
-  nameByFiles(owners, members);
+  const names = nameLogs(logs, (one, other) => areOfOneServer(one, other, owners, members));
+  for (const [log, owner] of owners) members.join([owner], names.get(log));
   const byNode = new Map<NodeId, { logs: ServerLogSummary[]; isNamedByFile: boolean }>();
-  for (const log of logs) {
-    const owner = owners.get(log);
-    const ref = owner ?? toMemberNameRef(getLogFileStem(log.name));
-    if (owner === undefined) members.join([ref], getLogFileStem(log.name));
+  for (const [at, log] of logs.entries()) {
+    const name = names.get(log) ?? `server-${at + 1}`;
+    const namesake = logs.find((other) => owners.has(other) && names.get(other) === name);
+    const owner = owners.get(log) ?? (namesake && owners.get(namesake));
+    const ref = owner ?? toMemberNameRef(name);
+    if (owner === undefined) members.join([ref], name);
     const node = members.nodeOf(ref);
     const server = byNode.get(node) ?? { logs: [], isNamedByFile: owner === undefined };
     server.logs.push(log);
@@ -64,19 +69,18 @@ export function groupLogsByServer(
     .sort((a, b) => compareNodeIds(a.node, b.node));
 }
 
-/**
- * Names servers after their files if each has a distinct file name, which is more readable than a
- * 36-character id.
- */
-function nameByFiles(owners: ReadonlyMap<ServerLogSummary, MemberRef>, members: MemberRegistry): void {
-  const byStem = new Map<string, MemberRef>();
-  for (const [{ name }, owner] of owners) {
-    const stem = getLogFileStem(name);
-    const other = byStem.get(stem);
-    if (other !== undefined && !members.isSame(other, owner)) return;
-    byStem.set(stem, owner);
-  }
-  for (const [stem, owner] of byStem) members.join([owner], stem);
+/** A log that does not identify its server may be a rotated part, or a copy, of another log in its folder. */
+function areOfOneServer(
+  one: ServerLogSummary,
+  other: ServerLogSummary,
+  owners: ReadonlyMap<ServerLogSummary, MemberRef>,
+  members: MemberRegistry,
+): boolean {
+  const [owner, otherOwner] = [owners.get(one), owners.get(other)];
+  if (owner !== undefined && otherOwner !== undefined) return members.isSame(owner, otherOwner);
+  if (one.host !== undefined && one.host === other.host && !overlaps(one, other)) return true;
+  const isCopy = one.firstUs === other.firstUs && one.lastUs === other.lastUs && one.file === other.file;
+  return posix.dirname(one.file) === posix.dirname(other.file) && (isCopy || !overlaps(one, other));
 }
 
 /**
@@ -119,7 +123,7 @@ function candidatesFor(
   const left: MemberRef[] = [];
   for (const ref of log.met)
     if (!isOther(ref) && !isTaken(ref) && !left.some((one) => members.isSame(one, ref))) left.push(ref);
-  const named = left.filter((ref) => isIn(members.nodeOf(ref), log.name));
+  const named = left.filter((ref) => isIn(members.nodeOf(ref), log.host ?? posix.basename(log.file)));
   return named.length === 1 ? named : left;
 }
 
@@ -129,15 +133,4 @@ function overlaps(one: ServerLogSummary, other: ServerLogSummary): boolean {
 
 function isIn(node: NodeId, fileName: string): boolean {
   return fileName.toLowerCase().includes(node.toLowerCase());
-}
-
-/**
- * Removes extensions and rotation suffixes: `consul-1.log.2` and `consul-1-2024-05-01T10-00-00.000.log` both
- * give `consul-1`.
- */
-export function getLogFileStem(fileName: string): string {
-  const stem = fileName
-    .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[T_-][\d.-]+)?(?=\.|$)/, '')
-    .replace(/(?:\.(?:log|txt|json|ndjson|out|\d+))+$/i, '');
-  return stem === '' ? 'server' : stem;
 }

@@ -5,7 +5,6 @@ import { importTrace } from '../../../../../src-main/trace/exchange/import.ts';
 import { markAssumedTerms } from '../../../../../src-main/trace/migrate/assumed-terms.ts';
 import { openDatabase } from '../../../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange-helpers.ts';
-import { etcdLog } from './written-logs.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -152,11 +151,6 @@ describe('a server that restarts in a lower term than it voted in', () => {
 });
 
 describe('the import refuses', () => {
-  it('a log whose newest line comes first', async () => {
-    const reversed = etcdLog({ name: 'bob' }).trimEnd().split('\n').reverse().join('\n');
-    await expect(checked(reversed)).rejects.toThrow('lists its newest line first');
-  });
-
   it('the logs of a cluster that was created again under the same ids', async () => {
     const log = (id: string): string =>
       etcd(

@@ -172,14 +172,15 @@ describe('the logs of etcd members', () => {
     expect(leadersIn(again.out)).toEqual(['n1 2', 'n2 3', 'n3 4']);
   });
 
-  it('are rejected if they mix systems, combine servers in one file, or lack timestamps', async () => {
+  it('are preferred to the log of another system that has fewer elections', async () => {
     const consul =
       '2026-05-01T10:00:03.250Z [INFO]  agent.server.raft: entering follower state: follower="Node at 10.0.0.4:8300 [Follower]" leader=\n';
-    await expect(imported(etcdLog(ada), consul)).rejects.toThrow(/Import the logs of one cluster at a time/);
-    const mixed = [etcdLog(ada), etcdLog(bob), etcdLog(ada)].join('');
-    await expect(imported(mixed)).rejects.toThrow(
-      /contains lines from several servers\. Provide a separate log for each/,
-    );
+    const { out, notes } = await imported(consul, etcdLog(ada));
+    expect(leadersIn(out)).toEqual(LED);
+    expect(notes?.[0]).toMatch(/The run shows etcd, and leaves out Consul/);
+  });
+
+  it('are rejected if they lack timestamps', async () => {
     await expect(imported('{"msg":"a1 became leader at term 2"}\n')).rejects.toThrow(/has no timestamps/);
     await expect(
       imported('[:invoke :read]\n{:process 0, :type :invoke, :f :read}\n', etcdLog(ada)),

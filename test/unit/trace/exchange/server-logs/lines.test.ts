@@ -1,16 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import type { LogFact } from '../../../../../src-main/trace/exchange/server-logs/facts.ts';
-import { LogLineParser } from '../../../../../src-main/trace/exchange/server-logs/log-line.ts';
 import {
   parseLogFacts,
-  detectLogSystem,
+  recognizeLine,
 } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
 import type { LogSourceSystem } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
+import { LineClock } from '../../../../../src-main/trace/exchange/server-logs/reading/line-clock.ts';
+import { unwrapLine } from '../../../../../src-main/trace/exchange/server-logs/reading/unwrap.ts';
+
+function unwrap(text: string) {
+  const found = unwrapLine(text);
+  if (found === undefined) throw new Error(`no line: ${text}`);
+  return found;
+}
 
 function told(system: LogSourceSystem, text: string): { at: string | null; facts: readonly LogFact[] } {
-  const line = new LogLineParser(2026).read(text);
-  if (line === undefined) throw new Error(`no line: ${text}`);
-  const at = line.atUs === undefined ? null : new Date(line.atUs / 1_000).toISOString();
+  const { line, stamp, wrapper } = unwrap(text);
+  const time = new LineClock(Date.UTC(2026, 5), () => undefined).next(stamp, wrapper.stamp);
+  const at = time === undefined ? null : new Date(time.atUs / 1_000).toISOString();
   return { at, facts: parseLogFacts(system, line) };
 }
 
@@ -176,22 +183,21 @@ describe('a hashicorp/raft log line', () => {
   });
 });
 
-it('detects which system wrote a log, and ignores logs of other systems', () => {
-  expect(detectLogSystem(['noise', '2026-05-01 10:00:03 I | raft: c4 became leader at term 7'])).toBe('etcd');
-  expect(
-    detectLogSystem([
-      '2026-05-01T10:00:03Z [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader=',
-    ]),
-  ).toBe('hashicorp/raft');
-  expect(
-    detectLogSystem(['2026-05-01T10:00:03Z [INFO] web: started', '{"msg":"hello","ts":1}', '{"log":']),
-  ).toBeUndefined();
+it.each([
+  ['2026-05-01 10:00:03 I | raft: c4 became leader at term 7', { system: 'etcd', product: undefined }],
+  [
+    '2026-05-01T10:00:03Z [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader=',
+    { system: 'hashicorp/raft', product: 'Vault' },
+  ],
+  [
+    '2019-12-03T09:15:02.020Z [INFO]  nomad: raft: Election won. Tally: 2',
+    { system: 'hashicorp/raft', product: 'Nomad' },
+  ],
+])('recognises which system wrote %s', (text, program) => {
+  expect(recognizeLine(unwrap(text).line)).toMatchObject({ ...program, isIdentifying: true });
 });
 
-it('rolls over into the next year if the timestamps have no year', () => {
-  const lines = new LogLineParser(2025);
-  const at = (text: string): number =>
-    lines.read(`${text} host etcd[1]: c4 became leader at term 7`)?.atUs ?? 0;
-  expect(at('Jan  1 00:00:01') - at('Dec 31 23:59:59')).toBeLessThan(0);
-  expect(at('Jan  1 00:00:01') / 1_000).toBe(Date.UTC(2026, 0, 1, 0, 0, 1));
+it('finds no facts in the lines of other programs', () => {
+  for (const text of ['2026-05-01T10:00:03Z [INFO] web: started', '{"msg":"hello","ts":1}'])
+    expect(recognizeLine(unwrap(text).line)).toBeUndefined();
 });

@@ -1,0 +1,209 @@
+/**
+ * Extracts untrusted gzip, ZIP and tar archives. Every entry is written to a numbered file in the scratch
+ * folder, so its own name never reaches the file system. Links and devices are skipped.
+ */
+import { closeSync, createReadStream, createWriteStream, openSync, readSync, rmSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { createGunzip } from 'node:zlib';
+import { Parser as TarParser, type ReadEntry } from 'tar';
+import { getFileNameLowLevel, openPromise as openZip } from 'yauzl';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import type { InputFile } from './input-files.ts';
+import { ExchangeError } from './output-file.ts';
+
+export type ArchiveKind = 'gzip' | 'zip' | 'tar';
+
+/** The limit on the bytes that one import extracts. */
+const BYTES_MAX = 8 * 2 ** 30;
+/** Logs compress by a factor of 10 to 100. An archive that expands far more is rejected early. */
+const EXPANSION_MAX = 500;
+/** The size up to which any expansion is accepted. */
+const SMALL_BYTES = 256 * 2 ** 20;
+const LABEL_LENGTH_MAX = 200;
+
+const SIGNATURES: readonly (readonly [kind: ArchiveKind, offset: number, bytes: string])[] = [
+  ['gzip', 0, '\u001f\u008b'],
+  ['zip', 0, 'PK\u0003\u0004'],
+  ['tar', 257, 'ustar'],
+];
+const HEAD_BYTES = 512;
+
+/** Returns the kind of archive, based on the file's contents, or undefined for any other file. */
+export function detectArchiveKind({ file }: InputFile): ArchiveKind | undefined {
+  const head = Buffer.alloc(HEAD_BYTES);
+  try {
+    const fd = openSync(file, 'r');
+    try {
+      readSync(fd, head);
+    } finally {
+      closeSync(fd);
+    }
+  } catch {
+    // The error is reported when the importer reads the file.
+    return undefined;
+  }
+  const text = head.toString('latin1');
+  return SIGNATURES.find(([, offset, bytes]) => text.startsWith(bytes, offset))?.[0];
+}
+
+export class ArchiveExtractor {
+  readonly #folder: string;
+  readonly #progress: (done: number, total: number) => void;
+  readonly #countEntries: (label: string, count: number) => void;
+  #files = 0;
+  /** The size of the user's own archives, not counting those inside them. */
+  #packedBytes = 0;
+  #extractedBytes = 0;
+
+  /** @param countEntries Called with the number of entries found. It throws if there are too many. */
+  constructor(
+    folder: string,
+    progress: (done: number, total: number) => void,
+    countEntries: (label: string, count: number) => void,
+  ) {
+    this.#folder = folder;
+    this.#progress = progress;
+    this.#countEntries = countEntries;
+  }
+
+  /**
+   * Extracts one level of an archive.
+   *
+   * @param isOriginal False for an archive that was itself extracted. It is deleted afterwards.
+   * @throws ExchangeError if the archive is damaged or too large.
+   */
+  async extract(archive: InputFile, kind: ArchiveKind, isOriginal: boolean): Promise<InputFile[]> {
+    const { size } = statSync(archive.file);
+    if (isOriginal) this.#packedBytes += size;
+    try {
+      if (kind === 'zip') return await this.#unzip(archive);
+      return kind === 'tar' ? await this.#untar(archive, size) : [await this.#gunzip(archive, size)];
+    } catch (error) {
+      if (error instanceof ExchangeError) throw error;
+      throw new ExchangeError(
+        `Cannot extract ${archive.label}: ${getErrorMessage(error)}. Extract it yourself, or copy the original file again.`,
+        { cause: error },
+      );
+    } finally {
+      if (!isOriginal) rmSync(archive.file, { force: true });
+    }
+  }
+
+  async #gunzip(archive: InputFile, size: number): Promise<InputFile> {
+    const file = this.#nextFile();
+    const packed = createReadStream(archive.file);
+    const count = (bytes: number): void => {
+      this.#addBytes(archive, bytes);
+      this.#progress(packed.bytesRead, size);
+    };
+    async function* counted(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+      for await (const chunk of chunks) {
+        count(chunk.length);
+        yield chunk;
+      }
+    }
+    const gunzip = createGunzip({ chunkSize: 2 ** 18 });
+    await pipeline(packed, gunzip, counted, createWriteStream(file, { flags: 'wx' }));
+    return { ...archive, file };
+  }
+
+  async #unzip(archive: InputFile): Promise<InputFile[]> {
+    // Names are decoded below, because the library would reject the whole archive for one absolute path.
+    const zip = await openZip(archive.file, { autoClose: false, decodeStrings: false });
+    try {
+      this.#countEntries(archive.label, zip.entryCount);
+      const entries = [];
+      for await (const entry of zip.eachEntry()) entries.push(entry);
+      // The library verifies the declared sizes, so the limit can be checked before anything is written.
+      const total = entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0);
+      this.#addBytes(archive, total);
+      const found: InputFile[] = [];
+      let done = 0;
+      for (const entry of entries) {
+        if (entry.uncompressedSize === 0) continue;
+        if (entry.isEncrypted()) throw new Error('it is protected by a password');
+        const name = getFileNameLowLevel(
+          entry.generalPurposeBitFlag,
+          entry.fileNameRaw,
+          entry.extraFields,
+          false,
+        );
+        const input = this.#describeEntry(archive, name, entry.getLastModDate());
+        await pipeline(
+          await zip.openReadStreamPromise(entry),
+          createWriteStream(input.file, { flags: 'wx' }),
+        );
+        found.push(input);
+        this.#progress((done += entry.uncompressedSize), total);
+      }
+      return found;
+    } finally {
+      zip.close();
+    }
+  }
+
+  async #untar(archive: InputFile, size: number): Promise<InputFile[]> {
+    const found: InputFile[] = [];
+    let failure: unknown;
+    let fd: number | undefined;
+    const closeEntry = (): void => {
+      if (fd !== undefined) closeSync(fd);
+      fd = undefined;
+    };
+    const onReadEntry = (entry: ReadEntry): void => {
+      this.#countEntries(archive.label, 1);
+      if (!['File', 'OldFile', 'ContiguousFile'].includes(entry.type) || entry.size === 0) {
+        entry.resume();
+        return;
+      }
+      // An extracted tar file was counted when it was decompressed, and its entries cannot be larger.
+      const input = this.#describeEntry(archive, entry.path, entry.mtime);
+      found.push(input);
+      closeEntry();
+      const entryFd = (fd = openSync(input.file, 'wx'));
+      entry.on('data', (chunk) => writeFileSync(entryFd, chunk));
+    };
+    // The parser calls its listeners synchronously, so an error in one of them is thrown by `write`.
+    const parser = new TarParser({ strict: true, onReadEntry }).on('error', (error) => (failure ??= error));
+    try {
+      const packed = createReadStream(archive.file, { highWaterMark: 2 ** 20 });
+      for await (const chunk of packed as AsyncIterable<Buffer>) {
+        parser.write(chunk);
+        if (failure !== undefined) break;
+        this.#progress(packed.bytesRead, size);
+      }
+      parser.end();
+    } finally {
+      closeEntry();
+    }
+    if (failure !== undefined) throw new Error(getErrorMessage(failure));
+    return found;
+  }
+
+  #describeEntry({ label, modifiedMs }: InputFile, name: string, modified: Date | undefined): InputFile {
+    return {
+      file: this.#nextFile(),
+      label: `${label}/${name.replace(/^(?:\.?\/)+/, '').slice(-LABEL_LENGTH_MAX)}`,
+      isNamed: false,
+      modifiedMs: modified?.getTime() ?? modifiedMs,
+    };
+  }
+
+  /** The extension keeps one path from being a prefix of another, so each can be replaced in a message. */
+  #nextFile(): string {
+    return path.join(this.#folder, `${++this.#files}.extracted`);
+  }
+
+  #addBytes({ label }: InputFile, bytes: number): void {
+    this.#extractedBytes += bytes;
+    const remedy = 'Extract it yourself, and import only the files that you need.';
+    if (this.#extractedBytes > BYTES_MAX)
+      throw new ExchangeError(
+        `${label} expands to more than the limit of ${BYTES_MAX / 2 ** 30} GiB. ${remedy}`,
+      );
+    if (this.#extractedBytes > Math.max(SMALL_BYTES, EXPANSION_MAX * this.#packedBytes))
+      throw new ExchangeError(`${label} expands to more than ${EXPANSION_MAX} times its size. ${remedy}`);
+  }
+}

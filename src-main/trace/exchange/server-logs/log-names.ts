@@ -1,0 +1,55 @@
+/** Derives readable server names from hosts and paths, for servers whose logs give only an id or nothing. */
+import type { ServerLog } from './log-line.ts';
+
+type Named = Pick<ServerLog, 'file' | 'host'>;
+
+/** The sources of a name, in order of preference: the host, the file, and the folders above the file. */
+const NAME_SOURCES: readonly ((log: Named) => string | undefined)[] = [
+  ({ host, file }) => (host === undefined || host === 'localhost' ? getLogFileStem(file) : shortenHost(host)),
+  ({ file }) => getLogFileStem(file),
+  ...[2, 3, 4, 5].map(
+    (depth) =>
+      ({ file }: Named) =>
+        file.split('/').at(-depth),
+  ),
+];
+
+/**
+ * Names all logs from the first source that gives different servers different names. Returns an empty map if
+ * no source does.
+ */
+export function nameLogs<Log extends Named>(
+  logs: readonly Log[],
+  areOfOneServer: (one: Log, other: Log) => boolean,
+): Map<Log, string> {
+  for (const source of NAME_SOURCES) {
+    const names = new Map<Log, string>();
+    for (const log of logs) {
+      const name = source(log);
+      if (name === undefined) break;
+      if ([...names].some(([other, taken]) => taken === name && !areOfOneServer(log, other))) break;
+      names.set(log, name);
+    }
+    if (names.size === logs.length) return names;
+  }
+  return new Map();
+}
+
+/** Removes the domain from a host name, but keeps all of an IP address. */
+function shortenHost(host: string): string {
+  return /^[\d.]+$/.test(host) ? host : host.replace(/(?<=.)\..*/, '');
+}
+
+/**
+ * Removes folders, extensions and rotation suffixes: `consul-1.log.2.gz` and
+ * `consul-1-2024-05-01T10-00-00.000.log` both give `consul-1`.
+ */
+function getLogFileStem(file: string): string {
+  const name = file
+    .slice(file.lastIndexOf('/') + 1)
+    .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[T_-][\d.-]+)?(?=\.|$)/, '');
+  const stem =
+    /^\d+(?:\.\d+){3}/.exec(name)?.[0] ??
+    name.replace(/(?:\.(?:log|txt|jsonl?|ndjson|csv|out|gz|\d+))+$/i, '');
+  return stem === '' ? 'server' : stem;
+}
