@@ -22,26 +22,36 @@ const DAY_US = 86_400 * 1_000_000;
 const LASTS_MAX_US = 50 * DAY_US;
 const TITLE_LENGTH_MAX = 120;
 
+/** Events from another source, such as a client history, that are recorded between the servers' events. */
+export interface InterleavedEvents {
+  /** The time of the first event in microseconds since 1970, or Infinity if it is unknown. */
+  readonly firstUs: number;
+  /** Records the remaining events up to `atUs`, in a run that starts at `startUs`. */
+  recordUntil(atUs: number, startUs: number): void;
+}
+
+type Interleave = (cluster: ClusterLogSummary, clock: SourceClock) => InterleavedEvents;
+
 /**
  * Imports a set of server log files.
  *
  * @throws ExchangeError with the file at fault and a suggested fix.
  */
-export function importServerLogs(job: ImportJob): ImportedRun {
+export function importServerLogs(job: ImportJob, interleave?: Interleave): ImportedRun {
   const store = new LineStore(join(job.scratchFolder, 'lines.db'));
   try {
-    return buildRun(job, store);
+    return buildRun(job, store, interleave);
   } finally {
     store.close();
   }
 }
 
-function buildRun(job: ImportJob, store: LineStore): ImportedRun {
+function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | undefined): ImportedRun {
   const files = readServerLogs(job.inputs, store, job.progress);
   const chosen = chooseCluster(files.flatMap(({ logs }) => logs));
   const cluster = scanClusterLogs(chosen.logs);
   const clock = new SourceClock(job.spools);
-  const recording = new RunClock(clock, cluster);
+  const recording = new RunClock(clock, cluster, interleave?.(cluster, clock));
   const run = new ServerLogEventBuilder(cluster, recording);
   const between = tasksBetweenLines(cluster, run);
   for (const line of mergeLogs(cluster)) {
@@ -52,6 +62,7 @@ function buildRun(job: ImportJob, store: LineStore): ImportedRun {
     run.take(line);
   }
   run.finish();
+  recording.finish();
   clock.record('lab', { kind: 'run-stopped', reason: 'end of the logs' });
   job.spools.close();
   const problems = files.flatMap(({ input, logs, problem }) =>
@@ -115,22 +126,32 @@ function tasksBetweenLines(cluster: ClusterLogSummary, run: ServerLogEventBuilde
 class RunClock implements EventSink {
   readonly #clock: SourceClock;
   readonly #nodes: ClusterLogSummary['nodes'];
+  readonly #interleaved: InterleavedEvents | undefined;
   #startUs: number | undefined;
 
-  constructor(clock: SourceClock, { nodes }: ClusterLogSummary) {
+  constructor(clock: SourceClock, { nodes }: ClusterLogSummary, interleaved: InterleavedEvents | undefined) {
+    this.#interleaved = interleaved;
     this.#clock = clock;
     this.#nodes = nodes;
   }
 
   moment(atUs: number): void {
-    const isFirst = this.#startUs === undefined;
-    this.#startUs ??= atUs;
+    if (this.#startUs === undefined) {
+      this.#startUs = Math.min(atUs, this.#interleaved?.firstUs ?? atUs);
+      this.#clock.lineAt(0, this.#startUs / 1e6);
+      this.#clock.record('lab', { kind: 'run-started', nodes: this.#nodes });
+    }
     if (atUs - this.#startUs > LASTS_MAX_US)
       throw new ExchangeError(
         `The logs cover more than the maximum run length of ${LASTS_MAX_US / DAY_US} days. Import only the days around the incident.`,
       );
-    this.#clock.lineAt(this.#ns(atUs), this.#startUs / 1e6);
-    if (isFirst) this.#clock.record('lab', { kind: 'run-started', nodes: this.#nodes });
+    this.#interleaved?.recordUntil(atUs, this.#startUs);
+    this.#clock.lineAt(this.#ns(atUs));
+  }
+
+  /** Records the interleaved events that follow the last log line. */
+  finish(): void {
+    if (this.#startUs !== undefined) this.#interleaved?.recordUntil(Infinity, this.#startUs);
   }
 
   readonly begin: EventSink['begin'] = (source) => this.#clock.begin(source);
