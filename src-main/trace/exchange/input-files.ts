@@ -1,5 +1,5 @@
 /** Finds the files in what the user handed over: single files, folders, and gzip, ZIP and tar archives. */
-import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, statSync, type Stats } from 'node:fs';
 import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { ArchiveExtractor, detectArchiveKind } from './archives.ts';
@@ -52,7 +52,7 @@ class InputFinder {
   }
 
   async addPath(file: string, label: string, isNamed: boolean): Promise<void> {
-    const stats = statSync(file, { throwIfNoEntry: false });
+    const stats = tryStat(file);
     if (stats?.isDirectory() === true && isNamed) await this.#addFolder(file, label);
     else if (stats?.isFile() === true)
       await this.#addFile({ file, label, isNamed, modifiedMs: stats.mtimeMs }, 0);
@@ -96,6 +96,15 @@ class InputFinder {
       throw new ExchangeError(
         `${label} exceeds the limit of ${ENTRIES_MAX.toLocaleString('en-US')} files per import. Import only the servers' logs.`,
       );
+  }
+}
+
+/** Returns undefined for a broken link or a path that cannot be reached. */
+function tryStat(file: string): Stats | undefined {
+  try {
+    return statSync(file);
+  } catch {
+    return undefined;
   }
 }
 

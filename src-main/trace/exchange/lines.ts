@@ -57,6 +57,8 @@ export function* readLines(
           if (line !== '') yield { number, text: line };
         }
       }
+      // The line continues in the next chunk.
+      if (plain.endsWith('\0')) number--;
       if (restBytes > lineBytesMax) throw tooLong(file, number + 1, lineBytesMax);
       progress?.(readBytes, total);
     }
@@ -73,7 +75,7 @@ function decodeDamagedText(
   isFirst: boolean,
 ): string {
   const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
-  const sample = isFirst ? text.replace(/\0{16,}/g, '').slice(0, BINARY_SAMPLE_LENGTH) : '';
+  const sample = isFirst ? text.replace(/\0{8,}/g, '').slice(0, BINARY_SAMPLE_LENGTH) : '';
   const unreadable = sample.match(/(?![\t\n\r\p{Z}])[\p{Cc}\ufffd]/gu)?.filter((one) => one !== ESCAPE) ?? [];
   if (unreadable.length > BINARY_SHARE * sample.length)
     throw new ExchangeError(`${file} is not a text file. If it is compressed, decompress it first.`);

@@ -2,7 +2,8 @@
 import { statSync } from 'node:fs';
 import type { InputFile } from '../../input-files.ts';
 import { ExchangeError } from '../../output-file.ts';
-import type { ServerLog } from '../log-line.ts';
+import type { LogFact } from '../facts.ts';
+import type { FactLine, ServerLog } from '../log-line.ts';
 import { SUPPORTED_SERVERS } from '../log-system.ts';
 import { TimeSteps } from './line-order.ts';
 import type { LineSelection, LineStore, LoggingProgram } from './line-store.ts';
@@ -21,6 +22,7 @@ export interface FileReading {
 
 /** The limit on the parts into which one program's lines are split. */
 const PARTS_MAX = 200;
+const ALIASES_MAX = 1_000;
 
 /**
  * Reads all files. A file without server logs is skipped, as long as another file has some.
@@ -105,15 +107,35 @@ function splitFile(
       );
     if (split.kind === 'interleaved')
       problem = `${input.label} mixes the lines of several servers. Lines that do not name their server, such as shutdown messages, were left out.`;
+    const aliases =
+      split.kind === 'interleaved' ? collectAliases(store.readLines(selection, input.label)) : [];
     return selections.map((one): ServerLog => ({
       file: input.label,
       host,
       system,
       product,
-      lines: () => store.readLines(one, input.label),
+      lines: () => prependFacts(aliases, store.readLines(one, input.label)),
     }));
   });
   return { input, lines, logs, problem };
+}
+
+/** A line that names members is valid for all servers, even if it is unknown which of them wrote it. */
+function collectAliases(lines: Iterable<FactLine>): LogFact[] {
+  const aliases = new Map<string, LogFact>();
+  for (const { facts } of lines)
+    for (const fact of facts)
+      if (fact.kind === 'alias' && aliases.size < ALIASES_MAX) aliases.set(JSON.stringify(fact), fact);
+  return [...aliases.values()];
+}
+
+/** Adds facts to the first line. */
+function* prependFacts(facts: readonly LogFact[], lines: Iterable<FactLine>): Generator<FactLine> {
+  let isPending = facts.length > 0;
+  for (const line of lines) {
+    yield isPending ? { ...line, facts: [...facts, ...line.facts] } : line;
+    isPending = false;
+  }
 }
 
 function explainSkipped({ input: { label }, untimedLines, unsupported }: ScannedFile): string {

@@ -21,7 +21,7 @@ const IP_ADDRESS = /^\d+(?:\.\d+){3}$/;
 const TAG = /(\S+)\[\d+\]:/;
 /** Matches the syslog header between the timestamp and the message, in the RFC 5424 or the classic form. */
 const SYSLOG_HEADER =
-  /^(?: \S+ \S+ \S+ \S+ (?:-|(?:\[[^\]]*\])+) |(?: \S+){1,3}?:(?: |$)| std(?:out|err) [FP] |)/;
+  /^(?: \S+ \S+ \S+ \S+ (?:-|(?:\[[^\]]*\])+) |(?: \S*[^\s:]){0,2} \S+:(?: |$)| std(?:out|err) [FP] |)/;
 
 const TIME_KEYS = ['__REALTIME_TIMESTAMP', '@timestamp', 'timestamp', 'time', '_time', 'ts', 'date', 'Time'];
 const POD_KEY = /^pod_?(?:name)?$/i;
@@ -36,11 +36,12 @@ export function parseTextWrapper(prefix: string): Wrapper {
   const found = findWrapperTimestamp(prefix);
   const rest = found === undefined ? prefix : `${prefix.slice(0, found.start)} ${prefix.slice(found.end)}`;
   const words = rest
+    .replace(/\w+=/g, ' ')
     .split(/[\s[\]{}<>()|,;="/]+/)
     .map((word) => word.replace(/:$/, ''))
     .filter((word) => IP_ADDRESS.test(word) || !VARYING.test(word));
   const program = TAG.exec(rest)?.[1];
-  const host = words.find((word) => word !== 'pod' && word !== 'MESSAGE' && program?.includes(word) !== true);
+  const host = words.find((word) => word !== 'pod' && program?.split('/').includes(word) !== true);
   return { stamp: found?.stamp, host, origin: words.join(' ') };
 }
 
@@ -74,7 +75,7 @@ export function combineWrappers(outer: Wrapper, inner: Wrapper): Wrapper {
   if (outer === NO_WRAPPER) return inner;
   return {
     stamp: rankTimestamp(inner.stamp) >= rankTimestamp(outer.stamp) ? inner.stamp : outer.stamp,
-    host: outer.host ?? inner.host,
+    host: inner.host ?? outer.host,
     origin: `${outer.origin} ${inner.origin}`.trim(),
   };
 }
