@@ -15,7 +15,7 @@ import type {
 } from '../../src-main/api/index.ts';
 import type { LabelledValue } from './message-fields.ts';
 
-const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind']);
+const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind', 'sourceLines']);
 /** Describes where an imported event came from: read from a log line, or inferred. */
 const VIA_LABELS: Readonly<Record<EventSourceKind, string>> = {
   log: 'the node’s log',

@@ -179,7 +179,8 @@ export class TraceRedactor {
   }
 
   payload(payload: EventPayload): EventPayload {
-    const { kind, ...fields } = payload;
+    const { kind, ...fields }: EventPayload & { sourceLines?: unknown } = payload;
+    delete fields.sourceLines;
     const forms = EVENT_FIELD_SCHEMAS[kind];
     // If any field does not match its schema, ignore the schema and redact the whole payload as a value of
     // unknown structure.

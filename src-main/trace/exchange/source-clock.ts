@@ -2,7 +2,7 @@
  * Assigns sequence numbers and trace times to the events of an imported file, whose lines have wall-clock
  * times or none. The order of the lines is preserved.
  */
-import type { EventId, EventPayload, Nanoseconds } from '../model/events.ts';
+import type { EventId, EventPayload, EventProvenance, Nanoseconds } from '../model/events.ts';
 import { parseLogTimestamp } from './logged-time.ts';
 import type { ReplayedEvent, ImportSpoolWriter } from './replayed-spools.ts';
 
@@ -73,7 +73,7 @@ export class SourceClock {
   /**
    * Records a `gap` event, to mark that an event of the process `source` is missing from the imported file.
    */
-  miss(source: string): void {
+  miss(source: string, provenance: EventProvenance = {}): void {
     const { incarnation, seq } = this.#next(source);
     this.#spools.gap(source, incarnation, seq, seq);
     this.record('recorder', {
@@ -82,6 +82,7 @@ export class SourceClock {
       ofIncarnation: incarnation,
       fromSeq: seq,
       toSeq: seq,
+      ...provenance,
     });
   }
 

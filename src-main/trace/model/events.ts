@@ -20,6 +20,7 @@ import type {
   Term,
   ReplicaTransition,
 } from '../../consensus/replica.ts';
+import type { SourceLine } from './source-lines.ts';
 
 /**
  * An id of the form `source/incarnation/seq`, such as `n3/2/1043`. The id of a `send` event is also the
@@ -398,6 +399,8 @@ export interface EventProvenance {
    * not rely on such a term.
    */
   readonly termAssumed?: true;
+  /** The lines of server logs that the event was read or inferred from. Redaction removes them. */
+  readonly sourceLines?: readonly SourceLine[];
 }
 
 export type TraceEvent = EventHeader & EventPayload & EventProvenance;

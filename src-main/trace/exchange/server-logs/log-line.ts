@@ -1,4 +1,5 @@
 /** The types that connect the stages of a log import. */
+import type { SourceLine } from '../../model/source-lines.ts';
 import type { LogFact } from './facts.ts';
 import type { LogSourceSystem } from './log-system.ts';
 
@@ -23,15 +24,6 @@ export interface LineTime {
   readonly withinUs: number;
   /** True if the time zone is known. Otherwise the time is treated as UTC and may be off by hours. */
   readonly isZoned: boolean;
-}
-
-/** A line as it appears in the user's file. */
-export interface SourceLine {
-  /** The label of the file. */
-  readonly file: string;
-  /** The line number, starting at 1. */
-  readonly line: number;
-  readonly text: string;
 }
 
 /** The time and the facts of one line. Most lines have no facts, but still show that the server was running. */

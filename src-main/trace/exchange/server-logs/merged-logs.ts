@@ -4,6 +4,7 @@
  * line is held back until that line has been emitted.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
+import type { SourceLine } from '../../model/source-lines.ts';
 import { getRequiredCauseKey, getProducedCauseKey, type CauseKey, type CauseOccurrence } from './causes.ts';
 import { toCommonClock, type ServerClock } from './clocks.ts';
 import type { LogFact } from './facts.ts';
@@ -32,6 +33,8 @@ export interface MergedLine {
   /** Microseconds since 1970, on the common clock. */
   readonly atUs: number;
   readonly facts: readonly (LogFact | IncarnationEnd)[];
+  /** The line itself, or for an end marker the last line of the incarnation. */
+  readonly source: SourceLine;
 }
 
 export interface MergeInput {
@@ -129,12 +132,12 @@ function* readServerFacts(
   clock: ServerClock | undefined,
 ): Generator<MergedLine> {
   let lastUs = -Infinity;
-  let isUp = false;
+  let last: SourceLine | undefined;
   let isBeginning = false;
   let logsProcessStart = false;
   // The most recent interval without log lines. It is used to find where a process really started, because a
   // process may log a few lines before its start message.
-  let quiet = { fromUs: -Infinity, toUs: -Infinity };
+  let quiet = { fromUs: -Infinity, toUs: -Infinity, last };
   const at = (us: number): number => (clock === undefined ? us : toCommonClock(clock, us));
   for (const log of logs) {
     const { passingMembers } = log;
@@ -150,21 +153,24 @@ function* readServerFacts(
         !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !logsProcessStart));
       const isBehindQuiet = ownUs - lastUs <= QUIET_US && quiet.toUs > ownUs - STARTS_WITHIN_US;
       const endedUs = isBehindQuiet ? quiet.fromUs : lastUs;
+      const ended = isBehindQuiet ? quiet.last : last;
       // Do not end an incarnation if all earlier lines may belong to the startup of this process.
-      if (begins && isUp && endedUs !== -Infinity)
-        yield { node, atUs: at(endedUs), facts: [{ kind: 'ended', isLast: false }] };
+      if (begins && ended !== undefined)
+        yield { node, atUs: at(endedUs), facts: [{ kind: 'ended', isLast: false }], source: ended };
       if (begins) isBeginning = true;
       if (facts.some(({ kind }) => kind === 'start')) isBeginning = false;
-      isUp = true;
-      if (ownUs - lastUs > QUIET_US) quiet = { fromUs: lastUs, toUs: ownUs };
+      if (ownUs - lastUs > QUIET_US) quiet = { fromUs: lastUs, toUs: ownUs, last };
+      last = line.source;
       lastUs = ownUs;
       if (facts.length > 0)
         yield {
           node,
           atUs: at(ownUs),
+          source: line.source,
           facts: facts.map((fact) => reclassifyPreVoteCandidacy(fact, line.atUs, log)),
         };
     }
   }
-  if (isUp) yield { node, atUs: at(lastUs), facts: [{ kind: 'ended', isLast: true }] };
+  if (last !== undefined)
+    yield { node, atUs: at(lastUs), facts: [{ kind: 'ended', isLast: true }], source: last };
 }

@@ -4,18 +4,21 @@
  */
 import { join } from 'node:path';
 import { v7 as uuid } from 'uuid';
+import type { EventId, EventPayload, EventProvenance } from '../../model/events.ts';
 import { createImportedHeader } from '../imported-header.ts';
 import type { ImportedRun, ImportJob } from '../import-job.ts';
 import { ExchangeError } from '../output-file.ts';
 import { SourceClock } from '../source-clock.ts';
 import { scanClusterLogs, type ClusterLogSummary } from './cluster-survey.ts';
 import { chooseCluster } from './choose-cluster.ts';
+import { EventEvidence } from './event-evidence.ts';
 import { LineStore } from './reading/line-store.ts';
 import { readServerLogs } from './reading/read-logs.ts';
-import { mergeLogs } from './merged-logs.ts';
+import { mergeLogs, type MergedLine } from './merged-logs.ts';
 import { buildImportNotes, type ImportNote } from './import-notes.ts';
 import { ServerLogEventBuilder, type EventSink } from './server-run.ts';
 import { findSilentLeaders } from './silent-leaders.ts';
+import { SourceTexts } from './source-texts.ts';
 
 const DAY_US = 86_400 * 1_000_000;
 /** The longest time range that a trace can represent. */
@@ -39,19 +42,31 @@ type Interleave = (cluster: ClusterLogSummary, clock: SourceClock) => Interleave
  */
 export function importServerLogs(job: ImportJob, interleave?: Interleave): ImportedRun {
   const store = new LineStore(join(job.scratchFolder, 'lines.db'));
+  const texts = new SourceTexts(job.inputs, job.scratchFolder);
   try {
-    return buildRun(job, store, interleave);
+    return buildRun(job, store, texts, interleave);
   } finally {
+    texts.close();
     store.close();
   }
 }
 
-function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | undefined): ImportedRun {
+function buildRun(
+  job: ImportJob,
+  store: LineStore,
+  texts: SourceTexts,
+  interleave: Interleave | undefined,
+): ImportedRun {
   const files = readServerLogs(job.inputs, store, job.progress);
   const chosen = chooseCluster(files.flatMap(({ logs }) => logs));
   const cluster = scanClusterLogs(chosen.logs);
   const clock = new SourceClock(job.spools);
-  const recording = new RunClock(clock, cluster, interleave?.(cluster, clock));
+  const recording = new RunClock(
+    clock,
+    cluster,
+    new EventEvidence(cluster, texts),
+    interleave?.(cluster, clock),
+  );
   const run = new ServerLogEventBuilder(cluster, recording);
   const between = tasksBetweenLines(cluster, run);
   for (const line of mergeLogs(cluster)) {
@@ -63,7 +78,7 @@ function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | und
   }
   run.finish();
   recording.finish();
-  clock.record('lab', { kind: 'run-stopped', reason: 'end of the logs' });
+  recording.record('lab', { kind: 'run-stopped', reason: 'end of the logs' });
   job.spools.close();
   const problems = files.flatMap(({ input, logs, problem }) =>
     problem !== undefined && (input.isNamed || logs.length > 0) ? [problem] : [],
@@ -121,25 +136,34 @@ function tasksBetweenLines(cluster: ClusterLogSummary, run: ServerLogEventBuilde
 }
 
 /**
- * Converts aligned wall-clock times to times relative to the start of the run, which is the first log line.
+ * Records events with their source lines. Converts aligned wall-clock times to times relative to the start of
+ * the run, which is the first log line.
  */
 class RunClock implements EventSink {
   readonly #clock: SourceClock;
   readonly #nodes: ClusterLogSummary['nodes'];
   readonly #interleaved: InterleavedEvents | undefined;
+  readonly #evidence: EventEvidence;
   #startUs: number | undefined;
 
-  constructor(clock: SourceClock, { nodes }: ClusterLogSummary, interleaved: InterleavedEvents | undefined) {
+  constructor(
+    clock: SourceClock,
+    { nodes }: ClusterLogSummary,
+    evidence: EventEvidence,
+    interleaved: InterleavedEvents | undefined,
+  ) {
+    this.#evidence = evidence;
     this.#interleaved = interleaved;
     this.#clock = clock;
     this.#nodes = nodes;
   }
 
-  moment(atUs: number): void {
+  moment(atUs: number, line?: MergedLine): void {
+    this.#evidence.moveTo(atUs, line);
     if (this.#startUs === undefined) {
       this.#startUs = Math.min(atUs, this.#interleaved?.firstUs ?? atUs);
       this.#clock.lineAt(0, this.#startUs / 1e6);
-      this.#clock.record('lab', { kind: 'run-started', nodes: this.#nodes });
+      this.record('lab', { kind: 'run-started', nodes: this.#nodes });
     }
     if (atUs - this.#startUs > LASTS_MAX_US)
       throw new ExchangeError(
@@ -156,10 +180,13 @@ class RunClock implements EventSink {
 
   readonly begin: EventSink['begin'] = (source) => this.#clock.begin(source);
 
-  readonly record: EventSink['record'] = (source, event, cause) =>
-    this.#clock.record(source, event, cause ?? null);
+  record(source: string, event: EventPayload & EventProvenance, cause?: EventId): EventId {
+    const cited = { ...event, sourceLines: this.#evidence.findLines(source, event) };
+    return this.#clock.record(source, cited, cause ?? null);
+  }
 
-  readonly miss: EventSink['miss'] = (source) => this.#clock.miss(source);
+  readonly miss: EventSink['miss'] = (source) =>
+    this.#clock.miss(source, { sourceLines: this.#evidence.findLines(source, { kind: 'gap' }) });
 
   /** Converts a note to a bookmark row, so that it is visible when the run is opened. */
   bookmark({ text, fromUs, toUs }: ImportNote, now: string): Record<string, string | number | null> {

@@ -10,9 +10,10 @@ import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
 import { ServerNode, type ServerEvent } from './server-node.ts';
 import { VoteMessages } from './vote-messages.ts';
 
-/** The destination for events. Call `moment` to set the timestamp of the events that follow. */
+/** The destination for events. It attaches the source lines to each event that does not bring its own. */
 export interface EventSink {
-  moment(atUs: number): void;
+  /** Sets the timestamp of the events that follow, and the line that they come from, if any. */
+  moment(atUs: number, line?: MergedLine): void;
   /** Starts a new incarnation of the source. */
   begin(source: string): void;
   record(source: string, event: ServerEvent, cause?: EventId): EventId;
@@ -67,10 +68,11 @@ export class ServerLogEventBuilder {
   }
 
   /** Processes one line. Lines must be passed in time order. */
-  take({ node: id, atUs, facts }: MergedLine): void {
-    this.#to.moment(atUs);
+  take(line: MergedLine): void {
+    const { node: id, atUs, facts } = line;
+    this.#to.moment(atUs, line);
     this.#flushWarnings(atUs);
-    for (const fact of facts) this.#applyFact(this.#node(id), fact, atUs);
+    for (const fact of facts) this.#applyFact(this.#node(id), fact, line);
   }
 
   /** Starts or ends a leadership that is inferred from other servers' logs. */
@@ -108,7 +110,7 @@ export class ServerLogEventBuilder {
     this.#flushWarnings(Infinity);
   }
 
-  #applyFact(node: ServerNode, fact: LogFact | IncarnationEnd, atUs: number): void {
+  #applyFact(node: ServerNode, fact: LogFact | IncarnationEnd, { atUs, source }: MergedLine): void {
     switch (fact.kind) {
       case 'start':
         this.#beginning.delete(node.id);
@@ -128,7 +130,7 @@ export class ServerLogEventBuilder {
         this.#stopping.set(node.id, fact.signal);
         return;
       case 'complaint':
-        this.#complaintsOf(node.id).add(fact.about, atUs, fact.tookMs);
+        this.#complaintsOf(node.id).add(fact.about, atUs, fact.tookMs, source);
         return;
       case 'self':
       case 'other':

@@ -1,5 +1,6 @@
 /** Merges bursts of server warnings of the same kind into one event. */
 import type { ServerWarningKind } from '../../model/events.ts';
+import { SOURCE_LINES_MAX, type SourceLine } from '../../model/source-lines.ts';
 import type { ServerEvent } from './server-node.ts';
 
 /** A burst ends after `QUIET_US` without a new warning, or after it has lasted `LASTS_MAX_US`. */
@@ -11,26 +12,36 @@ interface Burst {
   lastUs: number;
   times: number;
   worstMs: number | undefined;
+  /** The first lines, and the line with the longest duration. */
+  readonly sourceLines: SourceLine[];
 }
 
 export class WarningBursts {
   readonly #bursts = new Map<ServerWarningKind, Burst>();
 
-  add(about: ServerWarningKind, atUs: number, tookMs: number | undefined): void {
+  add(about: ServerWarningKind, atUs: number, tookMs: number | undefined, line: SourceLine): void {
     const burst = this.#bursts.get(about);
     if (burst === undefined) {
-      this.#bursts.set(about, { sinceUs: atUs, lastUs: atUs, times: 1, worstMs: tookMs });
+      this.#bursts.set(about, {
+        sinceUs: atUs,
+        lastUs: atUs,
+        times: 1,
+        worstMs: tookMs,
+        sourceLines: [line],
+      });
       return;
     }
     burst.lastUs = atUs;
     burst.times++;
+    if (burst.times <= SOURCE_LINES_MAX) burst.sourceLines.push(line);
+    else if ((tookMs ?? 0) > (burst.worstMs ?? 0)) burst.sourceLines[SOURCE_LINES_MAX - 1] = line;
     if (tookMs !== undefined) burst.worstMs = Math.max(burst.worstMs ?? 0, tookMs);
   }
 
   /** Removes the bursts that have ended and returns their events. */
   takeEnded(nowUs: number): ServerEvent[] {
     const events: ServerEvent[] = [];
-    for (const [about, { sinceUs, lastUs, times, worstMs }] of this.#bursts) {
+    for (const [about, { sinceUs, lastUs, times, worstMs, sourceLines }] of this.#bursts) {
       if (nowUs - lastUs < QUIET_US && nowUs - sinceUs < LASTS_MAX_US) continue;
       this.#bursts.delete(about);
       events.push({
@@ -40,6 +51,7 @@ export class WarningBursts {
         forNs: Math.round((lastUs - sinceUs) * 1_000),
         ...(worstMs === undefined ? {} : { worstNs: Math.round(worstMs * 1e6) }),
         via: 'log',
+        sourceLines,
       });
     }
     return events;
