@@ -34,6 +34,9 @@ export interface StoredLine {
 }
 
 const TEXT_LENGTH_MAX = 2_000;
+const LINES_PER_REPORT = 10_000;
+/** How often an import usually reads each line back. */
+const USUAL_PASSES = 4;
 const NO_FACTS: readonly LogFact[] = [];
 const ORDER_SQL: Readonly<Record<LineOrder, string>> = {
   'oldest first': 'position',
@@ -48,12 +51,15 @@ export class LineStore {
   /** The reads in progress. After an error they must be ended before the database can be closed. */
   readonly #open = new Set<Iterator<unknown>>();
   #lines = 0;
+  #linesRead = 0;
+  #reportReads: ((share: number) => void) | undefined;
 
   constructor(file: string) {
     this.#database = openDatabase(file);
     // The file is deleted after the import, so it needs no durability. Sorting must not write elsewhere.
     this.#database.exec(`
       PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY;
+      PRAGMA page_size = 32768;
       CREATE TABLE line (stream, position, at_us, within_us, is_zoned, system, product, writer, is_start, number,
         content, PRIMARY KEY (stream, position)) WITHOUT ROWID;
       CREATE TABLE content (id INTEGER PRIMARY KEY, facts, text);
@@ -108,6 +114,11 @@ export class LineStore {
       };
   }
 
+  /** Reports the estimated share of all reading that is done, from 0 to 1. */
+  watchReads(report: (share: number) => void): void {
+    this.#reportReads = report;
+  }
+
   /** Must be called before lines are read as `unordered`, while no other read is in progress. */
   indexByTime(): void {
     this.#database.exec('CREATE INDEX IF NOT EXISTS by_time ON line (stream, at_us, position)');
@@ -133,7 +144,11 @@ export class LineStore {
     const values = { stream, system, product: product ?? null, writer: writer ?? null, count, skip };
     const rows = statement.raw().iterate(values) as IterableIterator<Row>;
     this.#open.add(rows);
-    yield* rows;
+    for (const row of rows) {
+      if (++this.#linesRead % LINES_PER_REPORT === 0)
+        this.#reportReads?.(Math.min(1, this.#linesRead / (USUAL_PASSES * this.#lines)));
+      yield row;
+    }
     this.#open.delete(rows);
   }
 }

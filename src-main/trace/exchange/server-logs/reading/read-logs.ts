@@ -22,6 +22,8 @@ export interface FileReading {
 
 /** The limit on the parts into which one program's lines are split. */
 const PARTS_MAX = 200;
+/** The share of the time that goes into parsing the files. The rest is spent on the stored lines. */
+const SCAN_SHARE = 0.7;
 const ALIASES_MAX = 1_000;
 
 /**
@@ -37,12 +39,13 @@ export function readServerLogs(
   const scanner = new FileScanner(store);
   const sizes = inputs.map(({ file }) => statSync(file, { throwIfNoEntry: false })?.size ?? 0);
   const total = sizes.reduce((sum, size) => sum + size, 0);
+  store.watchReads((share) => progress(total * (SCAN_SHARE + share * (1 - SCAN_SHARE)), total));
   let done = 0;
   const scans = inputs.map((input, at) => {
     const before = done;
     done += sizes[at] ?? 0;
     try {
-      return scanner.scan(input, (bytes) => progress(before + bytes, total));
+      return scanner.scan(input, (bytes) => progress((before + bytes) * SCAN_SHARE, total));
     } catch (error) {
       if (input.isNamed || !(error instanceof ExchangeError)) throw error;
       return { input, lines: 0, logs: [], problem: error.message.replaceAll(input.file, input.label) };

@@ -53,8 +53,9 @@ export function parseTimestamp(value: unknown): Timestamp | undefined {
 
 /** Finds the first timestamp in the text that precedes a server's own line. */
 export function findWrapperTimestamp(text: string): FoundTimestamp | undefined {
-  const [dated, yearless] = [DATED.exec(text), YEARLESS.exec(text)];
-  if (yearless !== null && yearless.index < (dated?.index ?? Infinity)) {
+  const dated = DATED.exec(text);
+  const yearless = YEARLESS.exec(text.slice(0, dated?.index));
+  if (yearless !== null) {
     const [whole, month = '', day, ...time] = yearless;
     const stamp = { month: parseMonth(month), day: Number(day), ...parseTimeOfDay(time) };
     return { stamp, start: yearless.index, end: yearless.index + whole.length };

@@ -34,14 +34,14 @@ export function unwrapLine(record: string | LogFields): UnwrappedLine | undefine
 function findInText(text: string, depth: number): UnwrappedLine | undefined {
   if (depth > DEPTH_MAX) return undefined;
   const head = text.slice(0, PREFIX_LENGTH_MAX);
-  const match = text.startsWith('{"') ? undefined : matchFirstFormat(head);
-  const braces = [];
-  for (const { index } of head.slice(0, match?.found.index).matchAll(JSON_START))
-    if (braces.push(index) >= BRACES_MAX) break;
-  for (const start of braces) {
+  let braces = 0;
+  for (const { index: start } of head.matchAll(JSON_START)) {
+    // An object that follows the start of a text line is part of that line.
+    if (++braces > BRACES_MAX || (start > 0 && matchFirstFormat(head.slice(0, start)) !== undefined)) break;
     const found = findQuoted(text, start, depth) ?? findJson(text, start, depth);
     if (found !== undefined) return found;
   }
+  const match = matchFirstFormat(head);
   if (match === undefined) return undefined;
   const { index, 0: whole } = match.found;
   const quoted = findQuoted(text, index, depth);
