@@ -16,8 +16,21 @@ export async function chooseTraces(
     properties: ['openFile', 'multiSelections'],
     filters: [
       {
-        name: 'Traces, exports, histories and logs',
-        extensions: ['qlab', 'ndjson', 'jsonl', 'edn', 'json', 'log', 'txt'],
+        name: 'Traces, histories, logs and bundles',
+        extensions: [
+          'qlab',
+          'ndjson',
+          'jsonl',
+          'edn',
+          'json',
+          'log',
+          'txt',
+          'csv',
+          'gz',
+          'tgz',
+          'tar',
+          'zip',
+        ],
       },
       { name: 'Quorum Lab traces', extensions: ['qlab'] },
       { name: 'All files', extensions: ['*'] },

@@ -48,7 +48,7 @@ function onChosen(): void {
       ref="field"
       type="file"
       multiple
-      accept=".qlab,.ndjson,.jsonl,.edn,.json,.log,.txt"
+      accept=".qlab,.ndjson,.jsonl,.edn,.json,.log,.txt,.csv,.gz,.tgz,.tar,.zip"
       class="hidden"
       aria-label="Trace file"
       tabindex="-1"
