@@ -41,7 +41,7 @@ export function addImportCommand(trace: Command, finish: (code: number) => void)
   trace
     .command('import')
     .description(
-      'Create a trace from a file in another format, a test tool’s output folder, or the server logs of a cluster.',
+      'Create a trace from a file in another format, a test tool’s output folder, or the server logs of a cluster (etcd, Consul, Nomad, Vault, TiKV, CockroachDB or InfluxDB meta nodes).',
     )
     .argument('<file>')
     .argument('[more...]', "the logs of the cluster's other servers")
@@ -50,6 +50,10 @@ export function addImportCommand(trace: Command, finish: (code: number) => void)
       '--format <format>',
       `the format of the input: ${IMPORT_FORMATS.join(', ')}, or auto to detect it`,
       'auto',
+    )
+    .option(
+      '--group <id>',
+      'the Raft group to import if the server logs hold several: a TiKV region, a CockroachDB range, or a program such as nomad (default: the group with the most elections)',
     )
     .option('--force', 'overwrite the output file if it exists')
     .option('--json', 'print the result as one JSON object')
@@ -70,6 +74,7 @@ interface ExportFlags {
 }
 
 interface ImportFlags {
+  group?: string;
   format: string;
   out: string;
   force?: boolean;
@@ -111,6 +116,7 @@ async function runImport(
     file,
     more: more.map((other) => ({ file: other })),
     format,
+    group: flags.group,
     out,
     force: flags.force ?? false,
     freshId: await newId(),

@@ -1,5 +1,5 @@
 /** The IPC messages between the supervisor and the import/export process (`serialization: 'advanced'`). */
-import type { ExportFormat, ImportFormat } from '../model/exchange-formats.ts';
+import type { ExportFormat, GroupChoice, ImportFormat } from '../model/exchange-formats.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
@@ -33,6 +33,8 @@ export interface ImportOptions extends ImportedFile {
    */
   readonly more?: readonly ImportedFile[];
   readonly format: ImportFormat | 'auto';
+  /** The Raft group to import from server logs. By default, it is the group with the most elections. */
+  readonly group?: string | undefined;
   readonly out: string;
   /** A temporary path next to `out`, used until the file is complete. */
   readonly part: string;
@@ -59,6 +61,8 @@ export interface ExportOutcome {
 export interface ImportOutcome {
   /** Notes for the user about the information that is missing from the input or was inferred. */
   readonly notes?: readonly string[];
+  /** Present if the server logs hold several Raft groups. */
+  readonly groups?: GroupChoice;
   readonly runId: string;
   readonly format: ImportFormat;
   readonly events: number;

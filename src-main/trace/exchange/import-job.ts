@@ -4,6 +4,7 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import type { GroupChoice } from '../model/exchange-formats.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import { TraceRecording } from '../recorder/recording.ts';
 import { openDatabase } from '../sqlite.ts';
@@ -22,6 +23,8 @@ export interface ImportJob {
   readonly inputs: readonly InputFile[];
   /** An existing folder for temporary files, which is removed after the import. */
   readonly scratchFolder: string;
+  /** The Raft group to import from server logs. */
+  readonly group?: string | undefined;
   readonly spools: ImportSpoolWriter;
   /** The run id to use if the file has none. */
   readonly freshId: string;
@@ -38,6 +41,7 @@ export interface ImportedRun {
   readonly noted: readonly { readonly table: AnnotationTable; readonly row: AnnotationRow }[];
   /** Notes for the user. */
   readonly notes?: readonly string[];
+  readonly groups?: GroupChoice | undefined;
 }
 
 /**

@@ -55,9 +55,13 @@ export async function importTrace(
     const { format, inputs } = selectInputs(found, options, history?.taken === undefined ? 1 : given.length);
     const [{ file }] = inputs;
     const name = history?.taken?.name ?? (options.name ?? basename(options.file)).replace(/\.gz$/i, '');
-    const { freshId, labVersion, now } = options;
+    const { group, freshId, labVersion, now } = options;
+    if (group !== undefined && format !== 'server-logs')
+      throw new ExchangeError(
+        `${name} is in ${format} format. Omit --group, which applies only to server logs.`,
+      );
     const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
-    const job = { file, name, inputs, scratchFolder, freshId, labVersion, now, progress: read };
+    const job = { file, name, inputs, scratchFolder, group, freshId, labVersion, now, progress: read };
     const { run, events, gaps } = await recordImportedTrace(
       part,
       (spools) => READERS[format]({ ...job, spools }),
@@ -66,9 +70,17 @@ export async function importTrace(
     rejectExistingFile(out, force);
     renameSync(part, out);
     rmSync(scratchFolder, { recursive: true, force: true });
-    const { header, status } = run;
+    const { header, status, groups } = run;
     const notes = [...(history?.taken === undefined ? [] : [history.taken.text]), ...(run.notes ?? [])];
-    return { runId: header.runId, format, events, gaps, status, ...(notes.length > 0 ? { notes } : {}) };
+    return {
+      runId: header.runId,
+      format,
+      events,
+      gaps,
+      status,
+      ...(notes.length > 0 ? { notes } : {}),
+      ...(groups && { groups }),
+    };
   } catch (error) {
     removePartialOutput(part);
     if (error instanceof SpoolReplayError)

@@ -83,3 +83,21 @@ export function buildExportFileName(title: string, format: ExportFormat, table?:
   const which = format === 'csv' && table !== undefined ? `-${table}` : '';
   return `${stem === '' ? 'run' : stem}${which}${FILE_EXTENSIONS[format]}`;
 }
+
+/** One of the Raft groups in a set of server logs: a cluster, a TiKV region or a CockroachDB range. */
+export interface RaftGroupSummary {
+  /** The value for `--group`. */
+  readonly id: string;
+  readonly name: string;
+  /** The number of elections that were won. */
+  readonly elections: number;
+}
+
+/** The Raft groups in a set of server logs, of which a run shows only one. */
+export interface GroupChoice {
+  /** The id of the group that was imported. */
+  readonly chosen: string;
+  readonly count: number;
+  /** The imported group, followed by the groups with the most elections. */
+  readonly listed: readonly RaftGroupSummary[];
+}

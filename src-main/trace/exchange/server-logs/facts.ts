@@ -27,6 +27,11 @@ export interface LoggedMembers {
 export type LogFact =
   /** This member wrote the log. */
   | { readonly kind: 'self'; readonly member: MemberRef }
+  /**
+   * The other facts of the line concern only this Raft group, in which the server's replica is `member`. Once a
+   * group has been chosen, this becomes a `self` fact.
+   */
+  | { readonly kind: 'replica'; readonly group: string; readonly member: MemberRef }
   /** This member did not write the log. */
   | { readonly kind: 'other'; readonly member: MemberRef }
   /** The server discovered this member. The first member that a process discovers is itself. */

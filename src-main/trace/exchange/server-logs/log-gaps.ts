@@ -6,6 +6,7 @@ import type { NodeId } from '../../../consensus/replica.ts';
 import { getRequiredCauseKey, type CauseKey, type CauseOccurrence } from './causes.ts';
 import { toCommonClock, type ServerClock } from './clocks.ts';
 import type { LeadershipPeriod, ServerFacts } from './leaderships.ts';
+import { logsEveryVote } from './log-system.ts';
 import type { MemberRegistry } from './member-registry.ts';
 import type { ServerWithLogs } from './servers.ts';
 
@@ -48,7 +49,7 @@ export function findLogGaps(surveyed: GapSearchInput): LogGap[] {
 function missingVotes({ servers, tellers, causes, members }: GapSearchInput): Missing[] {
   // Servers built on hashicorp/raft never log the votes that they grant.
   const saying = new Set(
-    servers.filter(({ logs }) => logs.every(({ system }) => system === 'etcd')).map(({ node }) => node),
+    servers.filter(({ logs }) => logs.every(({ system }) => logsEveryVote(system))).map(({ node }) => node),
   );
   return tellers.flatMap(({ node, timedFacts }) =>
     timedFacts.flatMap(({ fact, atUs }): Missing[] => {

@@ -35,6 +35,11 @@ export function nameLogs<Log extends Named>(
   return new Map();
 }
 
+/** Returns a key that the rotated files of one log share. */
+export function getLogSeries({ host, file }: Named): string {
+  return `${host} ${file.slice(0, file.lastIndexOf('/') + 1)}${getLogFileStem(file)}`;
+}
+
 /** Removes the domain from a host name, but keeps all of an IP address. */
 function shortenHost(host: string): string {
   return /^[\d.]+$/.test(host) ? host : host.replace(/(?<=.)\..*/, '');

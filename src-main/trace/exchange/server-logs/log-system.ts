@@ -1,25 +1,37 @@
 /** The systems whose logs can be read, and how a line is attributed to one of them. */
+import { parseCockroachFacts } from './cockroachdb-facts.ts';
 import { parseEtcdFacts } from './etcd-facts.ts';
 import type { LogFact } from './facts.ts';
 import { parseHashicorpFacts } from './hashicorp-facts.ts';
+import { parseInfluxFacts } from './influxdb-facts.ts';
 import type { LogLine } from './log-line.ts';
+import { parseRaftRsFacts } from './raft-rs-facts.ts';
+import { parseTikvFacts } from './tikv-facts.ts';
 
 const READERS = {
   etcd: parseEtcdFacts,
-  'hashicorp/raft': parseHashicorpFacts,
+  'hashicorp/raft'(line) {
+    const facts = parseInfluxFacts(line);
+    return facts.length > 0 ? facts : parseHashicorpFacts(line);
+  },
+  TiKV: parseTikvFacts,
+  CockroachDB: parseCockroachFacts,
+  'raft-rs': parseRaftRsFacts,
 } as const satisfies Record<string, (line: LogLine) => readonly LogFact[]>;
 
 export type LogSourceSystem = keyof typeof READERS;
 const SYSTEMS = Object.keys(READERS) as LogSourceSystem[];
 
 /** The supported products, for messages. */
-export const SUPPORTED_SERVERS = 'etcd, Consul, Nomad, Vault or another user of hashicorp/raft';
+export const SUPPORTED_SERVERS =
+  'etcd, Consul, Nomad, Vault, TiKV, CockroachDB, InfluxDB meta nodes or another user of hashicorp/raft or raft-rs';
 
 /** The products that embed hashicorp/raft, recognised by the component that logs a line. */
 const PRODUCTS: readonly (readonly [part: RegExp, product: string])[] = [
   [/^(?:agent\.server|consul)\b/, 'Consul'],
   [/^nomad\b/, 'Nomad'],
   [/^(?:storage|ha)\.raft\b/, 'Vault'],
+  [/^metastore$/, 'InfluxDB'],
 ];
 
 /** The fact kinds that do not identify a system, because other programs log similar lines. */
@@ -31,6 +43,16 @@ export interface RecognizedLine {
   readonly facts: readonly LogFact[];
   /** True if only that system writes such a line. */
   readonly isIdentifying: boolean;
+}
+
+/** True if a voter logs every vote request that it receives. hashicorp/raft does not log granted votes. */
+export function logsEveryVote(system: LogSourceSystem): boolean {
+  return system !== 'hashicorp/raft';
+}
+
+/** True if every Raft message names the server that logged it. TiKV names only the replica. */
+export function namesWriterInRaftLines(system: LogSourceSystem): boolean {
+  return system !== 'hashicorp/raft' && system !== 'TiKV';
 }
 
 export function parseLogFacts(system: LogSourceSystem, line: LogLine): readonly LogFact[] {

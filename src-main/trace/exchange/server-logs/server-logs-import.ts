@@ -58,7 +58,10 @@ function buildRun(
   interleave: Interleave | undefined,
 ): ImportedRun {
   const files = readServerLogs(job.inputs, store, job.progress);
-  const chosen = chooseCluster(files.flatMap(({ logs }) => logs));
+  const chosen = chooseCluster(
+    files.flatMap(({ logs }) => logs),
+    job.group,
+  );
   const cluster = scanClusterLogs(chosen.logs);
   const clock = new SourceClock(job.spools);
   const recording = new RunClock(
@@ -104,9 +107,12 @@ function buildRun(
     },
   );
   return {
-    header,
+    header: chosen.groups
+      ? { ...header, title: `${chosen.groups.listed[0]?.name.slice(0, 60)}: ${header.title}` }
+      : header,
     status: 'complete',
     reason: 'imported',
+    groups: chosen.groups,
     noted: remarks.map((remark) => ({ table: 'bookmark', row: recording.bookmark(remark, job.now) })),
     notes: remarks.map(({ text }) => text),
   };

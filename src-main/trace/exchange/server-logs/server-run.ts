@@ -6,6 +6,7 @@ import type { ClusterLogSummary } from './cluster-survey.ts';
 import { WarningBursts } from './warning-bursts.ts';
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { LeadershipPeriod } from './leaderships.ts';
+import { logsEveryVote } from './log-system.ts';
 import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
 import { ServerNode, type ServerEvent } from './server-node.ts';
 import { VoteMessages } from './vote-messages.ts';
@@ -63,8 +64,8 @@ export class ServerLogEventBuilder {
     this.#facts = facts;
     this.#logging = new Set(facts.servers.map(({ node }) => node));
     this.#to = to;
-    const etcdServers = facts.servers.filter(({ logs }) => logs.every(({ system }) => system === 'etcd'));
-    this.#messages = new VoteMessages(to, facts.counted, new Set(etcdServers.map(({ node }) => node)));
+    const voters = facts.servers.filter(({ logs }) => logs.every(({ system }) => logsEveryVote(system)));
+    this.#messages = new VoteMessages(to, facts.counted, new Set(voters.map(({ node }) => node)));
   }
 
   /** Processes one line. Lines must be passed in time order. */
@@ -133,6 +134,7 @@ export class ServerLogEventBuilder {
         this.#complaintsOf(node.id).add(fact.about, atUs, fact.tookMs, source);
         return;
       case 'self':
+      case 'replica':
       case 'other':
       case 'joined':
       case 'alias':

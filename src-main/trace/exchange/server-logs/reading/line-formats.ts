@@ -22,6 +22,8 @@ const GO_TIME = String.raw`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(?:\.\d+)?`;
 const PART = /^(?:[\w./-]+\.go:\d+: )?(?:([a-z][\w/.-]{0,60}): )?(?:raft: )?/;
 /** Matches one field, as in `term=3 leader="Node at …"`. */
 const PAIR = /(?:^|\s)([\w-]+)=("(?:[^"\\]|\\.)*"|\S*)/g;
+/** Matches the message or one field in TiKV's format: `["a message"]` or `["last term"=6]`. */
+const BRACKETED = /\[("(?:[^"\\]|\\.)*"|[^[\]="]*)(?:=("(?:[^"\\]|\\.)*"|[^[\]]*))?\] ?/gy;
 /** Matches a tab, as it is written or as rsyslog escapes it. */
 const TAB = /\t|#011/;
 
@@ -48,8 +50,31 @@ export const TEXT_LINE_FORMATS: readonly TextLineFormat[] = [
   },
   {
     // Go's standard logger, as in older Consul and Nomad, and in rqlite: `[raft] 2018/01/24 19:03:14 [INFO] …`.
-    start: new RegExp(String.raw`(?:\[[a-z][\w-]*\] )?(${GO_TIME}) (?:\[[A-Z]+\] +|(?![+-]\d))`),
-    parse: ([time], rest) => stamped(time, parseBareLine(rest)),
+    start: new RegExp(String.raw`(?:\[([a-z][\w-]*)\] )?(${GO_TIME}) (?:\[[A-Z]+\] +|(?![+-]\d))`),
+    parse([prefix = '', time], rest) {
+      const line = parseBareLine(rest);
+      return stamped(time, { ...line, part: line.part || prefix });
+    },
+  },
+  {
+    // TiKV and its placement driver: `[2020/05/01 10:00:00.123 +08:00] [INFO] [raft.rs:1] ["…"] [term=7]`.
+    start: new RegExp(
+      String.raw`\[(${GO_TIME} [+-]\d\d:\d\d)\] \[[A-Z]+\] (?:\[\w+\] )?\[(\S+:\d+|<unknown>)\] `,
+    ),
+    parse: ([time, part = ''], rest) => stamped(time, parseBracketedLine(rest, part)),
+  },
+  {
+    // CockroachDB: `I200501 10:00:00.123456 412 raft/raft.go:1 ⋮ [n1,r7/1:…] 60  …`, in UTC by default.
+    start:
+      /\b[IWEF](\d\d)(\d\d)(\d\d) (\d\d:\d\d:\d\d\.\d{6})(?:([+-]\d{4})\d\d)? +(?:\d+ )?(?:\(gostd\) )?\S+:\d+ +(?:⋮ )?/,
+    parse: ([year, month, day, time, zone = 'Z'], rest) =>
+      stamped(`20${year}-${month}-${day}T${time}${zone}`, toCockroachLine(rest)),
+  },
+  {
+    // slog's terminal format, the default of raft-rs: `May 01 10:00:00.123 INFO …, raft_id: 1`. It has no year, so
+    // the time is left to the wrapper.
+    start: /(?<=\d\d:\d\d:\d\d\S* +)(?:INFO|WARN) +(?:[\w:]+: )?(?=.*, raft_id: \d)/,
+    parse: (_groups, message) => stamped(undefined, { message, fields: NO_FIELDS, part: '' }),
   },
   {
     // logfmt: `time="2020-05-01T10:00:00Z" level=info msg="…"`.
@@ -67,7 +92,18 @@ export function parseStructuredLine(fields: LogFields): StampedLine | undefined 
   if (typeof message !== 'string') return undefined;
   const part = fields['@module'] ?? fields['logger'];
   const time = fields['@timestamp'] ?? fields['ts'] ?? fields['time'] ?? fields['timestamp'] ?? fields['t'];
+  if (isCockroachRecord(fields)) {
+    const tags = Object.entries(isObject(fields['tags']) ? fields['tags'] : {});
+    return stamped(time, toCockroachLine(`[${tags.map((tag) => tag.join('')).join(',')}]  ${message}`));
+  }
   return stamped(time, { message, fields, part: typeof part === 'string' ? part : '' });
+}
+
+/** True for a line in one of CockroachDB's JSON formats. The compact formats abbreviate the field names. */
+export function isCockroachRecord(fields: LogFields): boolean {
+  return (
+    ('goroutine' in fields && 'redactable' in fields) || ('g' in fields && 'r' in fields && 'f' in fields)
+  );
 }
 
 /** Parses a line without its timestamp: an optional level and component, the message, and hclog's fields. */
@@ -111,6 +147,23 @@ function parsePairs(text: string): LogFields {
   for (const [, name = '', value = ''] of text.matchAll(PAIR))
     fields[name] = value.startsWith('"') ? unquote(value) : value;
   return fields;
+}
+
+function parseBracketedLine(text: string, part: string): LogLine {
+  const plain = (value = ''): string => (value.startsWith('"') ? unquote(value) : value);
+  const [first, ...pairs] = text.matchAll(BRACKETED);
+  const fields = Object.fromEntries(pairs.map(([, name, value]) => [plain(name), plain(value)]));
+  return { message: plain(first?.[1]), fields, part };
+}
+
+/** Removes the redaction markers. The tags stay in the message, so that it is not mistaken for one of etcd. */
+function toCockroachLine(text: string): LogLine {
+  const message = text.replace(/[‹›]/g, '');
+  return {
+    message: message.startsWith('[') ? message : `[-] ${message}`,
+    fields: NO_FIELDS,
+    part: 'cockroach',
+  };
 }
 
 function parseZapColumns(columns: readonly string[]): LogLine {

@@ -4,7 +4,7 @@ import type { InputFile } from '../../input-files.ts';
 import { ExchangeError } from '../../output-file.ts';
 import type { LogFact } from '../facts.ts';
 import type { FactLine, ServerLog } from '../log-line.ts';
-import { SUPPORTED_SERVERS } from '../log-system.ts';
+import { namesWriterInRaftLines, SUPPORTED_SERVERS } from '../log-system.ts';
 import { TimeSteps } from './line-order.ts';
 import type { LineSelection, LineStore, LoggingProgram } from './line-store.ts';
 import { FileScanner, type LineStream, type ScannedFile } from './scan-file.ts';
@@ -103,8 +103,8 @@ function splitFile(
       split.kind === 'consecutive'
         ? split.ranges.map((range) => ({ ...selection, range }))
         : split.writers.map((writer) => ({ ...selection, writer }));
-    // Most lines of hashicorp/raft do not name their server, so they cannot be attributed.
-    if ((split.kind === 'interleaved' && system !== 'etcd') || selections.length > PARTS_MAX)
+    // Lines that do not name their server cannot be attributed.
+    if ((split.kind === 'interleaved' && !namesWriterInRaftLines(system)) || selections.length > PARTS_MAX)
       throw new ExchangeError(
         `${input.label} mixes the lines of several servers, and does not say which server wrote each line. Export the log with host names, or provide a separate log for each server.`,
       );

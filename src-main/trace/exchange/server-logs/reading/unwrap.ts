@@ -4,7 +4,13 @@
  * Whatever surrounds it is the wrapper.
  */
 import type { LogFields } from '../log-line.ts';
-import { isObject, parseBareLine, parseJsonObject, parseStructuredLine } from './line-formats.ts';
+import {
+  isCockroachRecord,
+  isObject,
+  parseBareLine,
+  parseJsonObject,
+  parseStructuredLine,
+} from './line-formats.ts';
 import { TEXT_LINE_FORMATS, unquote, type StampedLine, type TextLineFormat } from './line-formats.ts';
 import { combineWrappers, NO_WRAPPER, parseFieldWrapper, parseTextWrapper } from './wrapper.ts';
 import { splitAtWrapperEnd, type Wrapper } from './wrapper.ts';
@@ -86,7 +92,8 @@ function findJson(text: string, start: number, depth: number): UnwrappedLine | u
 /** Handles a record that is either the server's own structured line, or a wrapper with the line in a field. */
 function findInFields(fields: LogFields, depth: number): UnwrappedLine | undefined {
   if (depth > DEPTH_MAX) return undefined;
-  const isFromLogger = 'msg' in fields || '@message' in fields || 'level' in fields;
+  const isFromLogger =
+    'msg' in fields || '@message' in fields || 'level' in fields || isCockroachRecord(fields);
   const own = isFromLogger ? parseStructuredLine(fields) : undefined;
   if (own !== undefined) return preferInnerLine(own, depth);
   let bare: string | undefined;
