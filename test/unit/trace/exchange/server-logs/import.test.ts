@@ -177,7 +177,7 @@ describe('the logs of etcd members', () => {
       '2026-05-01T10:00:03.250Z [INFO]  agent.server.raft: entering follower state: follower="Node at 10.0.0.4:8300 [Follower]" leader=\n';
     const { out, notes } = await imported(consul, etcdLog(ada));
     expect(leadersIn(out)).toEqual(LED);
-    expect(notes?.[0]).toMatch(/The run shows etcd, and leaves out Consul/);
+    expect(notes?.[0]).toMatch(/^The run shows etcd .* It leaves out Consul /);
   });
 
   it('are rejected if they lack timestamps', async () => {
