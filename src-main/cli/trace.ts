@@ -275,8 +275,8 @@ async function state(atNs: number, reader: TraceReaderProcess, json: boolean): P
     });
     return;
   }
-  const { protocol } = await reader.query('info', {});
-  const words = getVocabulary(protocol);
+  const { protocol, coverage } = await reader.query('info', {});
+  const words = getVocabulary(protocol, coverage);
   const rows = found.nodes.map((node) => [
     node.id,
     node.status,

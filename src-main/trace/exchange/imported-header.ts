@@ -1,5 +1,6 @@
 /** Builds the run header of an imported trace. */
 import type { NodeId } from '../../consensus/replica.ts';
+import type { Coverage } from '../model/coverage.ts';
 import { getImportFormatCoverage, type ExternalFormat } from '../model/format-coverage.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import type { ImportJob } from './import-job.ts';
@@ -13,6 +14,8 @@ export interface ImportOrigin {
   readonly lines: number;
   /** Whether the lines carry timestamps. */
   readonly hasTimestamps: boolean;
+  /** The aspects in which this source differs from what its format usually records. */
+  readonly coverage?: Partial<Coverage>;
   /** Notes on how the imported trace differs from a trace that Quorum Lab recorded itself. */
   readonly notes: object;
 }
@@ -41,6 +44,6 @@ export function createImportedHeader(job: ImportJob, origin: ImportOrigin): RunH
     scenario: null,
     versions: { 'quorum-lab': job.labVersion, 'imported from': format },
     machine: { os: 'unknown', cpu: 'unknown', cores: 0 },
-    coverage: getImportFormatCoverage(format, hasTimestamps),
+    coverage: { ...getImportFormatCoverage(format, hasTimestamps), ...origin.coverage },
   };
 }

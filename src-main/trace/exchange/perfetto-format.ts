@@ -62,7 +62,7 @@ class TraceEvents {
   constructor(from: TraceSource, output: ExportOutput) {
     this.#from = from;
     this.#output = output;
-    this.#words = getVocabulary(from.header.protocol);
+    this.#words = getVocabulary(from.header.protocol, from.header.coverage);
     this.#state = createInitialClusterState(from.header.nodes);
     for (const node of from.nodes) this.#knownOf(node);
   }

@@ -25,8 +25,18 @@ export function describeEvent(event: TraceEvent, protocol: string): string {
     describeMembershipEvent(event, words) ??
     describeNode(event, words) ??
     describeEnvironment(event, words);
-  const noted = event.termAssumed === true ? `${text} (term assumed)` : text;
+  const noted = text + describeTermOrigin(event);
   return event.via === 'derived' ? `${noted} (inferred)` : noted;
+}
+
+function describeTermOrigin(event: TraceEvent): string {
+  if (event.termAssumed !== true || ('term' in event && event.term === 0)) return '';
+  return event.termCounted === true ? ' (term counted by the lab)' : ' (term assumed)';
+}
+
+/** Returns `term 5`, or `an unknown term` for the placeholder in an imported event. */
+function nameTerm({ term, termAssumed }: Extract<TraceEvent, { kind: 'role' | 'leader' }>): string {
+  return termAssumed === true ? formatEntryTerm(term) : `term ${term}`;
 }
 
 /** Describes a state change inside a replica. Returns undefined for any other event. */
@@ -36,16 +46,19 @@ function describeReplica(event: TraceEvent): string | undefined {
     case 'role':
       return describeRole(event);
     case 'term':
+      // In server logs, term 0 also stands for a term that no line has given yet.
+      if (event.from === 0 && event.via !== undefined)
+        return `${source} enters term ${event.to}: ${event.reason}`;
       return `${source} moves from term ${event.from} to ${event.to}: ${event.reason}`;
     case 'vote':
       return event.candidate === source
         ? `${source} votes for itself in term ${event.term}`
         : `${source} votes for ${event.candidate} in term ${event.term}: ${event.reason}`;
     case 'leader':
-      if (event.leader === null) return `${source} has no known leader in term ${event.term}`;
+      if (event.leader === null) return `${source} has no known leader in ${nameTerm(event)}`;
       return event.leader === source
-        ? `${source} leads term ${event.term}`
-        : `${source} follows ${event.leader} in term ${event.term}`;
+        ? `${source} leads ${nameTerm(event)}`
+        : `${source} follows ${event.leader} in ${nameTerm(event)}`;
     case 'tally': {
       const what = event.pre === true ? 'pre-vote' : 'vote';
       const whose = event.voter === source ? `its own ${what}` : `${event.voter}'s ${what}`;
@@ -73,15 +86,17 @@ function describeReplica(event: TraceEvent): string | undefined {
   }
 }
 
-function describeRole({ source, to, from, term, reason }: Extract<TraceEvent, { kind: 'role' }>): string {
-  if (to === 'leader') return `${source} becomes leader of term ${term}: ${reason}`;
+function describeRole(event: Extract<TraceEvent, { kind: 'role' }>): string {
+  const { source, to, from, term, reason } = event;
+  if (to === 'leader') return `${source} becomes leader of ${nameTerm(event)}: ${reason}`;
   if (to === 'pre-candidate') {
     const verb = from === 'pre-candidate' ? 'starts another' : 'starts a';
+    if (term === 0 && event.termAssumed === true) return `${source} ${verb} pre-vote: ${reason}`;
     return `${source} ${verb} pre-vote for term ${term + 1}: ${reason}`;
   }
   if (to === 'candidate' && from === 'candidate')
-    return `${source} starts another election, in term ${term}: ${reason}`;
-  return `${source} becomes ${to} in term ${term}: ${reason}`;
+    return `${source} starts another election, in ${nameTerm(event)}: ${reason}`;
+  return `${source} becomes ${to} in ${nameTerm(event)}: ${reason}`;
 }
 
 function describeProgress(event: Extract<TraceEvent, { kind: 'progress' }>): string {

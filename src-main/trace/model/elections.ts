@@ -36,6 +36,8 @@ interface PreCandidacy {
 /** The period during which a node is leader in one term. */
 interface Leadership {
   term: Term;
+  /** The sort key: the term or, if an imported trace gives 0 for an unknown one, the highest term so far. */
+  rank: Term;
   leader: NodeId;
   electedNs: Nanoseconds;
   event: EventId;
@@ -259,9 +261,11 @@ export class ElectionDetector {
     if (event.to === 'leader') {
       // End all leaderships of earlier terms, because a quorum has moved on. Those leaders may not know that
       // yet, and commits that they learn of later must not be credited to them.
+      const rank = term || this.#leaderships.reduce((highest, one) => Math.max(highest, one.rank), 0);
       for (const leadership of this.#leaderships) leadership.ended ||= leadership.term < term;
       this.#leaderships.push({
         term,
+        rank,
         leader: node,
         electedNs: atNs,
         event: formatEventId(event),
@@ -318,7 +322,7 @@ export class ElectionDetector {
   }
 
   #compute(): ElectionRow[] {
-    const leaderships = [...this.#leaderships].sort((a, b) => a.term - b.term);
+    const leaderships = [...this.#leaderships].sort((a, b) => a.rank - b.rank);
     return leaderships.map((leadership, at) => {
       const known = this.#finalized.get(leadership.term);
       return known === undefined

@@ -395,10 +395,12 @@ export type EventKind = EventPayload['kind'];
 export interface EventProvenance {
   readonly via?: EventSourceKind;
   /**
-   * Set if no log line gives the term of this event, so the importer used the last known term. Checks must
-   * not rely on such a term.
+   * Set if no log line gives the term of this event, so the importer used the last known term, or 0 if it
+   * knows none. Checks must not rely on such a term.
    */
   readonly termAssumed?: true;
+  /** Set, together with `termAssumed`, if the source has no terms and the importer numbered the leaders. */
+  readonly termCounted?: true;
   /** The lines of server logs that the event was read or inferred from. Redaction removes them. */
   readonly sourceLines?: readonly SourceLine[];
 }

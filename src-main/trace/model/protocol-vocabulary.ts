@@ -6,6 +6,7 @@
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
 import { translateLegacyReasonToPaxos } from './legacy-reasons.ts';
+import { formatEntryTerm } from './state.ts';
 
 export interface ProtocolVocabulary {
   /** The protocol's word for a leadership epoch: `term` or `ballot`. */
@@ -169,6 +170,28 @@ export const RAFT_VOCABULARY: ProtocolVocabulary = {
   fields: {},
   reason: (text) => text,
 };
+
+/** The terminology of a Raft trace that lacks some terms. Term 0 stands for those. */
+export const PARTIAL_TERMS_VOCABULARY: ProtocolVocabulary = {
+  ...RAFT_VOCABULARY,
+  number: (term) => (term === 0 ? '?' : String(term)),
+  named: formatEntryTerm,
+  reign: (leader, term) => (term === 0 ? leader : RAFT_VOCABULARY.reign(leader, term)),
+  roleIn: (role, term) => `${role} of ${formatEntryTerm(term)}`,
+};
+
+/** The terminology of a Raft trace whose source has no terms, so that the importer counted them. */
+export const COUNTED_TERMS_VOCABULARY: ProtocolVocabulary = {
+  ...RAFT_VOCABULARY,
+  number: (term) => (term === 0 ? '?' : `#${term}`),
+  named: nameCountedTerm,
+  reign: (leader, term) => `${leader} #${term}`,
+  roleIn: (role, term) => `${role} of ${nameCountedTerm(term)}`,
+};
+
+function nameCountedTerm(term: Term): string {
+  return term === 0 ? formatEntryTerm(term) : `counted term #${term}`;
+}
 
 /** In Paxos, a node that prepares a ballot collects promises, not votes, so it is not called a candidate. */
 const PAXOS_ROLES = { ...RAFT_VOCABULARY.roles, candidate: 'preparing' };

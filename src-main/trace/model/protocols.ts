@@ -4,6 +4,7 @@
  */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Command } from './commands.ts';
+import type { Coverage } from './coverage.ts';
 import type { MessageTypeInfo } from './message-type-info.ts';
 import {
   BASIC_PAXOS_MESSAGE_GROUPS,
@@ -13,6 +14,8 @@ import {
 } from './paxos-messages.ts';
 import {
   BASIC_PAXOS_VOCABULARY,
+  COUNTED_TERMS_VOCABULARY,
+  PARTIAL_TERMS_VOCABULARY,
   PAXOS_VOCABULARY,
   RAFT_VOCABULARY,
   type ProtocolVocabulary,
@@ -122,9 +125,13 @@ export function getProtocolName(protocol: string): string {
 /**
  * Returns a protocol's terminology. Unknown protocols use Raft's, because external traces also have terms and
  * votes.
+ *
+ * @param coverage What the trace records. If given, terms that it does not record are marked as such.
  */
-export function getVocabulary(protocol: string): ProtocolVocabulary {
-  return findProtocol(protocol)?.words ?? RAFT_VOCABULARY;
+export function getVocabulary(protocol: string, coverage?: Coverage): ProtocolVocabulary {
+  const words = findProtocol(protocol)?.words ?? RAFT_VOCABULARY;
+  if (words !== RAFT_VOCABULARY || coverage === undefined || coverage.terms === 'full') return words;
+  return coverage.terms === 'none' ? COUNTED_TERMS_VOCABULARY : PARTIAL_TERMS_VOCABULARY;
 }
 
 /** Returns the reason why the protocol does not support a command, or undefined if it is supported. */

@@ -35,7 +35,7 @@ export function listAlignmentChoices({
   bookmarks,
   info,
 }: AlignableRun): AlignmentChoice[] {
-  const words = getVocabulary(info.protocol);
+  const words = getVocabulary(info.protocol, info.coverage);
   const first = elections[0];
   const choice = (key: string, atNs: number, what: string, lostLeader = false): AlignmentChoice => ({
     key,

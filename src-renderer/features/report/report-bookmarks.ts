@@ -35,7 +35,7 @@ function renderBookmark(
   info: TraceInfo,
   { redacted }: ReportOptions,
 ): Markup {
-  const words = getVocabulary(info.protocol);
+  const words = getVocabulary(info.protocol, info.coverage);
   const when = formatTimestamp(bookmark.atNs);
   const sentence = event !== null && !(redacted && WRITTEN_KINDS.has(event.event.kind)) && event.text;
   return html`<article class="moment" aria-labelledby="moment-${number}">

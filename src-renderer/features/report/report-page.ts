@@ -106,7 +106,7 @@ function rulesBroken(findings: ReportData['findings']): string {
 
 function facts({ info, figures: run, elections: held }: ReportData): Markup {
   const { machine, versions, coverage } = info;
-  const words = getVocabulary(info.protocol);
+  const words = getVocabulary(info.protocol, info.coverage);
   const hasSetup = coverage.setup !== 'none';
   const notes = describeMissingCoverage(coverage);
   const rows: [string, string, wide?: boolean][] = [

@@ -29,7 +29,7 @@ import { renderHeadingCells, renderRunLink, renderNumberCells, renderTableSectio
 
 export function renderElectionsSection(data: ReportData): Markup {
   const { elections: rows, info } = data;
-  const words = getVocabulary(info.protocol);
+  const words = getVocabulary(info.protocol, info.coverage);
   if (!words.isLed) return ballots(data);
   const { coverage } = info;
   return renderTableSection({

@@ -2,6 +2,7 @@ import type { NodeId, StorageId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
+import { startsOnAnotherDisk } from '../replaced-disk.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Vote {
@@ -52,9 +53,7 @@ export class VoteDurabilityRule implements InvariantRule {
     const { storageId, term, votedFor } = event;
     const { source, incarnation } = at;
     let voter = this.#voters.get(source);
-    const another =
-      storageId !== undefined && voter?.storageId !== undefined && storageId !== voter.storageId;
-    if (voter === undefined || another) {
+    if (voter === undefined || startsOnAnotherDisk(event, voter.storageId)) {
       voter = freshVoter(incarnation);
       this.#voters.set(source, voter);
     }

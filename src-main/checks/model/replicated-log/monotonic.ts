@@ -2,6 +2,7 @@ import type { LogIndex, NodeId, StorageId, Term } from '../../../consensus/repli
 import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
+import { startsOnAnotherDisk } from '../replaced-disk.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface Reached {
@@ -9,6 +10,8 @@ interface Reached {
   storageId: StorageId | undefined;
   term: Term;
   termAt: EventRef | undefined;
+  /** The last term in which the node itself recorded a vote. */
+  votedIn?: Term;
   commit: LogIndex;
   commitAt: EventRef | undefined;
   applied: LogIndex;
@@ -31,7 +34,11 @@ export class MonotonicityRule implements InvariantRule {
     this.#watch = watch;
     this.on =
       watch.coverage.syncs === 'none'
-        ? { ...this.#always, send: (event, at) => this.#sent(event, at) }
+        ? {
+            ...this.#always,
+            vote: (event, at) => this.#voted(event, at),
+            send: (event, at) => this.#sent(event, at),
+          }
         : this.#always;
   }
 
@@ -57,11 +64,9 @@ export class MonotonicityRule implements InvariantRule {
     const { storageId, applied, term } = event;
     const { source, incarnation } = at;
     const before = this.#nodes.get(source);
-    const another =
-      storageId !== undefined && before?.storageId !== undefined && storageId !== before.storageId;
     const node = freshNode(incarnation);
     node.storageId = storageId ?? before?.storageId;
-    if (before !== undefined && !another) {
+    if (before !== undefined && !startsOnAnotherDisk(event, before.storageId)) {
       node.term = before.term;
       node.termAt = before.termAt;
     }
@@ -72,11 +77,16 @@ export class MonotonicityRule implements InvariantRule {
     if (event.untold?.includes('disk') !== true) this.#persisted(at, node, term);
   }
 
+  /** Only a vote in the node's own log is known to precede its next start. Other logs have other clocks. */
+  #voted({ term, via }: PayloadOf<'vote'>, at: EventHeader): void {
+    if (via !== 'derived') this.#node(at).votedIn = term;
+  }
+
   /** A node persists its vote before it grants it (Raft Figure 2), so the reply is evidence of a sync that the trace does not record. */
   #sent({ type, term, body }: PayloadOf<'send'>, at: EventHeader): void {
     if (type !== 'RequestVoteReply' || (body as { readonly granted?: unknown }).granted !== true) return;
     const node = this.#node(at);
-    if (term > node.term) this.#persisted(at, node, term);
+    if (term > node.term && term === node.votedIn) this.#persisted(at, node, term);
   }
 
   #persisted(at: EventHeader, node: Reached, term: Term): void {

@@ -5,7 +5,8 @@
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { ClockConstraint } from './clock-bounds.ts';
 import type { LogFact } from './facts.ts';
-import { inferTermFromNextElection, type ServerFacts } from './leaderships.ts';
+import { inferTermFromNextElection } from './followings.ts';
+import type { ServerFacts } from './leaderships.ts';
 import type { MemberRegistry } from './member-registry.ts';
 import { deriveClockConstraintsFromTerms } from './term-constraints.ts';
 
@@ -117,7 +118,9 @@ export function collectCauses(
   for (const [server, { node, timedFacts }] of serverFacts.entries()) {
     let candidateTerm: Term | undefined;
     for (const { fact, atUs } of timedFacts) {
-      if (fact.kind === 'role' && fact.to === 'candidate') candidateTerm = fact.term;
+      if (fact.kind === 'role' && fact.to !== 'leader')
+        candidateTerm = fact.to === 'candidate' ? fact.term : undefined;
+      if (fact.kind === 'status') candidateTerm = fact.term ?? candidateTerm;
       const cause = getProducedCauseKey(fact, node, members, candidateTerm);
       if (cause === undefined) continue;
       const known = causes.get(cause);

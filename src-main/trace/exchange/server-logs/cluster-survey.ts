@@ -14,7 +14,14 @@ import {
 } from './causes.ts';
 import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
 import { findLogGaps, type LogGap } from './log-gaps.ts';
-import { findLeadershipPeriods, type LeadershipPeriod, type ServerFacts } from './leaderships.ts';
+import { findContradictions, type Contradiction } from './contradictions.ts';
+import { verifyLeaderClaims } from './leader-claims.ts';
+import {
+  areTermsUnlogged,
+  findLeadershipPeriods,
+  type LeadershipPeriod,
+  type ServerFacts,
+} from './leaderships.ts';
 import type { ServerLog } from './log-line.ts';
 import { MixedServerLogError, scanServerLog, type ServerLogSummary } from './log-survey.ts';
 import { MemberRegistry } from './member-registry.ts';
@@ -33,6 +40,9 @@ export interface ClusterLogSummary {
   /** The vote replies that candidates received. */
   readonly counted: ReadonlySet<CauseKey>;
   readonly leaderships: readonly LeadershipPeriod[];
+  /** True if the servers log no terms, so that the lab numbers the leaderships instead. */
+  readonly areTermsCounted: boolean;
+  readonly contradictions: readonly Contradiction[];
   readonly holes: readonly LogGap[];
   readonly lines: number;
   /** The systems and versions that the logs report. */
@@ -46,10 +56,12 @@ export interface ClusterLogSummary {
  */
 export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSummary {
   const members = new MemberRegistry();
-  const logs = resolvePreVotes(serverLogs.flatMap((log) => survey(log, members) ?? []));
+  const logs = resolvePreVotes(serverLogs.flatMap((log) => survey(verifyLeaderClaims(log), members) ?? []));
   const servers = groupLogsByServer(logs, members);
   const serverFacts = servers.map((server): ServerFacts => ({
     node: server.node,
+    firstUs: Math.min(...server.logs.map(({ firstUs }) => firstUs)),
+    lastUs: Math.max(...server.logs.map(({ lastUs }) => lastUs)),
     timedFacts: collectCrossServerFacts(server),
   }));
   refuseRecreated(serverFacts);
@@ -70,6 +82,8 @@ export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSum
     causes,
     counted: collectReceivedVoteReplies(serverFacts, members),
     leaderships,
+    areTermsCounted: areTermsUnlogged(serverFacts),
+    contradictions: findContradictions(together, servers, members),
     holes: findLogGaps({ servers, clocks, tellers: together, causes, leaderships, members }),
     lines: logs.reduce((sum, { lineCount }) => sum + lineCount, 0),
     versions: [...new Set(logs.flatMap(({ system, product, version }) => version ?? product ?? system))],
@@ -133,5 +147,11 @@ function nodesOf(
 function onCommonClock(oneServer: ServerFacts, clock: ServerClock | undefined): ServerFacts {
   if (clock === undefined) return oneServer;
   const timedFacts = oneServer.timedFacts.map((one) => ({ ...one, atUs: toCommonClock(clock, one.atUs) }));
-  return { ...oneServer, timedFacts };
+  const { firstUs, lastUs } = oneServer;
+  return {
+    ...oneServer,
+    firstUs: toCommonClock(clock, firstUs),
+    lastUs: toCommonClock(clock, lastUs),
+    timedFacts,
+  };
 }

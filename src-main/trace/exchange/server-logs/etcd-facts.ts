@@ -1,5 +1,5 @@
 /**
- * Extracts consensus facts from the log lines of etcd 3.3 and later. Its Raft library logs plain-text
+ * Extracts consensus facts from the log lines of etcd. Its Raft library logs plain-text
  * messages that have barely changed between versions. The server itself logs plain text or, since 3.4,
  * structured fields.
  */
@@ -8,11 +8,18 @@ import type { LogFact, LastLogPosition, MemberRef, LoggedMembers } from './facts
 import type { LogLine } from './log-line.ts';
 import { parseCount, normalizeEtcdId } from './go-values.ts';
 
-type FactParser = (parts: readonly string[]) => LogFact | readonly LogFact[];
+type FactParser = (parts: readonly string[], speaker: Speaker) => LogFact | readonly LogFact[];
+
+interface Speaker {
+  readonly id: MemberRef;
+  /** True if the line has the text format that etcd used up to version 3.3. */
+  readonly mayBeOld: boolean;
+}
 
 const ID = '([0-9a-f]{1,16})';
 const POSITION = String.raw`\[logterm: (\d+), index: (\d+)(?:, vote: ([0-9a-f]+))?\]`;
 const IS_PRE = 'MsgPreVote';
+const SENT_BY_LEADERS: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 /** The messages of etcd's Raft library, without the leading member id. */
 const RAFT_MESSAGES: readonly (readonly [RegExp, FactParser])[] = [
@@ -22,11 +29,21 @@ const RAFT_MESSAGES: readonly (readonly [RegExp, FactParser])[] = [
   ],
   [
     new RegExp(`^(?:elected leader|changed leader from ${ID} to) ${ID} at term (\\d+)`),
-    ([, leader, term]) => ({ kind: 'leader', leader: normalizeEtcdId(leader), term: parseCount(term) }),
+    ([former, leader, term], speaker) => ({
+      kind: 'leader',
+      leader: normalizeEtcdId(leader),
+      term: parseCount(term),
+      ...formerLeader(former, speaker),
+    }),
   ],
   [
     new RegExp(`^lost leader ${ID} at term (\\d+)`),
-    ([, term]) => ({ kind: 'leader', leader: undefined, term: parseCount(term) }),
+    ([former, term], speaker) => ({
+      kind: 'leader',
+      leader: undefined,
+      term: parseCount(term),
+      ...formerLeader(former, speaker),
+    }),
   ],
   [
     new RegExp(`^${POSITION} sent (MsgVote|MsgPreVote) request to ${ID} at term (\\d+)`),
@@ -55,37 +72,46 @@ const RAFT_MESSAGES: readonly (readonly [RegExp, FactParser])[] = [
     castOf,
   ],
   [
-    new RegExp(`^\\[term: \\d+\\] received a (\\w+) message with higher term from ${ID} \\[term: (\\d+)\\]`),
-    ([, from, term]) => ({
-      kind: 'because',
-      reason: `{${normalizeEtcdId(from)}} is in term ${term}`,
-      term: parseCount(term) ?? 0,
-    }),
+    new RegExp(
+      `^\\[term: (\\d+)\\] received a (\\w+) message with higher term from ${ID} \\[term: (\\d+)\\]`,
+    ),
+    ([ownTerm, type = '', from, term]) => [
+      {
+        kind: 'status',
+        term: parseCount(ownTerm),
+        ...(SENT_BY_LEADERS.has(type) ? {} : { outrankedBy: normalizeEtcdId(from) }),
+      },
+      {
+        kind: 'because',
+        reason: `{${normalizeEtcdId(from)}} is in term ${term}`,
+        term: parseCount(term) ?? 0,
+      },
+    ],
   ],
   [
     /^stepped down to follower since quorum is not active/,
-    () => ({
-      kind: 'because',
-      reason: 'it did not hear from a quorum within an election timeout',
-      isAlone: true,
-    }),
+    () => [
+      { kind: 'status', isLeader: true },
+      { kind: 'because', reason: 'it did not hear from a quorum within an election timeout', isAlone: true },
+    ],
   ],
   [
-    /^is starting a new election at term/,
-    () => ({ kind: 'because', reason: 'it did not hear from a leader in time' }),
+    /^is starting a new election at term (\d+)/,
+    ([term]) => [
+      { kind: 'status', term: parseCount(term) },
+      { kind: 'because', reason: 'it did not hear from a leader in time' },
+    ],
   ],
   [
     new RegExp(`^\\[term:? \\d+\\] received MsgTimeoutNow from ${ID}`),
     ([from]) => ({ kind: 'because', reason: `{${normalizeEtcdId(from)}} is transferring leadership to it` }),
   ],
   [
-    new RegExp(`^\\[term:? \\d+\\] starts to transfer leadership to ${ID}`),
-    ([to]) => ({
-      kind: 'transfer',
-      stage: 'started',
-      to: normalizeEtcdId(to),
-      reason: 'a transfer was requested',
-    }),
+    new RegExp(`^\\[term:? (\\d+)\\] starts to transfer leadership to ${ID}`),
+    ([term, to]) => [
+      { kind: 'status', term: parseCount(term), isLeader: true },
+      { kind: 'transfer', stage: 'started', to: normalizeEtcdId(to), reason: 'a transfer was requested' },
+    ],
   ],
   [
     /^\[commit: \d+(?:, lastindex: \d+, lastterm: \d+)?\] restored snapshot \[index: (\d+), term: (\d+)\]/,
@@ -124,10 +150,20 @@ export function parseEtcdFacts(line: LogLine): readonly LogFact[] {
     const found = form.exec(sentence);
     if (found === null) continue;
     const [, ...parts] = found;
-    const self: LogFact = { kind: 'self', member: normalizeEtcdId(speaker) };
-    return [self, ...[parse(parts)].flat()];
+    const id = normalizeEtcdId(speaker);
+    const mayBeOld = line.part === 'raft' && !('msg' in line.fields);
+    return [{ kind: 'self', member: id }, ...[parse(parts, { id, mayBeOld })].flat()];
   }
   return parseEtcdServerFacts(line);
+}
+
+/** Before version 3.3, another member that a server names as its former leader may never have led. */
+function formerLeader(
+  hex: string | undefined,
+  { id, mayBeOld }: Speaker,
+): Pick<Extract<LogFact, { kind: 'leader' }>, 'former'> {
+  const member = normalizeEtcdId(hex);
+  return hex === undefined || (mayBeOld && member !== id) ? {} : { former: { member, term: undefined } };
 }
 
 function endOf(index: string | undefined, term: string | undefined): LastLogPosition | undefined {
@@ -156,7 +192,7 @@ function castOf([
     ? `${theirs} is behind ${ours}`
     : verb === 'ignored'
       ? 'it still has a leader'
-      : `already voted for {${normalizeEtcdId(vote)}}`;
+      : describeRefusal(normalizeEtcdId(vote));
   const behind = {
     candidate: { index: Number(index), term: Number(logTerm) },
     voter: { index: Number(ownIndex), term: Number(ownTerm) },
@@ -170,6 +206,13 @@ function castOf([
     reason: granted ? `${theirs} is at least as up to date as ${ours}` : refusal,
     ...(isBehind && !granted ? { behind } : undefined),
   };
+}
+
+/** Explains the rejection of a candidate whose log is up to date. A `vote` of 0 means no vote. */
+function describeRefusal(vote: MemberRef): string {
+  return vote === '0' || vote === ''
+    ? 'the request is for an old term, or it already has a leader'
+    : `already voted for {${vote}}`;
 }
 
 /** Parses a configuration such as `voters=(1 2 3)&&(4) learners=(5) autoleave`. The ids are decimal. */

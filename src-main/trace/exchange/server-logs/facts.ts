@@ -60,6 +60,16 @@ export type LogFact =
       readonly term: Term | undefined;
       readonly mayBePre?: true;
     }
+  /**
+   * The line reveals the server's current term, or that it is leader, without reporting a change.
+   * `outrankedBy` is a member that sent it a higher term in a message that is not specific to leaders.
+   */
+  | {
+      readonly kind: 'status';
+      readonly term?: Term | undefined;
+      readonly isLeader?: true;
+      readonly outrankedBy?: MemberRef;
+    }
   /** The server uses pre-votes before it starts an election. */
   | { readonly kind: 'preVotes' }
   /**
@@ -103,6 +113,8 @@ export type LogFact =
       readonly leader: MemberRef | undefined;
       readonly term: Term | undefined;
       readonly isHearsay?: true;
+      /** The leader that it had until now, if the line names one, and the term of that leader. */
+      readonly former?: { readonly member: MemberRef; readonly term: Term | undefined };
     }
   /** This leader is replicating entries to `follower`. */
   | { readonly kind: 'follower'; readonly follower: MemberRef }

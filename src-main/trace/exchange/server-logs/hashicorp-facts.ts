@@ -10,6 +10,10 @@ import { getIntegerField, parseCount, parseGoDuration, toSignalName, getStringFi
 
 const NO_LEADER_HEARD = 'it did not hear from a leader in time';
 const NO_QUORUM = 'it did not hear from a quorum before its lease expired';
+/** Added to the lines that only a leader logs. */
+const IS_LEADER: LogFact = { kind: 'status', isLeader: true };
+/** The signals that make an agent reload its configuration or report its state, or that it ignores. */
+const HARMLESS_SIGNAL = /hangup|SIGHUP|broken pipe|user defined signal/i;
 
 /** The message patterns, mostly case-insensitive. The older forms include their values in the message. */
 const MESSAGE_PATTERNS: readonly MessagePattern[] = [
@@ -71,7 +75,10 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
   ],
   [
     /^election won(?:\. Tally: (\d+))?$/i,
-    (fields, [tally]) => because(`votes: ${tally ?? getStringField(fields, 'tally')}`),
+    (fields, [tally]) => [
+      { kind: 'status', term: getIntegerField(fields, 'term') },
+      ...because(`votes: ${tally ?? getStringField(fields, 'tally')}`),
+    ],
   ],
   [
     /^(?:Node at (\S+) \[Leader\] )?entering leader state$/i,
@@ -94,16 +101,20 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
       },
     ],
   ],
-  [/^added peer (\S+), starting replication$/i, (_fields, [peer = '']) => [{ kind: 'other', member: peer }]],
+  [
+    /^added peer (\S+), starting replication$/i,
+    (_fields, [peer = '']) => [IS_LEADER, { kind: 'other', member: peer }],
+  ],
   [
     /^added peer, starting replication$/i,
-    (fields) => [{ kind: 'other', member: getStringField(fields, 'peer') }],
+    (fields) => [IS_LEADER, { kind: 'other', member: getStringField(fields, 'peer') }],
   ],
   [
     /^failed to contact(?: (\S+) in (\S+))?$/i,
     (fields, [peer, took]) => {
       const member = peer ?? getStringField(fields, 'server-id');
       return [
+        IS_LEADER,
         { kind: 'other', member },
         { kind: 'link', peer: member, isUp: false, reason: `no response for ${silence(fields, took)}` },
       ];
@@ -139,12 +150,18 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
           ];
     },
   ],
-  [/^failed to contact quorum of nodes, stepping down$/i, () => because(NO_QUORUM, { isAlone: true })],
+  [
+    /^failed to contact quorum of nodes, stepping down$/i,
+    () => [IS_LEADER, ...because(NO_QUORUM, { isAlone: true })],
+  ],
   [
     /^(?:peer .* has newer term|peer has newer term), stopping replication/i,
     () => because('another server is in a later term'),
   ],
-  [/^new leader elected, stepping down$/i, () => because('another server is leader of a later term')],
+  [
+    /^new leader elected, stepping down$/i,
+    () => [IS_LEADER, ...because('another server is leader of a later term')],
+  ],
   [
     /^lost leadership because received a requestVote with a newer term$/,
     () => because('another server requested votes in a later term'),
@@ -186,17 +203,18 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
   ],
   [
     /^(?:==> )?(?:caught\b(.*)|gracefully shutting down agent.*|vault shutdown triggered.*|vault is sealed)$/i,
-    (fields, [signal = '']) => [
-      { kind: 'stop', signal: toSignalName(signal + getStringField(fields, 'signal')) },
-    ],
+    (fields, [inMessage = '']) => {
+      const signal = inMessage + getStringField(fields, 'signal');
+      return HARMLESS_SIGNAL.test(signal) ? [] : [{ kind: 'stop', signal: toSignalName(signal) }];
+    },
   ],
 ];
 
 /** Returns the facts in a line. Most lines have none. */
-export function parseHashicorpFacts({ message, fields }: LogLine): readonly LogFact[] {
+export function parseHashicorpFacts({ message, fields, part }: LogLine): readonly LogFact[] {
   for (const [form, matched] of MESSAGE_PATTERNS) {
     const found = form.exec(message);
-    if (found !== null) return matched(fields, found.slice(1));
+    if (found !== null) return matched(fields, found.slice(1), part);
   }
   return [];
 }

@@ -3,10 +3,13 @@ import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogFields } from './log-line.ts';
 import { toMemberNameRef, getStringField } from './go-values.ts';
 
-/** A message pattern, and a function that builds facts from the line's fields and the captured groups. */
+/**
+ * A message pattern, and a function that builds facts from the line's fields, the captured groups and the
+ * component that logged the line.
+ */
 export type MessagePattern = readonly [
   form: RegExp,
-  told: (fields: LogFields, parts: readonly string[]) => readonly LogFact[],
+  told: (fields: LogFields, parts: readonly string[], component: string) => readonly LogFact[],
 ];
 
 const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
@@ -36,8 +39,8 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
   ],
   [
     /^(?:serf: )?EventMemberJoin: (\S+) \S+$/i,
-    (_fields, [name = '']) => {
-      const called = shortName(name);
+    (_fields, [name = ''], component) => {
+      const called = /\blan\b/.test(component) ? name : shortName(name);
       return [
         { kind: 'alias', refs: [toMemberNameRef(called)], called },
         { kind: 'joined', member: toMemberNameRef(called) },
@@ -45,12 +48,12 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     },
   ],
   [
-    /^adding (?:LAN )?server:? ?(?:(\S+) \(Addr: (\S+)\).*)?$/i,
-    (fields, [name, address]) => {
+    /^adding (LAN )?server:? ?(?:(\S+) \(Addr: (\S+)\).*)?$/i,
+    (fields, [lan, name, address], component) => {
       const [, told = name ?? getStringField(fields, 'name'), at = address ?? addressOf(fields['addr'])] =
         /^(\S+) \(Addr: (\S+)\)/.exec(getStringField(fields, 'server')) ?? [];
       if (told === '' || at === '') return [];
-      const called = shortName(told);
+      const called = lan !== undefined || component === 'consul' ? told : shortName(told);
       return [{ kind: 'alias', refs: [at.replace(/^tcp\//, ''), toMemberNameRef(called)], called }];
     },
   ],
@@ -58,7 +61,7 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     /^new leader elected(?:: (\S+))?$/i,
     (fields, [name]) => {
       const leader = name ?? getStringField(fields, 'payload');
-      const ref = toMemberNameRef(shortName(leader));
+      const ref = toMemberNameRef(leader);
       return leader === '' ? [] : [{ kind: 'leader', leader: ref, term: undefined, isHearsay: true }];
     },
   ],
@@ -66,10 +69,10 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
 
 /**
  * Removes the suffix from a name such as `alpha.global`. Nomad appends the region, and Consul appends the
- * data centre if there are several.
+ * data centre in its WAN pool. An IP address without a suffix stays whole.
  */
 function shortName(name: string): string {
-  return name.replace(/\.[\w-]+$/, '');
+  return /^\d+(?:\.\d+){3}$/.test(name) ? name : name.replace(/\.[\w-]+$/, '');
 }
 
 /** Returns an address such as `10.0.0.1:4647`. JSON logs have the IP and port as separate fields. */

@@ -19,7 +19,13 @@ export interface ImportNotesInput {
   readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   readonly holes: readonly LogGap[];
+  readonly areTermsCounted: boolean;
+  readonly contradictions: readonly ImportNote[];
 }
+
+const COUNTED_TERMS: ImportNote = {
+  text: 'These servers do not log their terms, so the lab counts them: the first leader has term 1, the next term 2, and so on. The real terms are unknown.',
+};
 
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
@@ -27,10 +33,19 @@ const MINUTE_US = 60 * SECOND_US;
 const NOTABLE_US = SECOND_US / 4;
 const SURE_US = 2 * SECOND_US;
 
-export function buildImportNotes({ nodes, servers, clocks, holes }: ImportNotesInput): ImportNote[] {
+export function buildImportNotes({
+  nodes,
+  servers,
+  clocks,
+  holes,
+  areTermsCounted,
+  contradictions,
+}: ImportNotesInput): ImportNote[] {
   const logging = new Set(servers.map(({ node }) => node));
   const missing = nodes.filter((node) => !logging.has(node));
   return [
+    ...contradictions,
+    ...(areTermsCounted ? [COUNTED_TERMS] : []),
     ...missing.map((node) => ({
       text: `No log was provided for ${node}. Its state was inferred from the other logs.`,
     })),

@@ -3,123 +3,165 @@
  * leadership is inferred from its followers.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
+import { UNKNOWN_TERM } from '../etcd-log.ts';
+import { findFollowings, type Following } from './followings.ts';
 import type { CrossServerFact, TimestampedLogFact } from './log-survey.ts';
 import type { MemberRegistry } from './member-registry.ts';
+import { findOwnLeaderships } from './own-leaderships.ts';
 
 /**
  * The election-related facts from one server's log, in order, with timestamps corrected for clock offsets.
  */
 export interface ServerFacts {
   readonly node: NodeId;
+  /** The times of the first and the last line of the log. */
+  readonly firstUs: number;
+  readonly lastUs: number;
   readonly timedFacts: readonly TimestampedLogFact<CrossServerFact>[];
 }
 
 export interface LeadershipPeriod {
   readonly leader: NodeId;
+  /** `UNKNOWN_TERM` if it is neither logged, inferred nor counted. */
   readonly term: Term;
   readonly fromUs: number;
   /** Absent if no log shows that the leadership ended. */
   readonly toUs?: number;
   /** True if the leader's own log records this leadership. */
   readonly isLogged: boolean;
-  /** True if no line gives the term, so it is guessed from a follower's next candidacy. */
+  /** True if the election took place before the logs begin. `fromUs` is then the time of a first line. */
+  readonly isOngoing: boolean;
+  /** True if no line states the term. */
   readonly isTermAssumed: boolean;
 }
 
-/** A period in which a server followed a leader. */
-interface Following {
-  readonly leader: NodeId;
-  readonly term: Term | undefined;
-  readonly isTermAssumed: boolean;
-  /** The earliest time at which the period may have started. */
-  readonly sinceUs: number;
-  readonly untilUs: number | undefined;
+/** The longest time that a follower is expected to need to notice that its leader is gone. */
+const NOTICED_WITHIN_US = 15_000_000;
+
+/** True if the servers log their elections without terms, as hashicorp/raft did before version 1. */
+export function areTermsUnlogged(serverFacts: readonly ServerFacts[]): boolean {
+  const facts = serverFacts.flatMap(({ timedFacts }) => timedFacts.map(({ fact }) => fact));
+  return (
+    facts.some((fact) => fact.kind === 'role' && fact.to === 'candidate') &&
+    !facts.some((fact) => 'term' in fact && fact.term !== undefined)
+  );
 }
 
-/** Returns all leaderships, sorted by term. */
+/**
+ * Returns all leaderships, sorted by term. One with an unknown term is placed by its time. If the servers log
+ * no terms, the leaderships are numbered from 1 instead.
+ */
 export function findLeadershipPeriods(
   serverFacts: readonly ServerFacts[],
   members: MemberRegistry,
 ): LeadershipPeriod[] {
-  const timedFacts = serverFacts.flatMap(ownLeaderships);
-  const terms = new Map(timedFacts.map((leadership) => [leadership.term, leadership]));
-  const followings = serverFacts.flatMap((oneServer) => followingsOf(oneServer, members));
-  for (const { leader, term, isTermAssumed, sinceUs, untilUs } of followings) {
-    if (term === undefined) continue;
-    const known = terms.get(term);
-    if (known === undefined)
-      terms.set(term, { leader, term, fromUs: sinceUs, ...until(untilUs), isLogged: false, isTermAssumed });
-    else if (!known.isLogged && known.leader === leader)
-      terms.set(term, {
-        ...known,
-        isTermAssumed: known.isTermAssumed && isTermAssumed,
-        fromUs: Math.min(known.fromUs, sinceUs),
-        // The leadership lasted as long as any server followed it.
-        ...until(later(known.toUs, untilUs)),
-      });
-  }
-  const inOrder = [...terms.values()].sort((a, b) => a.term - b.term);
-  return inOrder.map((leadership, at) =>
-    leadership.isLogged ? leadership : between(leadership, inOrder[at - 1], inOrder[at + 1]),
+  const followings = serverFacts.flatMap((server) => findFollowings(server, members));
+  const logged = serverFacts.flatMap((server) =>
+    adoptFollowersTerms(findOwnLeaderships(server, members), followings),
   );
+  const inferred = inferFromFollowers(followings, logged).map((period) => {
+    const own = serverFacts.find(({ node }) => node === period.leader);
+    return own === undefined ? period : fitToOwnLog(period, own);
+  });
+  const inOrder = sortByTerm([...logged, ...inferred]).map((period, at, all) =>
+    period.isLogged ? period : between(period, all[at - 1], all[at + 1]),
+  );
+  return areTermsUnlogged(serverFacts) ? inOrder.map((period, at) => ({ ...period, term: at + 1 })) : inOrder;
 }
 
-function ownLeaderships({ node, timedFacts }: ServerFacts): LeadershipPeriod[] {
-  const found: LeadershipPeriod[] = [];
-  let candidateTerm: Term | undefined;
-  let leads: LeadershipPeriod | undefined;
-  for (const { fact, atUs } of timedFacts) {
-    if (fact.kind !== 'role' && fact.kind !== 'start') continue;
-    if (leads !== undefined) found.push({ ...leads, toUs: atUs });
-    leads = undefined;
-    if (fact.kind === 'start') continue;
-    if (fact.to === 'candidate') candidateTerm = fact.term;
-    const term = fact.term ?? candidateTerm;
-    if (fact.to === 'leader' && term !== undefined)
-      leads = { leader: node, term, fromUs: atUs, isLogged: true, isTermAssumed: false };
+/** Gives each of a server's leaderships whose term it did not log the term in which a follower named it. */
+function adoptFollowersTerms(
+  periods: readonly LeadershipPeriod[],
+  followings: readonly Following[],
+): LeadershipPeriod[] {
+  return periods.map((period, at) => {
+    if (period.term !== UNKNOWN_TERM) return period;
+    const endUs = Math.min(
+      (period.toUs ?? Infinity) + NOTICED_WITHIN_US,
+      periods[at + 1]?.fromUs ?? Infinity,
+    );
+    const [first] = followings
+      .filter(
+        ({ leader, namedUs }) => leader === period.leader && namedUs >= period.fromUs && namedUs <= endUs,
+      )
+      .filter(({ term }) => term !== undefined && !periods.some((other) => other.term === term))
+      .sort((a, b) => a.namedUs - b.namedUs);
+    return { ...period, term: first?.term ?? UNKNOWN_TERM };
+  });
+}
+
+/** Returns the leaderships that only followers logged. */
+function inferFromFollowers(
+  followings: readonly Following[],
+  logged: readonly LeadershipPeriod[],
+): LeadershipPeriod[] {
+  const loggedTerms = new Set(logged.map(({ term }) => term));
+  const byTerm = new Map<Term, LeadershipPeriod>();
+  for (const following of followings) {
+    const { leader, term } = following;
+    if (term === undefined || term === UNKNOWN_TERM || loggedTerms.has(term)) continue;
+    const period = toPeriod(following);
+    const known = byTerm.get(term) ?? period;
+    if (known.leader !== leader) continue;
+    const { toUs, ...earlier } = known.fromUs <= period.fromUs ? known : period;
+    byTerm.set(term, {
+      ...earlier,
+      isTermAssumed: known.isTermAssumed && period.isTermAssumed,
+      // The leadership lasted as long as any server followed it.
+      ...until(toUs && later(known.toUs, period.toUs)),
+    });
   }
-  return leads === undefined ? found : [...found, leads];
+  // Without a term, a leader is certain to be a new one only if it is the first that the logs mention.
+  const known = [...logged, ...byTerm.values()];
+  const [first] = followings.toSorted((a, b) => a.namedUs - b.namedUs);
+  if (first === undefined || first.term !== undefined) return [...byTerm.values()];
+  const { leader, namedUs } = first;
+  const isNew = known.every((period) => period.leader !== leader && period.fromUs >= namedUs);
+  return isNew ? [toPeriod(first), ...byTerm.values()] : [...byTerm.values()];
 }
 
-function followingsOf({ node, timedFacts }: ServerFacts, members: MemberRegistry): Following[] {
-  const found: Following[] = [];
-  let quietSinceUs: number | undefined;
-  for (const [at, { fact, atUs }] of timedFacts.entries()) {
-    if (fact.kind === 'start' || fact.kind === 'role') quietSinceUs = atUs;
-    if (fact.kind !== 'leader' || fact.leader === undefined) continue;
-    const leader = members.nodeOf(fact.leader);
-    if (leader === node) continue;
-    const lost = timedFacts.slice(at + 1, at + 1 + LOOKAHEAD_MAX).find(({ fact: next }) => isEndOf(next));
-    // A line without a term is logged when the leader is lost, or long after the leader became known, so its
-    // timestamp is not the start of the period.
-    const term = fact.term ?? inferTermFromNextElection(timedFacts, at);
-    const sinceUs = fact.term === undefined ? (quietSinceUs ?? atUs) : atUs;
-    found.push({ leader, term, isTermAssumed: fact.term === undefined, sinceUs, untilUs: lost?.atUs });
-  }
-  return found;
+function toPeriod({ leader, term, isTermAssumed, isOngoing, sinceUs, untilUs }: Following): LeadershipPeriod {
+  return {
+    leader,
+    term: term ?? UNKNOWN_TERM,
+    fromUs: sinceUs,
+    ...until(untilUs),
+    isLogged: false,
+    isOngoing,
+    isTermAssumed: isTermAssumed || term === undefined,
+  };
 }
 
-/**
- * The number of later facts to search for the server's next election. Any election that is relevant follows
- * soon.
- */
-const LOOKAHEAD_MAX = 200;
-
-function isEndOf(next: CrossServerFact): boolean {
-  return next.kind === 'leader' || next.kind === 'start' || (next.kind === 'role' && next.to !== 'follower');
+/** Shortens an inferred leadership to the time in which the leader's own log does not show another role. */
+function fitToOwnLog(period: LeadershipPeriod, { timedFacts }: ServerFacts): LeadershipPeriod {
+  const changes = timedFacts.filter(({ fact }) => fact.kind === 'role' || fact.kind === 'start');
+  const at = changes.findLastIndex(({ fact, atUs }) => {
+    if (!('term' in fact) || fact.term === undefined || period.term === UNKNOWN_TERM)
+      return atUs < Math.max(period.fromUs, (period.toUs ?? -Infinity) - NOTICED_WITHIN_US);
+    return fact.term < period.term || (fact.term === period.term && 'to' in fact && fact.to === 'candidate');
+  });
+  const [before, after] = [changes[at], changes[at + 1]];
+  // One microsecond later, the leader's own line has already been applied.
+  const toUs = Math.min(period.toUs ?? Infinity, (after?.atUs ?? Infinity) + 1);
+  const fromUs = Math.min(Math.max(period.fromUs, (before?.atUs ?? -Infinity) + 1), after?.atUs ?? Infinity);
+  return {
+    ...period,
+    fromUs,
+    ...until(toUs === Infinity ? undefined : Math.max(toUs, fromUs)),
+    isOngoing: period.isOngoing && before === undefined,
+  };
 }
 
-/** Infers the term of a fact from the server's next candidacy, which is one term higher. */
-export function inferTermFromNextElection(
-  timedFacts: readonly TimestampedLogFact<CrossServerFact>[],
-  at: number,
-): Term | undefined {
-  for (const { fact } of timedFacts.slice(at + 1, at + 1 + LOOKAHEAD_MAX)) {
-    if (fact.kind === 'start' || (fact.kind === 'leader' && fact.leader !== undefined)) return undefined;
-    if (fact.kind === 'role' && fact.to === 'candidate')
-      return fact.term === undefined ? undefined : fact.term - 1;
-  }
-  return undefined;
+function sortByTerm(periods: readonly LeadershipPeriod[]): LeadershipPeriod[] {
+  let highest = UNKNOWN_TERM;
+  return periods
+    .toSorted((a, b) => a.fromUs - b.fromUs)
+    .map((period) => {
+      highest = Math.max(highest, period.term);
+      return { period, rank: period.term === UNKNOWN_TERM ? highest : period.term };
+    })
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ period }) => period);
 }
 
 /** Clamps an inferred leadership so that it does not overlap the neighbouring terms. */

@@ -64,7 +64,7 @@ function missingVotes({ servers, tellers, causes, members }: GapSearchInput): Mi
 function missingLeaderships({ servers, leaderships }: GapSearchInput): Missing[] {
   const logging = new Set(servers.map(({ node }) => node));
   return leaderships
-    .filter(({ leader, isLogged }) => !isLogged && logging.has(leader))
+    .filter(({ leader, isLogged, isOngoing }) => !isLogged && !isOngoing && logging.has(leader))
     .map(({ leader: node, fromUs: atUs }) => ({ node, atUs }));
 }
 

@@ -34,7 +34,7 @@ export interface TimestampedLogFact<F extends LogFact = LogFact> {
 /** The facts that can be matched with another server's log, or that describe another server. */
 export type CrossServerFact = Extract<
   LogFact,
-  { kind: 'ask' | 'cast' | 'answer' | 'leader' | 'follower' | 'role' | 'start' }
+  { kind: 'ask' | 'cast' | 'answer' | 'leader' | 'follower' | 'role' | 'start' | 'status' }
 >;
 
 /** An interval without log lines. */
@@ -59,6 +59,8 @@ export interface ServerLogSummary extends ServerLog {
   readonly silences: readonly SilentInterval[];
   /** The times at which the server, as leader, found that it had no quorum. */
   readonly aloneUs: ReadonlySet<number>;
+  /** True if the log lists the members of the cluster. */
+  readonly hasConfiguration: boolean;
   readonly hasPreVotes: boolean;
   /**
    * The times at which the server became a candidate and then won without a pre-vote, as happens after a
@@ -82,6 +84,7 @@ const SHARED: ReadonlySet<LogFact['kind']> = new Set<CrossServerFact['kind']>([
   'follower',
   'role',
   'start',
+  'status',
 ]);
 
 /** Runs the first pass over a log. Returns undefined if it has no lines. */
@@ -126,7 +129,8 @@ class Survey {
     for (const fact of facts) {
       this.#learn(fact);
       if (fact.kind === 'role') this.#noteRole(fact, atUs);
-      if (this.#shared.length < KEPT_MAX && isShared(fact)) this.#shared.push({ fact, atUs, withinUs });
+      if (this.#shared.length < KEPT_MAX && isShared(fact) && !this.#isRepeated(fact))
+        this.#shared.push({ fact, atUs, withinUs });
     }
   }
 
@@ -148,11 +152,20 @@ class Survey {
       shared: this.#shared,
       silences: this.#silences,
       aloneUs: this.#aloneUs,
+      hasConfiguration: this.#configurations > 0,
       hasPreVotes: this.#hasPreVotes,
       wonDirectlyUs: this.#wonDirectlyUs,
       passingMembers: this.#passingMembers,
       version: this.#version,
     };
+  }
+
+  /** A leader that cannot reach a follower shows many times per second that it is leader. */
+  #isRepeated(fact: CrossServerFact): boolean {
+    const last = this.#shared.at(-1)?.fact;
+    return (
+      fact.kind === 'status' && fact.term === undefined && last?.kind === 'status' && last.isLeader === true
+    );
   }
 
   #noteTimestamp(atUs: number, isZoned: boolean): void {
@@ -232,6 +245,7 @@ class Survey {
         // Do not count a leader learned through gossip as a member, because its name there may differ from
         // the one in the member list.
         if (fact.isHearsay !== true) this.#noteMember(fact.leader ?? '');
+        this.#noteMember(fact.former?.member ?? '');
         break;
       case 'preVotes':
         this.#hasPreVotes = true;

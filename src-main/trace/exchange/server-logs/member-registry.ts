@@ -51,6 +51,11 @@ export class MemberRegistry {
     return one === other || (this.#known.has(one) && this.#known.get(one) === this.#known.get(other));
   }
 
+  /** Returns the known references to a member. */
+  refsOf(ref: MemberRef): MemberRef[] {
+    return [...(this.#known.get(ref)?.refs ?? [ref])];
+  }
+
   know(ref: MemberRef): void {
     if (ref !== '') this.#of(ref);
   }

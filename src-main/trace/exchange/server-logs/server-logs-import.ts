@@ -97,6 +97,7 @@ function buildRun(
       startedAt: clock.startedAt,
       lines: cluster.lines,
       hasTimestamps: true,
+      coverage: cluster.areTermsCounted ? { terms: 'none' } : {},
       notes: {
         files: labels,
         written: cluster.versions,
@@ -131,14 +132,16 @@ function tasksBetweenLines(cluster: ClusterLogSummary, run: ServerLogEventBuilde
     run: () => run.silence(leadership, atUs, reason),
   }));
   for (const leadership of leaderships) {
-    if (leadership.isLogged) continue;
-    const { fromUs, toUs } = leadership;
+    if (leadership.isLogged && !leadership.isOngoing) continue;
+    const { fromUs } = leadership;
+    // If the leader logged the end of its leadership, that line comes first, because it gives the reason.
+    const toUs = leadership.toUs === undefined ? undefined : leadership.toUs + Number(leadership.isLogged);
     tasks.push({ atUs: fromUs, run: () => run.lead(leadership, fromUs, true) });
     if (toUs !== undefined) tasks.push({ atUs: toUs, run: () => run.lead(leadership, toUs, false) });
   }
   for (const { node, toUs } of holes)
     if (toUs !== Infinity) tasks.push({ atUs: toUs, run: () => run.miss(node, toUs) });
-  return tasks.sort((a, b) => b.atUs - a.atUs);
+  return tasks.sort((a, b) => a.atUs - b.atUs).reverse();
 }
 
 /**

@@ -28,7 +28,7 @@ export class ServerNode {
   last: LastLogPosition = { index: 0, term: 0 };
   readonly #granted = new Set<NodeId>();
   #votedFor: NodeId | null = null;
-  /** The term of the current candidacy or leadership, if a log line gives that term. */
+  /** The latest term that a log line gives for a role of this member. */
   #loggedTerm: Term | undefined;
   /** The reason for the next role change. */
   #reason: string | undefined;
@@ -87,19 +87,22 @@ export class ServerNode {
    */
   become(to: Role, term: Term | undefined, via: EventSourceKind, isAssumed = false): ServerEvent[] {
     const reason = this.#reason ?? this.#ownReason(to);
+    const termBefore = this.term;
     const events = this.enterTerm(term, via, reason);
-    // A candidate that starts another election gets a role event even though its role is unchanged.
-    const isAgain = to === 'candidate' || to === 'pre-candidate';
+    // A candidate that starts another election gets a role event even though its role is unchanged. So does a
+    // leader of a new term, if the lines in between are missing.
+    const isAgain = to === 'candidate' || to === 'pre-candidate' || (to === 'leader' && term !== termBefore);
     if (to === this.role && !isAgain) return events;
-    // A leader's term is the term of its candidacy.
-    const logged = isAssumed ? undefined : (term ?? (to === 'leader' ? this.#loggedTerm : undefined));
-    this.#loggedTerm = to === 'candidate' || to === 'leader' ? logged : undefined;
-    const assumed = to === 'leader' && this.isTermAssumed ? ASSUMED : {};
+    // The term of a role replaces a higher one, which can only have been inferred.
+    this.term = term ?? this.term;
+    if (term !== undefined) this.#loggedTerm = isAssumed ? undefined : term;
+    const assumed = isAssumed || this.#isTermUnknown ? ASSUMED : {};
     events.push({ kind: 'role', from: this.role, to, term: this.term, reason, via, ...assumed });
     this.role = to;
     this.#reason = undefined;
     if (to !== 'leader') this.#granted.clear();
-    if (to === 'candidate') events.push(...this.vote(this.id, this.term, reason, via));
+    if (to === 'candidate' && this.term !== UNKNOWN_TERM)
+      events.push(...this.vote(this.id, this.term, reason, via));
     return to === 'leader'
       ? [...events, ...this.follow(this.id, this.term, via, this.isTermAssumed)]
       : events;
@@ -108,6 +111,10 @@ export class ServerNode {
   /** True if no log line gives the term of the current candidacy or leadership. */
   get isTermAssumed(): boolean {
     return this.#loggedTerm !== this.term;
+  }
+
+  get #isTermUnknown(): boolean {
+    return this.term === UNKNOWN_TERM && this.isTermAssumed;
   }
 
   /**
@@ -128,7 +135,8 @@ export class ServerNode {
     );
     if (leader === this.leader) return events;
     this.leader = leader;
-    const assumed = leader !== null && (isAssumed || term !== this.term) ? ASSUMED : {};
+    const isGuess = leader === null ? this.#isTermUnknown : isAssumed || term !== this.term;
+    const assumed = isGuess ? ASSUMED : {};
     return [...events, { kind: 'leader', term: this.term, leader, via, ...assumed }];
   }
 

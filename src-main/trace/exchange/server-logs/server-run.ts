@@ -2,6 +2,7 @@
 import type { Configuration, NodeId } from '../../../consensus/replica.ts';
 import type { EventId } from '../../model/events.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
+import { UNKNOWN_TERM } from '../etcd-log.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import { WarningBursts } from './warning-bursts.ts';
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
@@ -9,6 +10,7 @@ import type { LeadershipPeriod } from './leaderships.ts';
 import { logsEveryVote } from './log-system.ts';
 import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
 import { ServerNode, type ServerEvent } from './server-node.ts';
+import { markUnprovenTerms } from './term-marks.ts';
 import { VoteMessages } from './vote-messages.ts';
 
 /** The destination for events. It attaches the source lines to each event that does not bring its own. */
@@ -28,6 +30,7 @@ type RunningNodeFact = Extract<
   {
     kind:
       | 'because'
+      | 'status'
       | 'role'
       | 'leader'
       | 'follower'
@@ -41,7 +44,10 @@ type RunningNodeFact = Extract<
   }
 >;
 
-type RunFacts = Pick<ClusterLogSummary, 'members' | 'nodes' | 'servers' | 'counted' | 'leaderships'>;
+type RunFacts = Pick<
+  ClusterLogSummary,
+  'members' | 'nodes' | 'servers' | 'counted' | 'leaderships' | 'areTermsCounted' | 'contradictions'
+>;
 
 export class ServerLogEventBuilder {
   readonly #facts: RunFacts;
@@ -63,9 +69,10 @@ export class ServerLogEventBuilder {
   constructor(facts: RunFacts, to: EventSink) {
     this.#facts = facts;
     this.#logging = new Set(facts.servers.map(({ node }) => node));
-    this.#to = to;
+    const disputed = new Set(facts.contradictions.map(({ term }) => term));
+    this.#to = markUnprovenTerms(to, facts.areTermsCounted, disputed);
     const voters = facts.servers.filter(({ logs }) => logs.every(({ system }) => logsEveryVote(system)));
-    this.#messages = new VoteMessages(to, facts.counted, new Set(voters.map(({ node }) => node)));
+    this.#messages = new VoteMessages(this.#to, facts.counted, new Set(voters.map(({ node }) => node)));
   }
 
   /** Processes one line. Lines must be passed in time order. */
@@ -76,14 +83,15 @@ export class ServerLogEventBuilder {
     for (const fact of facts) this.#applyFact(this.#node(id), fact, line);
   }
 
-  /** Starts or ends a leadership that is inferred from other servers' logs. */
-  lead({ leader, term, isTermAssumed }: LeadershipPeriod, atUs: number, begins: boolean): void {
+  /** Starts or ends a leadership whose election is not in the leader's log. */
+  lead({ leader, term, isTermAssumed, isLogged }: LeadershipPeriod, atUs: number, begins: boolean): void {
     this.#to.moment(atUs);
-    const node = this.#running(leader, term);
     if (begins) {
-      node.because('other servers followed it');
+      const node = this.#running(leader, term);
+      node.because(isLogged ? 'it was already leader when its log began' : 'other servers followed it');
       this.#recordAll(node, node.become('leader', term, 'derived', isTermAssumed));
-    } else this.#depose(node, term, 'no server followed it any more');
+    } else if (this.#node(leader).isUp)
+      this.#depose(this.#node(leader), term, 'no server followed it any more');
   }
 
   /** Ends the leadership of a node that was replaced while it was logging nothing. */
@@ -147,7 +155,8 @@ export class ServerLogEventBuilder {
       default:
         // Ignore Raft log lines from a process whose Raft node has not started yet, because they describe an
         // empty state.
-        if (!this.#beginning.has(node.id)) this.#change(this.#running(node.id, undefined), fact, atUs);
+        if (!this.#beginning.has(node.id))
+          this.#change(this.#running(node.id, fact.kind === 'status' ? fact.term : undefined), fact, atUs);
     }
   }
 
@@ -158,7 +167,9 @@ export class ServerLogEventBuilder {
         node.because(members.reason(fact.reason));
         break;
       case 'role':
-        this.#recordAll(node, node.become(fact.to, fact.term, 'log'));
+        this.#changeRole(node, fact, atUs);
+        break;
+      case 'status':
         break;
       case 'leader':
         this.#follow(node, fact, atUs);
@@ -212,6 +223,18 @@ export class ServerLogEventBuilder {
         break;
       }
     }
+  }
+
+  /** Applies a role change. If the line gives no term, the term comes from the leaderships of all logs. */
+  #changeRole(node: ServerNode, { to, term }: Extract<LogFact, { kind: 'role' }>, atUs: number): void {
+    const { leaderships, areTermsCounted } = this.#facts;
+    if (term === undefined && to === 'leader') {
+      const own = leaderships.findLast((one) => one.leader === node.id && one.isLogged && one.fromUs <= atUs);
+      this.#recordAll(node, node.become(to, own?.term ?? UNKNOWN_TERM, 'log', own?.isTermAssumed ?? true));
+    } else if (term === undefined && to === 'candidate') {
+      const next = leaderships.find(({ fromUs }) => fromUs >= atUs)?.term ?? leaderships.length + 1;
+      this.#recordAll(node, node.become(to, areTermsCounted ? next : UNKNOWN_TERM, 'log', true));
+    } else this.#recordAll(node, node.become(to, term, 'log'));
   }
 
   /** Infers the candidacy of a member without a log from the vote requests that others received. */

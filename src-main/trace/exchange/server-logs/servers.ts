@@ -18,6 +18,7 @@ export interface ServerWithLogs {
 }
 
 const SECOND_US = 1_000_000;
+const IP_ADDRESS = /^(?:\d+(?:\.\d+){3}|\[[\da-f:]+\]):\d+$/i;
 
 /**
  * Returns the time up to which a file's lines duplicate those of earlier files. If the overlap is at most a
@@ -46,6 +47,7 @@ export function groupLogsByServer(
   members: MemberRegistry,
 ): ServerWithLogs[] {
   const owners = ownersOf(logs, members);
+  matchAddressesToHosts(owners, members);
   const names = nameLogs(logs, (one, other) => areOfOneServer(one, other, owners, members));
   for (const [log, owner] of owners) members.join([owner], names.get(log));
   const byNode = new Map<NodeId, { logs: ServerLogSummary[]; isNamedByFile: boolean }>();
@@ -109,6 +111,31 @@ function ownersOf(
     }
   }
   return owners;
+}
+
+/**
+ * A configuration may list host names, while each server logs only the IP address that its own name resolves
+ * to. Finds the listed member for such a server by elimination.
+ */
+function matchAddressesToHosts(
+  owners: ReadonlyMap<ServerLogSummary, MemberRef>,
+  members: MemberRegistry,
+): void {
+  const isListedByHost = (ref: MemberRef): boolean => {
+    const addresses = members.refsOf(ref).filter((one) => getMemberRefKind(one) === 'address');
+    return addresses.length > 0 && !addresses.some((address) => IP_ADDRESS.test(address));
+  };
+  for (let isNew = true; isNew;) {
+    isNew = false;
+    for (const [log, owner] of owners) {
+      if (!IP_ADDRESS.test(owner) || members.refsOf(owner).some((ref) => getMemberRefKind(ref) === 'id'))
+        continue;
+      const [only, ...more] = candidatesFor(log, owners, members);
+      if (!log.hasConfiguration || only === undefined || more.length > 0 || !isListedByHost(only)) continue;
+      members.join([only, owner]);
+      isNew = true;
+    }
+  }
 }
 
 function candidatesFor(

@@ -45,7 +45,8 @@ export function deriveClockConstraintsFromTerms(
   const won = serverFacts
     .flatMap((oneServer, server) => wonBy(oneServer, server, members))
     .sort((a, b) => a.term - b.term);
-  const givenUp = serverFacts.flatMap(lostElectionsOf);
+  const skipsPreVotes = serverFacts.some(winsWithoutPreVote);
+  const givenUp = serverFacts.flatMap((one, server) => lostElectionsOf(one, server, skipsPreVotes));
   return [...ordersOfTerms(begun), ...givenUp.flatMap((one) => constraintsOfLostElection(one, won, begun))];
 }
 
@@ -112,13 +113,31 @@ function wonBy({ timedFacts }: ServerFacts, server: number, members: MemberRegis
   return won;
 }
 
-function lostElectionsOf({ node, timedFacts }: ServerFacts, server: number): LostElection[] {
+/** True if the server won an election that it started after a timeout, with no pre-vote in between. */
+function winsWithoutPreVote({ timedFacts }: ServerFacts): boolean {
+  const steps = timedFacts.flatMap(({ fact }) =>
+    fact.kind === 'role' || fact.kind === 'leader' ? [fact] : [],
+  );
+  return steps.some((fact, at) => {
+    const [before, after] = [steps[at - 1], steps[at + 1]];
+    const isTimeout = before?.kind === 'leader' ? before.leader === undefined : before?.to === 'candidate';
+    return isTimeout && 'mayBePre' in fact && after?.kind === 'role' && after.to === 'leader';
+  });
+}
+
+/** @param skipsPreVotes True if a candidacy that may be a pre-vote is known to be a real one. */
+function lostElectionsOf(
+  { node, timedFacts }: ServerFacts,
+  server: number,
+  skipsPreVotes: boolean,
+): LostElection[] {
   const roles = timedFacts.filter(
     (one): one is TimestampedLogFact<Extract<CrossServerFact, { kind: 'role' }>> => one.fact.kind === 'role',
   );
   return roles.flatMap(({ fact, atUs, withinUs }, at) => {
     const before = roles[at - 1]?.fact;
     if (fact.to !== 'follower' || before?.to !== 'candidate' || before.term === undefined) return [];
+    if (before.mayBePre === true && !skipsPreVotes) return [];
     const next = roles.slice(at, at + LOOKAHEAD_MAX).find((one) => one.fact.to === 'candidate');
     return [{ node, server, atUs, withinUs, stoodFor: before.term, nextTerm: next?.fact.term ?? Infinity }];
   });
