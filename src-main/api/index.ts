@@ -19,6 +19,8 @@ export { parseRecordedCommand } from '../trace/model/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/columns.ts';
 export type { ColumnarRows } from '../trace/model/columns.ts';
 export { getImportFormat } from '../trace/model/imported.ts';
+export * from '../trace/model/import-summary.ts';
+export { readSourceLines } from '../trace/model/source-lines.ts';
 export * from '../trace/model/certainty.ts';
 export * from '../trace/model/coverage.ts';
 export * from '../trace/model/rule-outcome.ts';

@@ -31,6 +31,11 @@ export function escapeControlCharacters(text: string): string {
   );
 }
 
+/** Also escapes line breaks and tabs, so that an untrusted text cannot pass for other lines of the output. */
+export function escapeToOneLine(text: string): string {
+  return escapeControlCharacters(text).replaceAll('\n', '\\n').replaceAll('\t', '\\t');
+}
+
 /** Formats rows as aligned columns. The first row is the heading, and numbers are right-aligned. */
 export function formatTextTable(rows: readonly (readonly (string | number)[])[]): string {
   const widths: number[] = [];

@@ -12,8 +12,10 @@ import {
   type ImportFormat,
 } from '../trace/model/exchange-formats.ts';
 import type { ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
+import { describeSkippedFiles } from '../trace/model/import-summary.ts';
+import { formatImportSummary } from './format-import-summary.ts';
 import { onInterrupt } from './interruptible.ts';
-import { print, printJson, printProgress, UsageError } from './output.ts';
+import { escapeToOneLine, print, printJson, printProgress, UsageError } from './output.ts';
 
 const REPORT_MS = 1_000;
 
@@ -129,7 +131,10 @@ async function runImport(
     return;
   }
   print(`${out}: ${outcome.events} events imported from ${outcome.format}, run ${outcome.runId}`);
-  for (const note of outcome.notes ?? []) print(note);
+  const { notes = [], summary } = outcome;
+  const described = summary === undefined ? [] : describeSkippedFiles(summary);
+  for (const note of notes) if (!described.includes(note)) print(escapeToOneLine(note));
+  if (summary !== undefined) print(`\n${formatImportSummary(summary)}`);
 }
 
 async function runHelperProcess<T>(begin: (reaper: ChildProcessReaper) => ImportExportTask<T>): Promise<T> {

@@ -17,9 +17,18 @@ import type { EventFilter } from '../trace/model/queries.ts';
 import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts';
 import { getAppliedIndex, getLogIndexIfRecorded } from '../trace/model/state.ts';
-import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
+import { readImportSummary } from '../trace/model/import-summary.ts';
+import { readSourceLines } from '../trace/model/source-lines.ts';
+import {
+  formatEventTimestamp,
+  formatTimestamp,
+  formatUtcTimestamp,
+  toUtcTimestamp,
+} from '../trace/model/time-format.ts';
+import { formatImportSummary } from './format-import-summary.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
 import {
+  escapeToOneLine,
   print,
   printJson,
   printProgress,
@@ -29,7 +38,7 @@ import {
   pluralize,
 } from './output.ts';
 import { formatMeasure, type RunMetricName } from '../trace/model/certainty.ts';
-import { describeMissingCoverage, isClientHistory } from '../trace/model/coverage.ts';
+import { describeMissingCoverage, hasServerClocks, isClientHistory } from '../trace/model/coverage.ts';
 
 export function addTraceCommand(program: Command, finish: (code: number) => void): void {
   const trace = program.command('trace').description('Inspect, export and import traces.');
@@ -90,6 +99,7 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
     .option('--kind <kind...>', 'list only events of these kinds')
     .option('--text <text>', 'list only events whose description or details contain this text')
     .option('--limit <n>', 'list at most this many events', '100')
+    .option('--source-lines', 'show the lines of server logs that each event comes from')
     .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: EventFlags) => {
       const span = {
@@ -98,7 +108,7 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
       };
       const limit = parseIntegerFlag('--limit', flags.limit, 1, 5_000);
       const filter = eventFilter(flags);
-      await withTraceReader(file, (reader) => events(span, limit, filter, reader, flags.json ?? false));
+      await withTraceReader(file, (reader) => events(span, limit, filter, reader, flags));
       finish(0);
     });
 }
@@ -110,6 +120,7 @@ interface EventFlags {
   kind?: string[];
   text?: string;
   limit: string;
+  sourceLines?: boolean;
   json?: boolean;
 }
 
@@ -256,6 +267,8 @@ async function info(
       ],
     ]),
   );
+  const summary = readImportSummary(found.options);
+  if (summary !== undefined) print(`\n${formatImportSummary(summary)}`);
 }
 
 async function state(atNs: number, reader: TraceReaderProcess, json: boolean): Promise<void> {
@@ -301,8 +314,10 @@ async function events(
   limit: number,
   filter: EventFilter,
   reader: TraceReaderProcess,
-  json: boolean,
+  { json = false, sourceLines = false }: EventFlags,
 ): Promise<void> {
+  const { coverage, startedAt } = await reader.query('info', {});
+  const isUtc = hasServerClocks(coverage);
   const found = await reader.query('events', { ...span, limit, filter });
   // A text search stops at a time limit, so repeat the query until the whole range is covered.
   let fromNs = found.goOnNs;
@@ -316,12 +331,20 @@ async function events(
   if (json) {
     printJson({
       total: found.total,
-      events: found.events.map(({ id, text, event }) => ({ id, text, ...event })),
+      events: found.events.map(({ id, text, event }) => ({
+        id,
+        text,
+        ...event,
+        ...(isUtc && { utc: toUtcTimestamp(startedAt, event.atNs) }),
+      })),
     });
     return;
   }
   for (const { id, event, text } of found.events) {
-    print(`${formatEventTimestamp(event.atNs).padStart(14)}  ${id.padEnd(14)}  ${text}`);
+    const time = isUtc ? formatUtcTimestamp(startedAt, event.atNs) : formatEventTimestamp(event.atNs);
+    print(`${time.padStart(14)}  ${id.padEnd(14)}  ${text}`);
+    for (const one of sourceLines ? readSourceLines(event) : [])
+      print(`    ${escapeToOneLine(`${one.file}:${one.line}: ${one.text}`)}`);
   }
   if (found.total > found.events.length)
     printProgress(

@@ -1,17 +1,21 @@
 import { computed, type ComputedRef } from 'vue';
-import { RUN_TIME_SCALE, createWallClockScale } from '../drawing/ruler.ts';
+import { formatTimestamp } from '../../src-main/api/index.ts';
+import { createWallClockScale } from '../drawing/ruler.ts';
 import { useRunStore } from './run.ts';
+
+/** Formats a time in the run, by default to the millisecond. */
+export type TimestampFormatter = (atNs: number, decimals?: number) => string;
 
 /**
  * Returns a timestamp formatter: the time of day for imported server logs, and otherwise the time since the
  * start of the run.
  */
-export function useTimestampFormatter(): ComputedRef<(atNs: number) => string> {
+export function useTimestampFormatter(): ComputedRef<TimestampFormatter> {
   const run = useRunStore();
   return computed(() => {
     const startedAt = run.hasServerClocks ? run.info?.startedAt : undefined;
-    if (startedAt === undefined) return (atNs) => RUN_TIME_SCALE.write(atNs, 3);
+    if (startedAt === undefined) return formatTimestamp;
     const clock = createWallClockScale(startedAt);
-    return (atNs) => `${clock.write(atNs, 3)} UTC`;
+    return (atNs, decimals = 3) => `${clock.write(atNs, decimals)} UTC`;
   });
 }

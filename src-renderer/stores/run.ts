@@ -8,7 +8,7 @@ import type {
   RunId,
   TraceInfo,
 } from '../../src-main/api/index.ts';
-import { FULL_COVERAGE, queryTrace, getVocabulary } from '../../src-main/api/index.ts';
+import { FULL_COVERAGE, queryTrace, getVocabulary, hasServerClocks } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
@@ -37,8 +37,9 @@ export const useRunStore = defineStore('run', () => {
    * True if the trace records client operations. Otherwise all operation counts are zero and mean nothing.
    */
   const hasClients = computed(() => coverage.value.clients !== 'none');
-  /** True if the timestamps come from server clocks, in which case users look for events by time of day. */
-  const hasServerClocks = computed(() => coverage.value.times === 'approximate');
+  const usesServerClocks = computed(() => hasServerClocks(coverage.value));
+  /** The view in which the run opens. Server logs have too little detail for the Cluster view. */
+  const firstView = computed(() => (usesServerClocks.value ? 'timeline' : 'cluster'));
   /** True if this Quorum Lab instance started the cluster and it is still running. */
   const live = computed(() => summary.value?.status === 'live');
   /**
@@ -132,7 +133,8 @@ export const useRunStore = defineStore('run', () => {
     words,
     coverage,
     hasClients,
-    hasServerClocks,
+    hasServerClocks: usesServerClocks,
+    firstView,
     live,
     endNs,
     nodes,

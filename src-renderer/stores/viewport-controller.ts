@@ -29,6 +29,7 @@ export interface ViewportRunState {
   readonly runId: string | null;
   readonly endNs: number;
   readonly live: boolean;
+  readonly hasServerClocks?: boolean;
 }
 
 export interface ViewportCursorState {
@@ -53,7 +54,7 @@ export interface ViewportController {
   show(fromNs: number, toNs: number, margin?: number): void;
   /**
    * Sets the initial viewport, once per run. It shows the live position of a live run, the whole of a short
-   * recording, or the time around the cursor in a long recording.
+   * recording or of server logs, or the time around the cursor in a long recording.
    */
   place(): void;
   /**
@@ -145,7 +146,7 @@ export function createViewportController(
       followSpanNs = LIVE_SPAN_NS;
       follow.value = 'edge';
       view.value = viewAt(run.endNs);
-    } else if (run.live || run.endNs > 4 * LIVE_SPAN_NS) {
+    } else if (run.live || (run.endNs > 4 * LIVE_SPAN_NS && run.hasServerClocks !== true)) {
       view.value = scrollTimeIntoView(
         clampViewport({ fromNs: 0, toNs: LIVE_SPAN_NS }, run.endNs),
         cursor.atNs,

@@ -45,7 +45,8 @@ const data = computed(() =>
 const LOGS = 'timeline-logs';
 const LOGS_CLOSED = 'timeline-logs-closed';
 const LOGS_REM = { min: 6, max: 30, initial: 11 };
-const logsOpen = computed(() => (settings.sizes[LOGS_CLOSED] ?? 0) === 0);
+const hasLogs = computed(() => run.coverage.logs !== 'none');
+const logsOpen = computed(() => hasLogs.value && (settings.sizes[LOGS_CLOSED] ?? 0) === 0);
 const logsHeight = computed(() => {
   const rem = settings.sizes[LOGS] ?? LOGS_REM.initial;
   return `min(36%, ${Math.min(Math.max(rem, LOGS_REM.min), LOGS_REM.max)}rem)`;
@@ -99,6 +100,7 @@ onUnmounted(dispose);
         :initial-rem="LOGS_REM.initial"
       />
       <div
+        v-if="hasLogs"
         class="relative shrink-0"
         :class="logsOpen ? '' : 'h-7 border-t border-line'"
         :style="logsOpen ? { height: logsHeight } : {}"

@@ -16,3 +16,8 @@ export function getDecimalsForTimeStep(stepNs: number): number {
 export function formatCursorTime(atNs: number, nsPerPx: number): string {
   return formatTimestamp(atNs, Math.max(3, getDecimalsForTimeStep(nsPerPx)));
 }
+
+/** Removes the unit or time zone from a formatted timestamp, for a narrow column. */
+export function dropTimeUnit(timestamp: string): string {
+  return timestamp.replace(/ (?:s|UTC)$/, '');
+}

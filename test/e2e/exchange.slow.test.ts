@@ -175,12 +175,24 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     for (const log of logs) writeFileSync(log, etcdLog({ name: path.basename(log, '.log') }));
     await drop(page, ...logs);
     await page.getByRole('heading', { name: 'ada.log, bob.log (imported)' }).waitFor({ timeout: WAIT_MS });
-    await page.keyboard.press('Shift+T');
+    // The run opens on the Timeline, whose inspector lists the files and the import's notes.
+    await page
+      .getByRole('region', { name: 'Imported files' })
+      .getByText(/^\s*etcd 3\.5\.9, \d+ of \d+ lines understood/)
+      .first()
+      .waitFor({ timeout: WAIT_MS });
     await page.getByText('No log was provided for eve.', { exact: true }).waitFor({ timeout: WAIT_MS });
+    expect(await page.getByTestId('cursor').textContent()).toMatch(/^10:0\d:\d\d\.\d+ UTC$/);
+    expect(await page.getByRole('button', { name: /^(Collapse|Expand) the logs/ }).count()).toBe(0);
     await page.getByRole('button', { name: /leader ada lost/ }).click();
     await page
       .getByRole('region', { name: 'What happened' })
       .getByText(/^ada probably crashed at .*: its log stops with no shutdown message\./)
+      .waitFor({ timeout: WAIT_MS });
+    await page
+      .getByRole('region', { name: 'Source lines' })
+      .getByRole('listitem')
+      .filter({ hasText: /bob\.log:\d+.*b2 became leader at term 3/s })
       .waitFor({ timeout: WAIT_MS });
     await takeScreenshot(window, 'imported-logs');
   });

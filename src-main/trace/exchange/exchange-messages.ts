@@ -1,5 +1,6 @@
 /** The IPC messages between the supervisor and the import/export process (`serialization: 'advanced'`). */
 import type { ExportFormat, GroupChoice, ImportFormat } from '../model/exchange-formats.ts';
+import type { ImportSummary } from '../model/import-summary.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
@@ -59,6 +60,8 @@ export interface ExportOutcome {
 }
 
 export interface ImportOutcome {
+  /** What was found in each file. Present only for server logs. */
+  readonly summary?: ImportSummary;
   /** Notes for the user about the information that is missing from the input or was inferred. */
   readonly notes?: readonly string[];
   /** Present if the server logs hold several Raft groups. */

@@ -3,6 +3,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { importEtcd } from './etcd-import.ts';
 import type { ImportFormat } from '../model/exchange-formats.ts';
+import { readImportSummary } from '../model/import-summary.ts';
 import { importCcf } from './ccf-import.ts';
 import { importHistory } from './history-import.ts';
 import { resolveHistoryFiles } from './history-source.ts';
@@ -72,6 +73,7 @@ export async function importTrace(
     rmSync(scratchFolder, { recursive: true, force: true });
     const { header, status, groups } = run;
     const notes = [...(history?.taken === undefined ? [] : [history.taken.text]), ...(run.notes ?? [])];
+    const summary = readImportSummary(header.options);
     return {
       runId: header.runId,
       format,
@@ -80,6 +82,7 @@ export async function importTrace(
       status,
       ...(notes.length > 0 ? { notes } : {}),
       ...(groups && { groups }),
+      ...(summary && { summary }),
     };
   } catch (error) {
     removePartialOutput(part);

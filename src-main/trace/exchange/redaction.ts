@@ -200,7 +200,7 @@ export class TraceRedactor {
       title: 'Redacted trace',
       nodes: header.nodes.map((node) => this.node(node)),
       profile: WORD.test(header.profile) ? header.profile : this.hash(header.profile),
-      options: this.tree(header.options) as object,
+      options: this.tree(withoutImportSummary(header.options)) as object,
       scenario: header.scenario === null ? null : this.hash(header.scenario),
       versions: Object.fromEntries(
         Object.entries(header.versions).map(([name, version]) => [
@@ -223,6 +223,13 @@ export class TraceRedactor {
     if (NODE_FIELDS.has(name) && NODE.test(text)) return text;
     return this.hash(text);
   }
+}
+
+function withoutImportSummary(options: object): object {
+  const { imported } = options as { imported?: unknown };
+  if (typeof imported !== 'object' || imported === null) return options;
+  const kept = Object.entries(imported).filter(([name]) => name !== 'summary');
+  return { ...options, imported: Object.fromEntries(kept) };
 }
 
 function parsed(text: string): unknown {

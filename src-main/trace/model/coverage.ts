@@ -82,6 +82,11 @@ export function isClientHistory({ clients, roles }: Coverage): boolean {
   return clients !== 'none' && roles === 'none';
 }
 
+/** True if the timestamps come from server clocks, in which case users look for events by time of day. */
+export function hasServerClocks({ times }: Coverage): boolean {
+  return times === 'approximate';
+}
+
 /** True if the trace comes from a Raft library: it records every protocol step, but no clients. */
 export function isProtocolTrace({ clients, roles, terms, votes, messages, commits }: Coverage): boolean {
   return clients === 'none' && [roles, terms, votes, messages, commits].every((extent) => extent === 'full');

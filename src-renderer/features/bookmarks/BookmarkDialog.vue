@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** The dialog for entering or editing the title and note of a bookmark. */
 const bookmarks = useBookmarksStore();
+const when = useTimestampFormatter();
 const draft = computed(() => bookmarks.draft);
 
 const TITLE_MAX = 120;
@@ -20,7 +21,7 @@ const NOTE_MAX = 4_000;
     @close="bookmarks.discard()"
   >
     <template #description>
-      <span class="mono">{{ draft ? formatTimestamp(draft.atNs) : '' }}</span>
+      <span class="mono">{{ draft ? when(draft.atNs) : '' }}</span>
       – saved in the trace file, so anyone who opens the file sees it.
     </template>
     <form v-if="draft" class="flex flex-col gap-2" @submit.prevent="bookmarks.save()">
@@ -31,7 +32,7 @@ const NOTE_MAX = 4_000;
           type="text"
           class="field text-t1"
           :maxlength="TITLE_MAX"
-          :placeholder="`At ${formatTimestamp(draft.atNs)}`"
+          :placeholder="`At ${when(draft.atNs)}`"
           autocomplete="off"
         />
       </label>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Bookmark } from '@lucide/vue';
 import { computed } from 'vue';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** Draws the bookmarks in a time range as flags above a drawing. Clicking a flag goes to its bookmark. */
@@ -19,6 +19,7 @@ const props = defineProps<{
 }>();
 
 const bookmarks = useBookmarksStore();
+const when = useTimestampFormatter();
 const flags = computed(() => {
   if (bookmarks.bookmarks.length === 0) return [];
   const { fromNs, toNs } = props.range();
@@ -42,8 +43,8 @@ const flags = computed(() => {
     type="button"
     class="absolute z-10 size-3.5 -translate-x-1/2 cursor-pointer text-leader hover:text-t1"
     :style="{ left: `${px}px`, top: `${topPx}px` }"
-    :title="`${formatTimestamp(bookmark.atNs)}: ${bookmark.title}${bookmark.note ? `\n${bookmark.note}` : ''}`"
-    :aria-label="`Bookmark ${bookmark.title} at ${formatTimestamp(bookmark.atNs)}`"
+    :title="`${when(bookmark.atNs)}: ${bookmark.title}${bookmark.note ? `\n${bookmark.note}` : ''}`"
+    :aria-label="`Bookmark ${bookmark.title} at ${when(bookmark.atNs)}`"
     data-testid="bookmark-flag"
     @click="bookmarks.goTo(bookmark)"
     @pointerdown.stop

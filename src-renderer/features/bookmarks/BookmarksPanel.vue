@@ -1,15 +1,17 @@
 <script setup lang="ts">
 import { Pencil, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
+import { dropTimeUnit } from '../../wording/time.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
 
 /** Lists the bookmarks of the trace with their times and notes, and buttons to edit or remove them. */
 const bookmarks = useBookmarksStore();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const addKey = computed(() => getCommandShortcut('bookmark.add'));
 </script>
@@ -29,9 +31,7 @@ const addKey = computed(() => getCommandShortcut('bookmark.add'));
           class="flex min-h-7 min-w-0 flex-1 cursor-pointer items-start gap-2.5 py-1 pl-3.5 text-left hover:bg-s2 focus-visible:-outline-offset-2"
           @click="bookmarks.goTo(bookmark)"
         >
-          <span class="mono w-20 shrink-0 text-t2">{{
-            formatTimestamp(bookmark.atNs).replace(' s', '')
-          }}</span>
+          <span class="mono min-w-20 shrink-0 text-t2">{{ dropTimeUnit(when(bookmark.atNs)) }}</span>
           <span class="min-w-0">
             <span class="font-semibold wrap-anywhere">{{ bookmark.title }}</span>
             <span v-if="bookmark.note" class="block wrap-anywhere whitespace-pre-line text-t2">{{

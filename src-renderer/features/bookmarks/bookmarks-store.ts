@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef, watch } from 'vue';
 import type { BookmarkRow, Nanoseconds } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
@@ -23,6 +23,7 @@ export interface BookmarkDraft {
 /** The bookmarks of the open run, which are stored in its trace file. */
 export const useBookmarksStore = defineStore('bookmarks', () => {
   const bridge = useBridge();
+  const when = useTimestampFormatter();
   const run = useRunStore();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
@@ -64,7 +65,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     const runId = run.runId;
     const given = draft.value;
     if (!runId || !given || busy.value) return;
-    const title = given.title.trim() || `At ${formatTimestamp(given.atNs)}`;
+    const title = given.title.trim() || `At ${when.value(given.atNs)}`;
     const note = given.note.trim();
     const done = await change(() =>
       given.id === null
@@ -73,7 +74,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     );
     if (!done) return;
     draft.value = null;
-    announcer.announce(`Saved bookmark “${title}” at ${formatTimestamp(given.atNs)}.`);
+    announcer.announce(`Saved bookmark “${title}” at ${when.value(given.atNs)}.`);
   }
 
   function madeAt(atNs: Nanoseconds): { atNs: number; event?: string; fromNs: number; toNs: number } {
@@ -111,7 +112,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
       timeline.showExactly(bookmark.fromNs, bookmark.toNs);
     cursor.seek(bookmark.atNs);
     if (bookmark.event !== null) void selectEvent(bookmark.event);
-    announcer.announce(`${formatTimestamp(bookmark.atNs)}: ${bookmark.title}`);
+    announcer.announce(`${when.value(bookmark.atNs)}: ${bookmark.title}`);
   }
 
   /**
@@ -134,7 +135,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     if (found) goTo(found);
     else
       announcer.announce(
-        `There is no bookmark ${direction === 'next' ? 'after' : 'before'} ${formatTimestamp(atNs)}.`,
+        `There is no bookmark ${direction === 'next' ? 'after' : 'before'} ${when.value(atNs)}.`,
       );
   }
 

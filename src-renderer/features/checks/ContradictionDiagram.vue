@@ -2,8 +2,8 @@
 import { useElementSize } from '@vueuse/core';
 import { computed, useTemplateRef } from 'vue';
 import type { ExplainedOperation, ViolationExplanation } from '../../../src-main/api/index.ts';
-import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import type { OperationBar } from './violation-diagram-layout.ts';
 import { OPERATION_BAR_HEIGHT_PX, layoutViolationDiagram } from './violation-diagram-layout.ts';
 
@@ -18,6 +18,7 @@ const WIDTH_PX_MIN = 560;
 const box = useTemplateRef('box');
 const { width } = useElementSize(box);
 const appearance = useAppearanceStore();
+const when = useTimestampFormatter();
 const scale = computed(() => appearance.tokens.rem / 16);
 const layout = computed(() =>
   layoutViolationDiagram(props.explanation, Math.max(WIDTH_PX_MIN, Math.floor(width.value / scale.value))),
@@ -42,8 +43,8 @@ function describe({ operation, role }: OperationBar): string {
     failing: 'fits no valid order',
     origin: 'wrote the outdated value that was read',
   }[role];
-  const returned = completed === null ? 'never returned' : `returned at ${formatEventTimestamp(completed)}`;
-  return `${process}: ${text}, called at ${formatEventTimestamp(invoked)}, ${returned}; ${says}. Follow it in the Timeline`;
+  const returned = completed === null ? 'never returned' : `returned at ${when.value(completed, 6)}`;
+  return `${process}: ${text}, called at ${when.value(invoked, 6)}, ${returned}; ${says}. Follow it in the Timeline`;
 }
 
 function follow({ operation }: OperationBar): void {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ExplainedOperation, ViolationExplanation } from '../../../src-main/api/index.ts';
-import { formatEventTimestamp } from '../../../src-main/api/index.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 
 /**
  * Shows a linearizability violation as a table: each operation, its position in the longest valid ordering,
@@ -23,7 +23,9 @@ const rows = computed(() => {
   });
 });
 const moment = (at: number | null): string =>
-  at === null ? 'never' : at < 0 ? 'before the start' : formatEventTimestamp(at);
+  at === null ? 'never' : at < 0 ? 'before the start' : when.value(at, 6);
+
+const when = useTimestampFormatter();
 </script>
 
 <template>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { EventId, EvidenceEvent } from '../../../src-main/api/index.ts';
-import { formatEventTimestamp } from '../../../src-main/api/index.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
+import { dropTimeUnit } from '../../wording/time.ts';
 
 /**
  * Lists the events that prove a rule violation, in time order. Clicking one moves the cursor to it and
@@ -13,6 +14,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
 const props = defineProps<{ events: readonly EventId[]; evidence?: readonly EvidenceEvent[] | undefined }>();
 
 const cursor = useCursorStore();
+const when = useTimestampFormatter();
 const selection = useSelectionStore();
 // Findings stored in a trace have only event ids, so the event descriptions must be queried. Findings from a
 // check of the whole trace already include them (`evidence`).
@@ -42,7 +44,7 @@ function go({ id, atNs }: EvidenceEvent): void {
         :aria-current="selection.item?.id === row.id || undefined"
         @click="go(row)"
       >
-        <span class="mono w-20 shrink-0 text-t2">{{ formatEventTimestamp(row.atNs).replace(' s', '') }}</span>
+        <span class="mono min-w-20 shrink-0 text-t2">{{ dropTimeUnit(when(row.atNs, 6)) }}</span>
         <span class="min-w-0 wrap-anywhere">{{ row.text }}</span>
       </button>
     </li>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatTimestamp, LINEARIZABILITY_CHECK_ID } from '../../../src-main/api/index.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../../../src-main/api/index.ts';
 import type { ViolationExplanation } from '../../../src-main/api/index.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
 import ContradictionDetail from './ContradictionDetail.vue';
@@ -18,6 +19,7 @@ const props = defineProps<{
 }>();
 
 const showOnTimeline = useShowFindingOnTimeline();
+const when = useTimestampFormatter();
 const checks = useChecksStore();
 /** True if this finding is the linearizability violation that the `explanation` prop describes. */
 const isExplained = computed(
@@ -34,7 +36,7 @@ const isExplained = computed(
     tabindex="-1"
   >
     <div class="mb-1 flex flex-wrap items-baseline gap-x-3 gap-y-1">
-      <span class="mono text-t2">{{ formatTimestamp(finding.atNs) }}</span>
+      <span class="mono text-t2">{{ when(finding.atNs) }}</span>
       <h3 class="text-title font-semibold">{{ getRuleName(finding.rule) }}</h3>
       <button type="button" class="button ml-auto !min-h-6" @click="showOnTimeline(finding)">
         Show on the Timeline

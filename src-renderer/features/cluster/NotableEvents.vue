@@ -1,18 +1,20 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
 import type { EventDetail, EventKind, Role } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
+import { dropTimeUnit } from '../../wording/time.ts';
 
 /**
  * Lists the most recent notable events before the playback cursor, newest first. Network messages are not
  * included. Clicking an event moves the cursor to it.
  */
 const run = useRunStore();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
@@ -160,12 +162,12 @@ function go(detail: EventDetail): void {
       <li v-for="detail in events" :key="detail.id">
         <button
           type="button"
-          class="grid min-h-7 w-full cursor-pointer grid-cols-[4.5rem_auto_1fr] items-baseline gap-2 rounded py-1 text-left hover:bg-s2"
+          class="grid min-h-7 w-full cursor-pointer grid-cols-[minmax(4.5rem,auto)_auto_1fr] items-baseline gap-2 rounded py-1 text-left hover:bg-s2"
           :class="selection.item?.id === detail.id && 'bg-s3'"
-          :title="`Go to ${formatTimestamp(detail.event.atNs)}`"
+          :title="`Go to ${when(detail.event.atNs)}`"
           @click="go(detail)"
         >
-          <span class="mono text-t2">{{ formatTimestamp(detail.event.atNs).replace(' s', '') }}</span>
+          <span class="mono text-t2">{{ dropTimeUnit(when(detail.event.atNs)) }}</span>
           <span class="size-1.5 self-center rounded-full" :class="tone(detail)" aria-hidden="true"></span>
           <span class="min-w-0 wrap-anywhere">{{ detail.text }}</span>
         </button>

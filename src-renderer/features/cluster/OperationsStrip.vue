@@ -2,10 +2,11 @@
 import { Table2 } from '@lucide/vue';
 import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
-import { formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
+import { formatMilliseconds } from '../../../src-main/api/index.ts';
 import { buildOperationSeries } from '../../components/charts/operation-series.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useElectionsAndFaultsStore } from '../../stores/history.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { formatFaultTitle } from '../../wording/faults.ts';
 import { formatCount } from '../../wording/format.ts';
 import { useRecentOperations } from './recent-operations.ts';
@@ -17,6 +18,7 @@ import type { FaultTimeRange } from './topology/throughput-chart.ts';
  * It is redrawn only when something changes.
  */
 const appearance = useAppearanceStore();
+const when = useTimestampFormatter();
 const history = useElectionsAndFaultsStore();
 const visibility = useDocumentVisibility();
 const room = useTemplateRef('room');
@@ -111,7 +113,7 @@ onMounted(draw);
         </thead>
         <tbody>
           <tr v-for="bucket in rows" :key="bucket.fromNs" class="mono">
-            <td>{{ formatTimestamp(bucket.fromNs) }}</td>
+            <td>{{ when(bucket.fromNs) }}</td>
             <td class="text-right">{{ formatCount(bucket.acknowledged) }}</td>
             <td class="text-right">{{ formatCount(bucket.failed) }}</td>
             <td class="text-right">{{ formatCount(bucket.unknown) }}</td>

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -14,6 +14,7 @@ import { describeKeyEvents, type LabelledKeyEvent } from './describe-key-events.
  */
 export const useRunOutcomeStore = defineStore('ending', () => {
   const run = useRunStore();
+  const when = useTimestampFormatter();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const announcer = useAnnouncer();
@@ -47,7 +48,7 @@ export const useRunOutcomeStore = defineStore('ending', () => {
     cursor.seek(atNs);
     if (item === undefined) selection.clear();
     else selection.select(item.kind, item.id);
-    announcer.announce(`${formatTimestamp(atNs)}: ${text}`);
+    announcer.announce(`${when.value(atNs)}: ${text}`);
   }
 
   return { isOver, verdict, moments, show };

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
-import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
+import { dropTimeUnit } from '../../wording/time.ts';
 import EntryOutcomes from './EntryOutcomes.vue';
 import type { StepDisplayStyle } from './followed-item.ts';
 import { formatMissingSteps } from './missing-steps.ts';
@@ -16,6 +18,7 @@ import { useFollowedItemStore } from './following-store.ts';
  * and any expected steps that never happened.
  */
 const following = useFollowedItemStore();
+const when = useTimestampFormatter();
 const run = useRunStore();
 const followed = computed(() => following.followed);
 const list = useTemplateRef('list');
@@ -118,7 +121,7 @@ watch(
             :title="row.moment.text"
             @click="following.goTo(row.moment)"
           >
-            <span class="mono text-t2">{{ formatEventTimestamp(row.moment.atNs).replace(' s', '') }}</span>
+            <span class="mono text-t2">{{ dropTimeUnit(when(row.moment.atNs, 6)) }}</span>
             <!-- Use a stronger text colour on the current row, because the faintest one is unreadable on
                  its highlighted background. -->
             <span

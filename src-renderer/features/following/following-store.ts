@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { EventDetail, EventId, ProtocolVocabulary } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { viewportContains, getViewportDurationNs } from '../../drawing/viewport.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
@@ -33,6 +33,7 @@ const DOT_SHARE = 0.03;
  */
 export const useFollowedItemStore = defineStore('following', () => {
   const run = useRunStore();
+  const when = useTimestampFormatter();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const announcer = useAnnouncer();
@@ -164,7 +165,7 @@ export const useFollowedItemStore = defineStore('following', () => {
       moment.message === moment.event || (followed.value?.kind === 'message' && moment.message);
     if (isMessage && moment.message) selection.select('message', moment.message);
     else selection.select('event', moment.event);
-    announcer.announce(`${formatTimestamp(moment.atNs)}: ${moment.text}`);
+    announcer.announce(`${when.value(moment.atNs)}: ${moment.text}`);
   }
 
   /** Moves from the selected event or message to its cause or its first effect. */
@@ -182,7 +183,7 @@ export const useFollowedItemStore = defineStore('following', () => {
       cursor.seek(detail.event.atNs);
       if (detail.event.kind === 'send') selection.select('message', detail.id);
       else selection.select('event', detail.id);
-      announcer.announce(`${formatTimestamp(detail.event.atNs)}: ${detail.text}`);
+      announcer.announce(`${when.value(detail.event.atNs)}: ${detail.text}`);
     } catch (cause) {
       announcer.announce(getErrorMessage(cause));
     }

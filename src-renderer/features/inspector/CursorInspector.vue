@@ -13,6 +13,7 @@ import BallotInspector from './BallotInspector.vue';
 import ElectionInspector from './ElectionInspector.vue';
 import EventInspector from './EventInspector.vue';
 import FaultInspector from './FaultInspector.vue';
+import ImportedFiles from './ImportedFiles.vue';
 import MessageInspector from './MessageInspector.vue';
 import NodeAtCursor from './NodeAtCursor.vue';
 import NodesAtCursor from './NodesAtCursor.vue';
@@ -42,6 +43,7 @@ const canFork = computed(() => getCommandAvailability('run.fork') !== false);
     <p class="text-t2">{{ hint }}</p>
   </InspectorSection>
   <NodesAtCursor />
+  <ImportedFiles />
   <div v-if="canFork" class="border-b border-line px-3 py-2">
     <CommandButton command="run.fork">Fork from here…</CommandButton>
     <ForkOrigin v-if="run.info?.forkedFrom" :from="run.info.forkedFrom" class="mt-1" />

@@ -3,7 +3,6 @@ import { computed } from 'vue';
 import {
   getMeasureCertainty,
   formatDuration,
-  formatTimestamp,
   hasBallots,
   getLeaderlessTimeMs,
   formatMeasure,
@@ -29,6 +28,7 @@ import {
 } from '../../wording/election-times.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
+import SourceLines from './SourceLines.vue';
 import PaperSections from './PaperSections.vue';
 
 /** Shows one election: the duration of each phase, the candidates and voters, and a slow-motion replay. */
@@ -100,7 +100,7 @@ const facts = computed(() => {
     { name: words.candidates, value: row.candidates.join(', ') },
     { name: `${words.votes} from`, value: formatVoters(row, coverage) },
     { name: words.splitVotes, value: formatMeasure('splitVotes', coverage, row.splitVotes) },
-    { name: 'elected', value: formatTimestamp(row.electedNs) },
+    { name: 'elected', value: when.value(row.electedNs) },
     {
       name: 'client downtime',
       value: formatWithCertainty(
@@ -218,7 +218,7 @@ function describeLoss(row: ElectionRow): string {
     return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
   if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${describeLossCause(previousLeader) ?? `could no longer ${toCommit}`} at ${formatTimestamp(lostNs)}; the first node ${stood} ${formatElectionPhases(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
+    return `${previousLeader} ${describeLossCause(previousLeader) ?? `could no longer ${toCommit}`} at ${when.value(lostNs)}; the first node ${stood} ${formatElectionPhases(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood}, which cost it its quorum. ${forcedTimeout.value ?? ''}`.trimEnd();
 }
 
@@ -289,6 +289,7 @@ const story = computed(() => {
   <InspectorSection v-if="election" title="What happened">
     <p>{{ story }} <PaperSections v-bind="sections" /></p>
   </InspectorSection>
+  <SourceLines v-if="election" :id="election.event" />
   <CauseAndEffects
     v-if="election && chain"
     :causes="chain.causes"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatEventTimestamp, hasBallots } from '../../../src-main/api/index.ts';
+import { formatEventTimestamp, formatUtcTimestamp, hasBallots } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useTraceQuery } from '../../stores/trace-query.ts';
@@ -10,6 +10,7 @@ import { listEventFields, getMessageIdOfEvent, listInternalEventFields } from '.
 import { getEventBallot } from './find-ballot.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
+import SourceLines from './SourceLines.vue';
 
 /** Shows one event: its description, its fields, and its causes and effects. */
 const props = defineProps<{ id: string }>();
@@ -38,7 +39,13 @@ const facts = computed(() => {
   if (!detail.value) return [];
   const { event } = detail.value;
   return [
-    { name: 'when', value: formatEventTimestamp(event.atNs) },
+    {
+      name: 'when',
+      value:
+        run.hasServerClocks && run.info
+          ? formatUtcTimestamp(run.info.startedAt, event.atNs)
+          : formatEventTimestamp(event.atNs),
+    },
     {
       name: 'where',
       value: event.incarnation > 1 ? `${event.source}, incarnation ${event.incarnation}` : event.source,
@@ -76,6 +83,7 @@ const technicalFacts = computed(() =>
     </template>
     <p v-else class="text-t3">This event is not in the trace.</p>
   </InspectorSection>
+  <SourceLines :id="id" />
   <BallotPhases v-if="ballot" :ballot="ballot" />
   <CauseAndEffects v-if="chain" :causes="chain.causes" :effects="chain.effects" :current-id="id" />
 </template>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { EventDetail } from '../../../src-main/api/index.ts';
-import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
+import { dropTimeUnit } from '../../wording/time.ts';
 import { getEventColour } from './event-colour.ts';
 
 /**
@@ -13,6 +14,7 @@ const props = defineProps<{ detail: EventDetail; current: boolean }>();
 defineEmits<{ go: [] }>();
 
 const appearance = useAppearanceStore();
+const when = useTimestampFormatter();
 const colour = computed(() => appearance.tokens.colour[getEventColour(props.detail.event)]);
 </script>
 
@@ -24,8 +26,8 @@ const colour = computed(() => appearance.tokens.colour[getEventColour(props.deta
     :aria-current="current || undefined"
     @click="$emit('go')"
   >
-    <span class="mono w-20 shrink-0" :class="current ? 'text-t2' : 'text-t3'">{{
-      formatEventTimestamp(detail.event.atNs).replace(' s', '')
+    <span class="mono min-w-20 shrink-0" :class="current ? 'text-t2' : 'text-t3'">{{
+      dropTimeUnit(when(detail.event.atNs, 6))
     }}</span>
     <span
       class="mt-1.5 size-1.5 shrink-0 rounded-full"

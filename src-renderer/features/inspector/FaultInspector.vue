@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../drawing/spans.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
@@ -16,12 +17,14 @@ import AboutFault from '../faults/AboutFault.vue';
 import { findFaultCatalogueEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import CauseAndEffects from './CauseAndEffects.vue';
+import SourceLines from './SourceLines.vue';
 
 /** Shows one injected fault. */
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
 const run = useRunStore();
+const when = useTimestampFormatter();
 const views = useViewStore();
 const timeline = useTimelineStore();
 const control = useClusterControlStore();
@@ -45,8 +48,8 @@ const facts = computed(() => {
   if (!row) return [];
   return [
     { name: 'targets', value: formatFaultTargets(row.targets) },
-    { name: 'from', value: formatTimestamp(row.fromNs) },
-    { name: 'until', value: row.toNs === null ? 'still active' : formatTimestamp(row.toNs) },
+    { name: 'from', value: when.value(row.fromNs) },
+    { name: 'until', value: row.toNs === null ? 'still active' : when.value(row.toNs) },
     ...(row.toNs === null ? [] : [{ name: 'duration', value: formatDuration(row.toNs - row.fromNs) }]),
     ...listFaultParameters(row.parameters),
   ];
@@ -81,6 +84,7 @@ function show(): void {
     </template>
     <p v-else class="text-t3">This fault is not in the trace.</p>
   </InspectorSection>
+  <SourceLines v-if="fault" :id="fault.event" />
   <CauseAndEffects
     v-if="fault && chain"
     :causes="chain.causes"

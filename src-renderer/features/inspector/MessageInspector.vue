@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration, formatEventTimestamp, hasBallots } from '../../../src-main/api/index.ts';
+import { formatDuration, hasBallots } from '../../../src-main/api/index.ts';
 import type { MessageDetail } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
@@ -12,12 +13,14 @@ import { useFollowedItemStore } from '../following/following-store.ts';
 import { getMessageBallot } from './find-ballot.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
+import SourceLines from './SourceLines.vue';
 import PaperSections from './PaperSections.vue';
 
 /** Shows and explains one message. Each copy of a duplicated message is shown separately. */
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();
+const when = useTimestampFormatter();
 const following = useFollowedItemStore();
 const ENTRIES_SHOWN = 24;
 const CHAIN_ROWS = 40;
@@ -51,7 +54,7 @@ function timeFacts({
 }: MessageDetail): { name: string; value: string }[] {
   const after = (ns: number): string => `+ ${formatDuration(ns - sentNs)}`;
   return [
-    { name: 'sent', value: formatEventTimestamp(sentNs) },
+    { name: 'sent', value: when.value(sentNs, 6) },
     ...(arrivedNs === null ? [] : [{ name: 'arrived', value: after(arrivedNs) }]),
     ...(deliveredNs === null ? [] : [{ name: 'delivered', value: after(deliveredNs) }]),
     // A size of 0 means that an external trace did not record it.
@@ -75,6 +78,7 @@ function timeFacts({
     </template>
     <p v-else class="text-t3">This message is not in the trace.</p>
   </InspectorSection>
+  <SourceLines :id="id" />
   <InspectorSection v-if="why" :title="why.title">
     <p>{{ why.text }} <PaperSections :sections="why.sections" :dissertation="why.dissertation" /></p>
   </InspectorSection>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { NodeState, Role } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeNodeBallot } from '../../wording/ballots.ts';
@@ -14,12 +14,15 @@ import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
 
 /** Shows the state of every node at the cursor as a table. */
 const run = useRunStore();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const clusterState = useClusterState();
 const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
 
 const isNow = computed(() => cursor.atEdge && run.live);
+const hasLogs = computed(() => run.coverage.logs !== 'none');
+const hasCommits = computed(() => run.coverage.commits !== 'none');
 
 const TONES: Record<Role, string> = {
   leader: 'text-leader',
@@ -43,7 +46,7 @@ function tone(node: NodeState): string {
 
 <template>
   <InspectorSection
-    v-bind="isNow ? { title: 'All nodes now' } : { title: 'All nodes', at: formatTimestamp(displayed.atNs) }"
+    v-bind="isNow ? { title: 'All nodes now' } : { title: 'All nodes', at: when(displayed.atNs) }"
   >
     <p v-if="clusterState.error" class="text-fault">{{ clusterState.error }}</p>
     <table class="table-plain [&_td]:!px-1 [&_th]:!px-1">
@@ -53,8 +56,8 @@ function tone(node: NodeState): string {
           <th scope="col">{{ run.words.isLed ? 'role' : 'own ballot' }}</th>
           <th scope="col" class="text-right">{{ run.words.isLed ? run.words.term : run.words.vote }}</th>
           <th v-if="run.words.isLed" scope="col">{{ run.words.vote }}</th>
-          <th scope="col" class="text-right">last {{ run.words.entry }}</th>
-          <th scope="col" class="text-right">{{ run.words.commit }}</th>
+          <th v-if="hasLogs" scope="col" class="text-right">last {{ run.words.entry }}</th>
+          <th v-if="hasCommits" scope="col" class="text-right">{{ run.words.commit }}</th>
         </tr>
       </thead>
       <tbody>
@@ -71,8 +74,8 @@ function tone(node: NodeState): string {
           <td :class="tone(node)">{{ word(node) }}</td>
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>
           <td v-if="run.words.isLed" class="mono">{{ node.votedFor ?? '–' }}</td>
-          <td class="mono text-right">{{ formatLogIndex(node, 'lastIndex') }}</td>
-          <td class="mono text-right">{{ formatLogIndex(node, 'commit') }}</td>
+          <td v-if="hasLogs" class="mono text-right">{{ formatLogIndex(node, 'lastIndex') }}</td>
+          <td v-if="hasCommits" class="mono text-right">{{ formatLogIndex(node, 'commit') }}</td>
         </tr>
       </tbody>
     </table>

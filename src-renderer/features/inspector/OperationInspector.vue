@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
@@ -13,6 +14,7 @@ import { useFollowedItemStore } from '../following/following-store.ts';
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();
+const when = useTimestampFormatter();
 const following = useFollowedItemStore();
 const { answer: story, error } = useTraceQuery('operationStory', () => ({ id: props.id }));
 const operation = computed(() => story.value?.operation ?? null);
@@ -22,7 +24,7 @@ const facts = computed(() => {
   const { invokedNs, completedNs, index, node, attempts, result, error: why } = of;
   return [
     { name: 'client', value: of.client },
-    { name: 'called', value: formatEventTimestamp(invokedNs) },
+    { name: 'called', value: when.value(invokedNs, 6) },
     ...(completedNs === null ? [] : [{ name: 'took', value: formatDuration(completedNs - invokedNs) }]),
     ...(node === null ? [] : [{ name: 'answered by', value: node }]),
     ...(index === null ? [] : [{ name: run.words.entry, value: formatCount(index) }]),

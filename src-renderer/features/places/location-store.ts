@@ -91,7 +91,7 @@ export const useLocationStore = defineStore('place', () => {
     try {
       if (place.runId) await run.open(place.runId);
       else run.close();
-      const name = place.view && isViewName(place.view) ? place.view : place.runId ? 'cluster' : 'home';
+      const name = place.view && isViewName(place.view) ? place.view : place.runId ? run.firstView : 'home';
       // If the user selected a view while the run was opening, even the view that was already shown, do not
       // switch to the link's view.
       if (view.choices === choices) view.show(name);

@@ -9,17 +9,18 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed, useTemplateRef } from 'vue';
-import { formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getDecimalsForPlaybackSpeed } from '../../wording/format.ts';
 import { usePlayButtonFocus } from './play-focus.ts';
 
 const run = useRunStore();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const displayed = useThrottledClusterStateStore();
 
@@ -27,8 +28,8 @@ const running = computed(() => cursor.playing || cursor.atEdge);
 const digits = computed(() =>
   cursor.playing || cursor.atEdge ? getDecimalsForPlaybackSpeed(cursor.rate) : 6,
 );
-const time = computed(() => formatTimestamp(displayed.atNs, digits.value));
-const longest = computed(() => Math.max(formatEventTimestamp(run.endNs).length, 10));
+const time = computed(() => when.value(displayed.atNs, digits.value));
+const longest = computed(() => Math.max(when.value(run.endNs, 6).length, 10));
 const label = computed(() => formatSpeed(cursor.rate));
 const backwardsKey = computed(() => getCommandShortcut('playback.backwards'));
 usePlayButtonFocus(useTemplateRef<HTMLElement>('play'));
@@ -42,9 +43,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
       <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>
       <!-- Hide the run's total length while it is live. `PastBanner` then shows how far the cursor is
            behind the present. -->
-      <span v-if="!run.live" class="hidden text-t3 min-[1100px]:inline">
-        of {{ formatTimestamp(run.endNs) }}</span
-      >
+      <span v-if="!run.live" class="hidden text-t3 min-[1100px]:inline"> of {{ when(run.endNs) }}</span>
     </span>
     <button
       type="button"

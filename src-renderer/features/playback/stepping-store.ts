@@ -5,10 +5,10 @@ import type {
   ProtocolVocabulary,
   TimelineStepKind,
 } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useElectionsAndFaultsStore } from '../../stores/history.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
@@ -22,6 +22,7 @@ import { getSelectionForFinding } from '../checks/check-rows.ts';
  */
 export const useSteppingStore = defineStore('stepping', () => {
   const run = useRunStore();
+  const when = useTimestampFormatter();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const announcer = useAnnouncer();
@@ -48,7 +49,7 @@ export const useSteppingStore = defineStore('stepping', () => {
     let answer = await run.query('step', { atNs, direction, kind, ...(id && { id }), ...passing });
     while (answer !== null && 'goOnNs' in answer) {
       const { goOnNs } = answer;
-      announcer.announce(`No match for the filter up to ${formatTimestamp(goOnNs)}. Still searching…`);
+      announcer.announce(`No match for the filter up to ${when.value(goOnNs)}. Still searching…`);
       answer = await run.query('step', { atNs: goOnNs, direction, kind, ...passing });
       if (run.runId !== runId || cursor.atNs !== atNs || passing.filter !== filter.asked.filter)
         return undefined;
@@ -73,16 +74,14 @@ export const useSteppingStore = defineStore('stepping', () => {
         const where = direction === 'next' ? 'after' : 'before';
         const filtered =
           (kind === 'event' || kind === 'message') && filter.active ? ' matching the filter' : '';
-        announcer.announce(
-          `There is no ${nameOf(kind, run.words)}${filtered} ${where} ${formatTimestamp(atNs)}.`,
-        );
+        announcer.announce(`There is no ${nameOf(kind, run.words)}${filtered} ${where} ${when.value(atNs)}.`);
         return;
       }
       cursor.seek(answer.atNs);
       met.value = { ...answer, kind };
       if (answer.ballot === undefined) selectStepResult(kind, answer.id);
       else selection.select('ballot', String(answer.ballot));
-      announcer.announce(`${formatTimestamp(answer.atNs)}: ${answer.text}`);
+      announcer.announce(`${when.value(answer.atNs)}: ${answer.text}`);
     } catch (cause) {
       announcer.announce(getErrorMessage(cause));
     } finally {

@@ -59,6 +59,7 @@ export async function renderTimelineImage(
     heightPx: AROUND_LANES_PX + nodes.length * LANE_PX,
     nodes,
     faultRows: faults.reduce((rows, { row }) => Math.max(rows, row + 1), 1),
+    coverage: palette.coverage,
   });
   const canvas = document.createElement('canvas');
   canvas.width = layout.widthPx * SCALE;

@@ -65,14 +65,14 @@ export const useRunLibraryStore = defineStore('library', () => {
   async function open(runId: RunId): Promise<void> {
     if (runs.byId.get(runId)?.status === 'refused') return;
     await run.open(runId);
-    if (!view.needsRun) view.show('cluster');
+    if (!view.needsRun) view.show(run.firstView);
   }
 
   async function openStarted(answer: StartedRun | null | undefined): Promise<void> {
     if (!answer) return;
     const { runId, leftOut } = answer;
     if (leftOut !== undefined) notices.tell(runId, leftOut);
-    await place.go({ runId, view: 'cluster' }, choices);
+    await place.go({ runId, view: null }, choices);
   }
 
   async function start(form: NewRunRequest): Promise<void> {

@@ -20,7 +20,9 @@ const below = computed(() => {
   const { lanes, clients } = props.layout;
   const bottomPx = y.value / scale.value + props.heightPx + CUT_PX;
   const hidden = lanes.filter(({ topPx, pitchPx }) => topPx + pitchPx > bottomPx).map(({ node }) => node);
-  return clients.topPx + clients.heightPx > bottomPx ? [...hidden, 'clients'] : hidden;
+  return clients.heightPx > 0 && clients.topPx + clients.heightPx > bottomPx
+    ? [...hidden, 'clients']
+    : hidden;
 });
 const isScrolled = computed(() => y.value > CUT_PX);
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue';
-import { formatDuration } from '../../../src-main/api/index.ts';
+import { formatDuration, hasServerClocks } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useCanvasRedraw, useCanvasSize } from '../../components/surface.ts';
 import { createPalette } from '../../drawing/palette.ts';
 import { createTimeScale, formatTimeAtZoom } from '../../drawing/ruler.ts';
@@ -70,6 +70,7 @@ const layout = computed(() =>
     ...visible.value,
     nodes: run.nodes,
     faultRows: faultRowCount.value,
+    coverage: run.coverage,
   }),
 );
 watch(
@@ -205,7 +206,11 @@ const nsPerPx = computed(() => getViewportDurationNs(timeline.view) / layout.val
 const cursorText = computed(() =>
   timeline.rulerMode === 'relative' && timeline.originNs === null
     ? formatTimeAtZoom(
-        createTimeScale('absolute', { view: timeline.view, originNs: 0, startedAt: null }),
+        createTimeScale(hasServerClocks(run.coverage) ? 'wall' : 'absolute', {
+          view: timeline.view,
+          originNs: 0,
+          startedAt: run.startedAt,
+        }),
         cursorNs.value,
         nsPerPx.value,
       )

@@ -2,12 +2,12 @@
 import { useDocumentVisibility, useEventListener } from '@vueuse/core';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { EventDensityBucket, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useCanvasRedraw, useCanvasSize } from '../../components/surface.ts';
 import { createPalette } from '../../drawing/palette.ts';
 import { clampViewport, getViewportDurationNs, xToTime } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
@@ -27,6 +27,7 @@ const props = defineProps<{
 }>();
 
 const run = useRunStore();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const appearance = useAppearanceStore();
 const timeline = useTimelineStore();
@@ -112,6 +113,7 @@ useCanvasRedraw(
       plotPx: plotPx.value,
       heightPx,
       whole: whole.value,
+      labels: { start: run.hasServerClocks ? when.value(0) : '0', end: when.value(whole.value.toNs) },
       view: timeline.view,
       atNs: cursorNs.value,
       density: density.value,
@@ -165,7 +167,7 @@ const sliderValue = useThrottledRef(() => {
   const percent = Math.round((100 * (fromNs + toNs)) / 2 / Math.max(run.endNs, 1));
   return {
     percent: Math.min(Math.max(percent, 0), 100),
-    text: `${formatTimestamp(fromNs)} to ${formatTimestamp(toNs)}`,
+    text: `${when.value(fromNs)} to ${when.value(toNs)}`,
   };
 }, SLIDER_VALUE_MS);
 </script>

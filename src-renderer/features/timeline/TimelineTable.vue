@@ -2,8 +2,9 @@
 import { useDebounce } from '@vueuse/core';
 import { computed, nextTick, ref, watch } from 'vue';
 import type { BallotRow, EventFilter, EventKind, OperationRow } from '../../../src-main/api/index.ts';
-import { formatDuration, formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
+import { formatDuration } from '../../../src-main/api/index.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -19,6 +20,7 @@ import { describeDeliveryStatus, getMessageEndNs } from './picture/arrows.ts';
 
 /** The table view of the Timeline: the events, messages, operations or ballots in the visible time range. */
 const run = useRunStore();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const selection = useSelectionStore();
 const timeline = useTimelineStore();
@@ -201,8 +203,8 @@ const shownText = computed(() => {
   const all = what.value === 'messages' ? messages.answer.value?.all : undefined;
   const passing =
     (all === undefined ? '' : ` matching (${formatCount(all)} in total)`) +
-    (what.value === 'events' && goOnNs.value !== null ? ` from ${formatTimestamp(goOnNs.value)}` : '') +
-    (searchedNs.value === undefined ? '' : ` up to ${formatTimestamp(searchedNs.value)}`);
+    (what.value === 'events' && goOnNs.value !== null ? ` from ${when.value(goOnNs.value)}` : '') +
+    (searchedNs.value === undefined ? '' : ` up to ${when.value(searchedNs.value)}`);
   return received < total.value
     ? `${shown} of ${formatCount(total.value)}${passing}; zoom in to see all`
     : `${shown} ${what.value}${passing}`;
@@ -291,7 +293,7 @@ watch(chosen, async () => {
             @click="go(row)"
             @keydown="onKeydown($event, row)"
           >
-            <td class="mono text-right whitespace-nowrap text-t2">{{ formatEventTimestamp(row.atNs) }}</td>
+            <td class="mono text-right whitespace-nowrap text-t2">{{ when(row.atNs, 6) }}</td>
             <td class="mono whitespace-nowrap">{{ row.where }}</td>
             <td class="mono whitespace-nowrap text-t2">{{ row.kind }}</td>
             <td class="wrap-anywhere">{{ row.words }}</td>
@@ -299,8 +301,8 @@ watch(chosen, async () => {
         </tbody>
       </table>
       <p v-if="rows.length === 0 && searchedNs === undefined" class="px-3.5 py-3 text-t2">
-        No matches {{ goOnNs === null ? 'in this time range' : `after ${formatTimestamp(goOnNs)}` }}. Zoom out
-        (−) or clear the filter.
+        No matches {{ goOnNs === null ? 'in this time range' : `after ${when(goOnNs)}` }}. Zoom out (−) or
+        clear the filter.
       </p>
     </div>
   </div>

@@ -117,7 +117,10 @@ export function createTimelineCommands(toggleLogs: () => void): CommandDefinitio
     }),
     command('table', 'toggle table view', ['T'], () => (timeline.asTable = !timeline.asTable)),
     command('heartbeats', 'toggle heartbeats', ['B'], () => (timeline.heartbeats = !timeline.heartbeats)),
-    command('logs', 'collapse or expand the logs', ['L'], toggleLogs),
+    {
+      ...command('logs', 'collapse or expand the logs', ['L'], toggleLogs),
+      when: () => open() && run.coverage.logs !== 'none',
+    },
     {
       id: 'timeline.follow',
       title: 'Timeline: follow live',

@@ -1,5 +1,6 @@
 import { EMPTY_BALLOT_LAYOUT } from '../../../src-renderer/features/timeline/picture/ballots.ts';
 import { describe, expect, it } from 'vitest';
+import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { assignSpansToRows } from '../../../src-renderer/drawing/spans.ts';
 import {
@@ -34,6 +35,13 @@ const view = { fromNs: 0, toNs: 1e9 };
 const axis = createTimeAxis(view, layout.plotPx);
 
 describe('the layout', () => {
+  it('has no rows for the clients and the logs if the trace does not record them', () => {
+    const coverage = getImportFormatCoverage('server-logs', true);
+    const imported = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: NODES, faultRows: 1, coverage });
+    expect([imported.clients.heightPx, imported.hasLogActivity]).toEqual([0, false]);
+    expect([layout.clients.heightPx > 0, layout.hasLogActivity]).toEqual([true, true]);
+  });
+
   it('gives every node a lane, in order and without overlap', () => {
     expect(layout.lanes.map(({ node }) => node)).toEqual(NODES);
     for (const lane of layout.lanes) {

@@ -45,6 +45,8 @@ export interface SilentInterval {
 
 export interface ServerLogSummary extends ServerLog {
   readonly lineCount: number;
+  /** The number of lines that have facts. */
+  readonly understoodCount: number;
   readonly firstUs: number;
   readonly lastUs: number;
   readonly isZoned: boolean;
@@ -104,6 +106,7 @@ class Survey {
   #silences: SilentInterval[] = [];
   readonly #aloneUs = new Set<number>();
   #lines = 0;
+  #understood = 0;
   #firstUs: number | undefined;
   #lastUs = 0;
   #isZoned = true;
@@ -125,6 +128,7 @@ class Survey {
 
   take({ atUs, withinUs, isZoned, facts }: FactLine): void {
     this.#lines++;
+    if (facts.length > 0) this.#understood++;
     this.#noteTimestamp(atUs, isZoned);
     for (const fact of facts) {
       this.#learn(fact);
@@ -143,6 +147,7 @@ class Survey {
     return {
       ...log,
       lineCount: this.#lines,
+      understoodCount: this.#understood,
       firstUs: this.#firstUs,
       lastUs: this.#lastUs,
       isZoned: this.#isZoned,

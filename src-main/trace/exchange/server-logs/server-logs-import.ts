@@ -19,6 +19,7 @@ import { buildImportNotes, type ImportNote } from './import-notes.ts';
 import { ServerLogEventBuilder, type EventSink } from './server-run.ts';
 import { findSilentLeaders } from './silent-leaders.ts';
 import { SourceTexts } from './source-texts.ts';
+import { summarizeFiles } from './summarize-files.ts';
 
 const DAY_US = 86_400 * 1_000_000;
 /** The longest time range that a trace can represent. */
@@ -88,6 +89,7 @@ function buildRun(
   );
   const remarks = [...[...chosen.notes, ...problems].map((text) => ({ text })), ...buildImportNotes(cluster)];
   const labels = [...new Set(chosen.logs.map(({ file }) => file))];
+  const summary = summarizeFiles(files, cluster);
   const header = createImportedHeader(
     { ...job, name: job.inputs.every(({ isNamed }) => isNamed) ? labels.join(', ') : job.name },
     {
@@ -100,6 +102,7 @@ function buildRun(
       coverage: cluster.areTermsCounted ? { terms: 'none' } : {},
       notes: {
         files: labels,
+        summary,
         written: cluster.versions,
         times: 'as the servers logged them, aligned to a common clock',
         unknown: ['the contents of the Raft logs', 'committed entries', 'clients', 'most messages'],
@@ -170,7 +173,8 @@ class RunClock implements EventSink {
   moment(atUs: number, line?: MergedLine): void {
     this.#evidence.moveTo(atUs, line);
     if (this.#startUs === undefined) {
-      this.#startUs = Math.min(atUs, this.#interleaved?.firstUs ?? atUs);
+      // A trace stores its start in whole milliseconds, and the times of its events are relative to that.
+      this.#startUs = Math.floor(Math.min(atUs, this.#interleaved?.firstUs ?? atUs) / 1_000) * 1_000;
       this.#clock.lineAt(0, this.#startUs / 1e6);
       this.record('lab', { kind: 'run-started', nodes: this.#nodes });
     }

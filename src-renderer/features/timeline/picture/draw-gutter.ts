@@ -66,11 +66,12 @@ export function drawGutter(
     const node = known.get(lane.node);
     write(lane.node, lane.centerPx - 8, palette.sans(14, 600), palette.t1);
     if (node) write(node.words, lane.centerPx + 9, palette.mono(12), node.down ? palette.fault : palette.t3);
-    if (lane.pitchPx < 62) continue;
+    if (lane.pitchPx < 62 || !layout.hasLogActivity) continue;
     context.textAlign = 'right';
     write('log', lane.stripPx, palette.mono(12), palette.t3, layout.gutterPx - 8);
     context.textAlign = 'left';
   }
+  if (layout.clients.heightPx === 0) return;
   const middle = layout.clients.topPx + layout.clients.heightPx / 2;
   write('clients', middle - 8, palette.sans(13, 600), palette.t1);
   write(words.clients, middle + 9, palette.mono(12), palette.t3);

@@ -1,12 +1,13 @@
 /** Draws the Timeline's minimap, which shows the whole run. */
 import type { EventDensityBucket, ElectionRow, FaultRow, TraceInfo } from '../../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { getElectionEndNs } from '../../../drawing/spans.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 import { timeToX } from '../../../drawing/viewport.ts';
 
 export interface OverviewDrawingData {
+  /** The times at both ends of the run. */
+  readonly labels: { readonly start: string; readonly end: string };
   readonly gutterPx: number;
   readonly plotPx: number;
   readonly heightPx: number;
@@ -61,8 +62,8 @@ export function drawOverview(context: CanvasRenderingContext2D, overview: Overvi
   context.fillRect(Math.min(x(overview.atNs), plotPx) - 0.75, 0, 1.5, BARS_BOTTOM_PX + 3);
   context.font = palette.mono(12);
   context.fillStyle = palette.t3;
-  context.fillText('0', 0, LABEL_PX);
-  const end = formatTimestamp(whole.toNs);
+  context.fillText(overview.labels.start, 0, LABEL_PX);
+  const { end } = overview.labels;
   context.fillText(end, plotPx - context.measureText(end).width - 8, LABEL_PX);
   context.restore();
 }

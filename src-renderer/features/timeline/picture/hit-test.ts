@@ -95,7 +95,7 @@ export function hitTest(scene: HitTestInput, x: number, y: number): TimelineHitT
     );
     return found ? { kind: 'fault', fault: found.item } : nameAt(scene, x, y);
   }
-  if (y >= layout.clients.topPx) {
+  if (y >= layout.clients.topPx && layout.clients.heightPx > 0) {
     const operation = data?.operations ? hitOperation(scene, data.operations, x, y) : undefined;
     return operation ? { kind: 'operation', operation } : { kind: 'clients', atNs };
   }

@@ -1,5 +1,5 @@
 /** The vertical layout of the Timeline, in pixels from the top of the canvas. */
-import type { NodeId } from '../../../../src-main/api/index.ts';
+import type { Coverage, NodeId } from '../../../../src-main/api/index.ts';
 
 /** The width of the left column that holds the row labels. */
 export const ROW_LABEL_WIDTH_PX = 124;
@@ -47,6 +47,9 @@ export interface TimelineLayout {
   readonly faultRows: number;
   readonly lanesPx: number;
   readonly lanes: readonly NodeLaneLayout[];
+  /** False if the trace does not record the nodes' logs, so that the lanes have no band for log activity. */
+  readonly hasLogActivity: boolean;
+  /** The height is 0 if the trace does not record clients. */
   readonly clients: { readonly topPx: number; readonly heightPx: number };
 }
 
@@ -59,13 +62,16 @@ export function layoutTimeline(size: {
   heightPx: number;
   nodes: readonly NodeId[];
   faultRows: number;
+  /** What the trace records. Rows that would always be empty are left out. */
+  coverage?: Coverage;
 }): TimelineLayout {
+  const clientsHeightPx = size.coverage?.clients === 'none' ? 0 : CLIENTS_PX;
   const faultRows = Math.min(Math.max(size.faultRows, 1), FAULT_ROWS_MAX);
   const electionsPx = RULER_HEIGHT_PX;
   const faultsPx = electionsPx + SPAN_ROW_HEIGHT_PX;
   const lanesPx = faultsPx + faultRows * SPAN_ROW_HEIGHT_PX + 4;
   const count = Math.max(size.nodes.length, 1);
-  const free = size.heightPx - lanesPx - CLIENTS_PX - BOTTOM_PX;
+  const free = size.heightPx - lanesPx - clientsHeightPx - BOTTOM_PX;
   const pitchPx = Math.floor(Math.min(Math.max(free / count, LANE_PITCH_MIN), LANE_PITCH_MAX));
   // Reserve space for the log activity band and its margins first. A leader's bar is twice as tall as a
   // follower's.
@@ -87,7 +93,7 @@ export function layoutTimeline(size: {
   const clientsPx = lanesPx + count * pitchPx;
   return {
     widthPx: size.widthPx,
-    heightPx: Math.max(size.heightPx, clientsPx + CLIENTS_PX + BOTTOM_PX),
+    heightPx: Math.max(size.heightPx, clientsPx + clientsHeightPx + BOTTOM_PX),
     gutterPx: ROW_LABEL_WIDTH_PX,
     plotPx: Math.max(1, size.widthPx - ROW_LABEL_WIDTH_PX),
     bookmarksPx: electionsPx - BOOKMARK_PX,
@@ -96,7 +102,8 @@ export function layoutTimeline(size: {
     faultRows,
     lanesPx,
     lanes,
-    clients: { topPx: clientsPx, heightPx: CLIENTS_PX },
+    hasLogActivity: size.coverage?.logs !== 'none',
+    clients: { topPx: clientsPx, heightPx: clientsHeightPx },
   };
 }
 

@@ -150,7 +150,7 @@ export function paintTimeline(
     primitives += drawFaultShading(context, data.faults, layout, axis, edgeNs, palette);
     if (data.haze && axis.arrangement === 'time')
       primitives += drawMessageHeatMap(context, data.haze, layout, axis, palette);
-    primitives += drawLogActivity(context, data.logs, layout, axis, palette);
+    if (layout.hasLogActivity) primitives += drawLogActivity(context, data.logs, layout, axis, palette);
     primitives += drawLaneBars(context, bars, palette);
     primitives += drawLeases(context, data.leases, layout, axis, edgeNs, palette);
     primitives += drawArrows(context, picture.arrows, palette, isContended ? BEHIND_BALLOTS : 1);
@@ -165,7 +165,8 @@ export function paintTimeline(
     primitives += drawFaults(context, picture.faults, layout, axis, palette, names);
     primitives += drawRejectedUserCommands(context, data.refused, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);
-    primitives += drawClientOperationsRow(context, data, layout, axis, palette);
+    if (layout.clients.heightPx > 0)
+      primitives += drawClientOperationsRow(context, data, layout, axis, palette);
   }
   if (picture.followed) drawFollowedItem(context, picture.followed, layout, axis, palette);
   context.restore();

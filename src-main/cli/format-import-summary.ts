@@ -1,0 +1,28 @@
+/** Formats what an import of server logs found in each file. */
+import {
+  describeSkippedFiles,
+  formatFileTimeRange,
+  type ImportSummary,
+} from '../trace/model/import-summary.ts';
+import { escapeToOneLine, formatTextTable, pluralize } from './output.ts';
+
+export function formatImportSummary(summary: ImportSummary): string {
+  const { files, fileCount, skippedCount } = summary;
+  const table = formatTextTable([
+    ['file', 'lines read', 'understood', 'system', 'version', 'time range'],
+    ...files.map((one) => [
+      escapeToOneLine(one.file),
+      one.linesRead,
+      one.linesUnderstood,
+      escapeToOneLine(one.system),
+      escapeToOneLine(one.version ?? 'unknown'),
+      escapeToOneLine(formatFileTimeRange(one)),
+    ]),
+  ]);
+  return [
+    table,
+    ...(fileCount > files.length ? [`and ${pluralize(fileCount - files.length, 'more file')}`] : []),
+    ...(skippedCount > 0 ? [`Skipped ${pluralize(skippedCount, 'file')}:`] : []),
+    ...describeSkippedFiles(summary).map((reason) => `  ${escapeToOneLine(reason)}`),
+  ].join('\n');
+}
