@@ -33,6 +33,7 @@ import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
 import { useSampleRunStore } from './features/runs/sample-store.ts';
 import SampleGuide from './features/runs/SampleGuide.vue';
+import AlignmentBar from './shell/AlignmentBar.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import DropArea from './shell/DropArea.vue';
 import NavigationRail from './shell/NavigationRail.vue';
@@ -108,6 +109,7 @@ onUnmounted(() => {
         <NoticeBars />
         <ImportBars />
         <RunNotices />
+        <AlignmentBar v-if="view.needsRun" />
         <SampleGuide v-if="view.needsRun" />
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
         <!-- The run summary is hidden while the guided tour of the sample run shows captions, and in the

@@ -16,7 +16,7 @@ import { migrateTrace } from '../cluster/migration.ts';
 import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
-import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
+import { hasImportedHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
@@ -89,7 +89,7 @@ async function saveFindings(
 
 /**
  * True if the check passed. An unknown verdict fails, unless this kind of trace cannot provide the evidence:
- * a client history says nothing about servers, and a Raft library's trace says nothing about clients.
+ * a client history says nothing about servers, their logs show too little for most rules, and a Raft library's trace says nothing about clients.
  */
 function isClean({ rules, linearizability, coverage }: TraceCheckResult): boolean {
   if (isProtocolTrace(coverage))
@@ -98,7 +98,9 @@ function isClean({ rules, linearizability, coverage }: TraceCheckResult): boolea
         verdict === 'holds' ||
         (verdict === 'unknown' && reason === explainCoverageGap(id as RuleId, coverage, checked)),
     );
-  const doRulesHold = isClientHistory(coverage) || rules.every(({ verdict }) => verdict === 'holds');
+  const doRulesHold = rules.every(
+    ({ verdict }) => verdict === 'holds' || (verdict === 'unknown' && hasImportedHistory(coverage)),
+  );
   return linearizability.verdict === 'linearizable' && doRulesHold;
 }
 

@@ -46,7 +46,7 @@ export function addImportCommand(trace: Command, finish: (code: number) => void)
       'Create a trace from a file in another format, a test tool’s output folder, or the server logs of a cluster (etcd, Consul, Nomad, Vault, TiKV, CockroachDB or InfluxDB meta nodes).',
     )
     .argument('<file>')
-    .argument('[more...]', "the logs of the cluster's other servers")
+    .argument('[more...]', 'more server logs of the same cluster, or its client history')
     .requiredOption('--out <file>', 'the trace file to create')
     .option(
       '--format <format>',
@@ -130,7 +130,9 @@ async function runImport(
     printJson({ file, ...(more.length > 0 ? { more } : {}), out, ...outcome });
     return;
   }
-  print(`${out}: ${outcome.events} events imported from ${outcome.format}, run ${outcome.runId}`);
+  print(
+    `${out}: ${outcome.events} events imported from ${outcome.format}${outcome.hasServerLogs ? ' and server logs' : ''}, run ${outcome.runId}`,
+  );
   const { notes = [], summary } = outcome;
   const described = summary === undefined ? [] : describeSkippedFiles(summary);
   for (const note of notes) if (!described.includes(note)) print(escapeToOneLine(note));

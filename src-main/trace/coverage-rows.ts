@@ -14,6 +14,8 @@ export function readCoverageTable(database: SqliteDatabase): Coverage {
   // An untrusted trace may have any number of rows in this table, so look up only the known aspects.
   const extent = database.prepare('SELECT substr(extent, 1, 20) FROM coverage WHERE aspect = ?').pluck();
   return readCoverage(
-    Object.fromEntries([...COVERAGE_ASPECTS, 'times'].map((aspect) => [aspect, extent.get(aspect)])),
+    Object.fromEntries(
+      [...COVERAGE_ASPECTS, 'times', 'alignment'].map((aspect) => [aspect, extent.get(aspect)]),
+    ),
   );
 }

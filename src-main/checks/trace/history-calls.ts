@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { HistoryCall } from '../histories/history-call.ts';
-import { isClientHistory } from '../../trace/model/coverage.ts';
+import { hasImportedHistory, isClientHistory } from '../../trace/model/coverage.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
@@ -37,7 +37,8 @@ export class MissingCallsError extends Error {}
  * @throws Error with a message for the user if there is nothing to check.
  */
 export function readHistoryCalls(database: SqliteDatabase): readonly HistoryCall[] | undefined {
-  if (!isClientHistory(readCoverageTable(database))) return undefined;
+  const coverage = readCoverageTable(database);
+  if (!hasImportedHistory(coverage)) return undefined;
   const open = new Map<string, Invoke>();
   const calls: HistoryCall[] = [];
   for (const event of readEventsOfKinds(database, new Set(['invoke', 'complete']))) {
@@ -53,8 +54,11 @@ export function readHistoryCalls(database: SqliteDatabase): readonly HistoryCall
     }
   }
   for (const begun of open.values()) calls.push(callOf(begun, undefined));
-  if (calls.length === 0)
-    throw new Error('The history contains only nemesis operations, so there is nothing to check.');
+  if (calls.length === 0) {
+    const message = 'The history contains only nemesis operations, so there is nothing to check.';
+    // With server logs, the rules can still be checked.
+    throw isClientHistory(coverage) ? new Error(message) : new MissingCallsError(message);
+  }
   return calls.sort((a, b) => a.invoked - b.invoked);
 }
 

@@ -28,10 +28,7 @@ export interface ImportedFile {
 }
 
 export interface ImportOptions extends ImportedFile {
-  /**
-   * Additional input files: the logs of the other servers, for the `server-logs` format. No other format
-   * accepts several files.
-   */
+  /** Additional input files: the logs of a cluster's servers, and at most one client history. */
   readonly more?: readonly ImportedFile[];
   readonly format: ImportFormat | 'auto';
   /** The Raft group to import from server logs. By default, it is the group with the most elections. */
@@ -67,7 +64,10 @@ export interface ImportOutcome {
   /** Present if the server logs hold several Raft groups. */
   readonly groups?: GroupChoice;
   readonly runId: string;
+  /** For a history with server logs, the format of the history. */
   readonly format: ImportFormat;
+  /** Set if a history was imported together with server logs. */
+  readonly hasServerLogs?: true;
   readonly events: number;
   readonly gaps: number;
   readonly status: 'complete' | 'truncated';

@@ -20,6 +20,7 @@ import {
 } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
 import { readHistoryOps } from './history-source.ts';
+import { HistoryTimes } from './history-times.ts';
 import { createImportedHeader } from './imported-header.ts';
 import type { ImportedRun, ImportJob } from './import-job.ts';
 import { createLineError } from './json-line.ts';
@@ -62,11 +63,14 @@ interface Open {
 }
 
 /** Facts about the whole history, collected in a first pass. */
-interface Survey {
+export interface HistorySurvey {
   /** True if values are `[key value]` pairs. */
   readonly hasKeys: boolean;
   /** The fault starts and ends, keyed by position in the history. */
   readonly faults: ReadonlyMap<number, readonly FaultTransition[]>;
+  readonly times: HistoryTimes;
+  /** The number of operations. */
+  readonly ops: number;
 }
 
 /**
@@ -75,25 +79,56 @@ interface Survey {
  * @throws ExchangeError that gives the file, line and column of any invalid input.
  */
 export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRun {
-  const reading = new HistoryImport(job, format, surveyOf(job, format));
-  const progress: ImportJob['progress'] = (done, total) => job.progress((total + done) / 2, total);
-  for (const { op, line } of readHistoryOps(filesOf(job), format, progress)) reading.take(op, line);
-  return reading.finish();
+  const { progress } = job;
+  const survey = surveyHistory({ ...job, progress: (done, total) => progress(done / 2, total) }, format);
+  const clock = new SourceClock(job.spools);
+  const recorder = new HistoryRecorder(job, format, survey, clock);
+  const secondPass: ImportJob = { ...job, progress: (done, total) => progress((total + done) / 2, total) };
+  for (const { op, line } of readJobOps(secondPass, format)) {
+    if (op.timeNs === undefined) clock.line(op.seconds);
+    else clock.lineAt(op.timeNs, op.seconds);
+    recorder.record(op, line);
+  }
+  clock.record('lab', { kind: 'run-stopped', reason: 'end of the history' });
+  job.spools.close();
+  const header = createImportedHeader(job, {
+    format,
+    protocol: 'unknown',
+    nodes: [],
+    startedAt: clock.startedAt,
+    lines: survey.ops,
+    hasTimestamps: clock.timed,
+    notes: {
+      times: clock.timed
+        ? 'taken from the lines'
+        : 'none: the lines have no timestamps, so they are placed 1 ms apart',
+      unknown: ['nodes', 'messages', 'terms', 'logs'],
+    },
+  });
+  return { header, status: 'complete', reason: 'imported', noted: [] };
 }
 
-/** Returns the input files. There is more than one only if each client wrote a separate history file. */
-function filesOf({ file, inputs }: ImportJob): readonly [string, ...string[]] {
-  return [file, ...inputs.slice(1).map((other) => other.file)];
+/** Reads the operations. There is more than one input only if each client wrote a separate history file. */
+export function* readJobOps(
+  { file, inputs, progress }: ImportJob,
+  format: HistoryFormat,
+): Generator<{ readonly op: HistoryOp; readonly line: NumberedLine }, undefined> {
+  yield* readHistoryOps([file, ...inputs.slice(1).map((other) => other.file)], format, progress);
 }
 
-function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
-  const { file, progress } = job;
+/**
+ * Runs the first pass over a history.
+ *
+ * @throws ExchangeError if the history is invalid or has no operations.
+ */
+export function surveyHistory(job: ImportJob, format: HistoryFormat): HistorySurvey {
+  const { file } = job;
   const nemesis: NemesisOp[] = [];
+  const times = new HistoryTimes();
   let hasKeys = true;
   let at = 0;
-  for (const { op, line } of readHistoryOps(filesOf(job), format, (done, total) =>
-    progress(done / 2, total),
-  )) {
+  for (const { op, line } of readJobOps(job, format)) {
+    times.advance(op);
     const call = CALLS.get(op.f);
     if (!isClientOp(op)) nemesis.push({ op, at });
     // Decide from the key-value calls whether the history's values are `[key value]` pairs. Skip deletes,
@@ -108,59 +143,47 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
       );
     at++;
   }
-  return { hasKeys, faults: deriveFaults(nemesis) };
+  if (at === 0)
+    throw new ExchangeError(
+      `${file} contains no history operations. Choose another file, or specify its format with "${formatCliCommand('trace import')} --format".`,
+    );
+  return { hasKeys, faults: deriveFaults(nemesis), times, ops: at };
 }
 
-class HistoryImport {
+/** Converts the operations of a history to events. */
+export class HistoryRecorder {
   readonly #job: ImportJob;
   readonly #format: HistoryFormat;
-  readonly #survey: Survey;
+  readonly #survey: HistorySurvey;
   readonly #clock: SourceClock;
+  readonly #translateTarget: (target: string) => string;
   readonly #processes: InvocationMatcher<Open>;
   /** The number of operations that each process has started. */
   readonly #begun = new Map<string, number>();
   #ops = 0;
 
-  constructor(job: ImportJob, format: HistoryFormat, survey: Survey) {
+  /** @param translateTarget Returns the name that a fault's node or link has in the run. */
+  constructor(
+    job: ImportJob,
+    format: HistoryFormat,
+    survey: HistorySurvey,
+    clock: SourceClock,
+    translateTarget = (target: string): string => target,
+  ) {
     this.#job = job;
     this.#format = format;
     this.#survey = survey;
-    this.#clock = new SourceClock(job.spools);
+    this.#clock = clock;
+    this.#translateTarget = translateTarget;
     this.#processes = new InvocationMatcher(job.file);
   }
 
-  take(op: HistoryOp, { number }: NumberedLine): void {
-    if (op.timeNs === undefined) this.#clock.line(op.seconds);
-    else this.#clock.lineAt(op.timeNs, op.seconds);
+  /** Records the next operation at the current time of the clock. */
+  record(op: HistoryOp, { number }: NumberedLine): void {
     if (!isClientOp(op)) this.#nemesis(op);
     else if (op.type === 'invoke') this.#invoke(op, number);
     else this.#complete(op, number);
     this.#ops++;
-  }
-
-  finish(): ImportedRun {
-    const { file } = this.#job;
-    if (this.#ops === 0)
-      throw new ExchangeError(
-        `${file} contains no history operations. Choose another file, or specify its format with "${formatCliCommand('trace import')} --format".`,
-      );
-    this.#clock.record('lab', { kind: 'run-stopped', reason: 'end of the history' });
-    this.#job.spools.close();
-    const header = createImportedHeader(this.#job, {
-      format: this.#format,
-      protocol: 'unknown',
-      nodes: [],
-      startedAt: this.#clock.startedAt,
-      lines: this.#ops,
-      hasTimestamps: this.#clock.timed,
-      notes: {
-        times: this.#clock.timed
-          ? 'taken from the lines'
-          : 'none: the lines have no timestamps, so they are placed 1 ms apart',
-        unknown: ['nodes', 'messages', 'terms', 'logs'],
-      },
-    });
-    return { header, status: 'complete', reason: 'imported', noted: [] };
   }
 
   #invoke(op: HistoryOp, line: number): void {
@@ -224,7 +247,13 @@ class HistoryImport {
 
   /** Records a nemesis request and the faults derived from it. */
   #nemesis({ process, type, f, value }: HistoryOp): void {
-    for (const moment of this.#survey.faults.get(this.#ops) ?? []) this.#clock.record('lab', moment);
+    for (const moment of this.#survey.faults.get(this.#ops) ?? [])
+      this.#clock.record(
+        'lab',
+        moment.kind === 'fault-started'
+          ? { ...moment, targets: moment.targets.map(this.#translateTarget) }
+          : moment,
+      );
     if (type !== 'invoke') return;
     const said = value === null ? {} : { value: ednToPlainText(value).slice(0, TEXT_LENGTH_MAX) };
     const command = { kind: f.slice(0, 60), ...said };

@@ -32,6 +32,11 @@ export function isJepsenLogLine(text: string): boolean {
   return LOG_TYPE.test(LOG_LINE.exec(loggedIn(text).text)?.groups?.['rest'] ?? '');
 }
 
+/** Returns the Unix time of any line of a Jepsen log. A time without a zone is read as UTC. */
+export function readLoggedSeconds(text: string): number | undefined {
+  return loggedIn(text, /^\{\s*"/).seconds;
+}
+
 /**
  * Yields the operations in a Jepsen log or `history.txt`.
  *
@@ -105,8 +110,9 @@ function errorOf(text: string): string | undefined {
   }
 }
 
-function loggedIn(line: string): Logged {
-  if (!LOGGED_JSON.test(line)) return { text: line, seconds: secondsOf(line) };
+/** @param json Matches the lines to parse as JSON. */
+function loggedIn(line: string, json = LOGGED_JSON): Logged {
+  if (!json.test(line)) return { text: line, seconds: secondsOf(line) };
   try {
     const { message, '@timestamp': when } = JSON.parse(line) as Readonly<Record<string, unknown>>;
     const ns = parseLogTimestamp(when);

@@ -1,10 +1,12 @@
 /** Creates a trace from a file in another format. */
 import { renameSync, rmSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { importEtcd } from './etcd-import.ts';
-import type { ImportFormat } from '../model/exchange-formats.ts';
+import { isHistoryFormat, type ImportFormat } from '../model/exchange-formats.ts';
 import { readImportSummary } from '../model/import-summary.ts';
 import { importCcf } from './ccf-import.ts';
+import { importHistoryWithLogs } from './combined/combined-import.ts';
+import { listRunFiles } from './combined/run-files.ts';
 import { importHistory } from './history-import.ts';
 import { resolveHistoryFiles } from './history-source.ts';
 import { containsHistory, isFolder } from './find-history.ts';
@@ -48,35 +50,60 @@ export async function importTrace(
   const history = isLogFolder ? undefined : resolveHistoryFiles(options.file);
   const given = history?.taken === undefined ? [options] : history.files.map((file) => ({ file }));
   const scratchFolder = getImportScratchFolder(part);
-  let found: readonly InputFile[] = [];
+  const notes = history?.taken === undefined ? [] : [history.taken.text];
+  let known: readonly InputFile[] = [];
+  // The user does not know the paths of extracted files.
+  const relabel = (message: string): string =>
+    known
+      .filter(({ file }) => file.startsWith(scratchFolder))
+      .reduce((text, { file, label }) => text.replaceAll(file, () => label), message);
+  const skipLogs = (error: unknown): undefined => {
+    if (!(error instanceof ExchangeError || error instanceof SpoolReplayError)) throw error;
+    notes.push(`The history was imported without server logs. ${relabel(error.message)}`);
+  };
+  const extracting = (done: number, total: number): void => progress({ phase: 'extracting', done, total });
   try {
-    found = await findInputFiles([...given, ...more], scratchFolder, (done, total) =>
-      progress({ phase: 'extracting', done, total }),
-    );
-    const { format, inputs } = selectInputs(found, options, history?.taken === undefined ? 1 : given.length);
+    const found = await findInputFiles([...given, ...more], scratchFolder, extracting);
+    const beside =
+      history !== undefined && isFolder(options.file)
+        ? ((await findFilesBeside(history.files[0], scratchFolder, extracting).catch(skipLogs)) ?? [])
+        : [];
+    known = [...found, ...beside];
+    const { format, inputs, companions } = selectInputs(found, options, given.length, beside);
     const [{ file }] = inputs;
     const name = history?.taken?.name ?? (options.name ?? basename(options.file)).replace(/\.gz$/i, '');
     const { group, freshId, labVersion, now } = options;
-    if (group !== undefined && format !== 'server-logs')
+    if (group !== undefined && format !== 'server-logs' && companions === undefined)
       throw new ExchangeError(
         `${name} is in ${format} format. Omit --group, which applies only to server logs.`,
       );
     const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
     const job = { file, name, inputs, scratchFolder, group, freshId, labVersion, now, progress: read };
-    const { run, events, gaps } = await recordImportedTrace(
-      part,
-      (spools) => READERS[format]({ ...job, spools }),
-      (done, total) => progress({ phase: 'recording', done, total }),
-    );
+    const record = (reader: (job: ImportJob) => ImportedRun): ReturnType<typeof recordImportedTrace> =>
+      recordImportedTrace(
+        part,
+        (spools) => reader({ ...job, spools }),
+        (done, total) => progress({ phase: 'recording', done, total }),
+      );
+    const combined =
+      companions !== undefined && isHistoryFormat(format)
+        ? await record((one) => importHistoryWithLogs(one, format, companions)).catch((error: unknown) => {
+            if (!companions.isOptional || group !== undefined) throw error;
+            // If the history is at fault, importing it alone reports the same error.
+            return skipLogs(error);
+          })
+        : undefined;
+    const { run, events, gaps } = combined ?? (await record(READERS[format]));
     rejectExistingFile(out, force);
     renameSync(part, out);
     rmSync(scratchFolder, { recursive: true, force: true });
     const { header, status, groups } = run;
-    const notes = [...(history?.taken === undefined ? [] : [history.taken.text]), ...(run.notes ?? [])];
+    notes.push(...(run.notes ?? []));
     const summary = readImportSummary(header.options);
     return {
       runId: header.runId,
       format,
+      ...(combined && { hasServerLogs: true }),
       events,
       gaps,
       status,
@@ -88,10 +115,18 @@ export async function importTrace(
     removePartialOutput(part);
     if (error instanceof SpoolReplayError)
       throw new ExchangeError(`${options.file}: ${error.message}.`, { cause: error });
-    // The user does not know the paths of extracted files.
-    if (error instanceof Error)
-      for (const { file, label } of found)
-        if (file.startsWith(scratchFolder)) error.message = error.message.replaceAll(file, () => label);
+    if (error instanceof Error) error.message = relabel(error.message);
     throw error;
   }
+}
+
+/** Returns the files of the test run to which a history file belongs. */
+async function findFilesBeside(
+  history: string,
+  scratchFolder: string,
+  progress: (done: number, total: number) => void,
+): Promise<InputFile[]> {
+  const folder = dirname(history);
+  const files = await findInputFiles([{ file: folder }], join(scratchFolder, 'run'), progress);
+  return listRunFiles(basename(folder), files);
 }

@@ -16,6 +16,11 @@ export interface InputFile {
   readonly modifiedMs: number;
 }
 
+export interface FoundFile extends InputFile {
+  /** The position, among the given paths, of the file itself or of the folder or archive that contains it. */
+  readonly argument: number;
+}
+
 /** The limit on files, folders and archive entries in one import. */
 export const ENTRIES_MAX = 20_000;
 /** The limit on archives inside archives. A `.tar.gz` file counts twice. */
@@ -31,13 +36,16 @@ export async function findInputFiles(
   given: readonly ImportedFile[],
   scratchFolder: string,
   progress: (done: number, total: number) => void,
-): Promise<InputFile[]> {
+): Promise<FoundFile[]> {
   mkdirSync(scratchFolder, { recursive: true });
   const finder = new InputFinder(scratchFolder, progress);
   const parent = findCommonFolder(given.map(({ file }) => file));
-  for (const { file, name = path.relative(parent, file).replaceAll(path.sep, '/') } of given)
-    await finder.addPath(file, name, true);
-  return finder.found;
+  const found: FoundFile[] = [];
+  for (const [argument, { file, name }] of given.entries()) {
+    await finder.addPath(file, name ?? path.relative(parent, file).replaceAll(path.sep, '/'), true);
+    for (const input of finder.found.slice(found.length)) found.push({ ...input, argument });
+  }
+  return found;
 }
 
 class InputFinder {

@@ -7,8 +7,9 @@ import { parseLogTimestamp } from './logged-time.ts';
 import type { ReplayedEvent, ImportSpoolWriter } from './replayed-spools.ts';
 
 /** The time that is assumed to pass between two lines that have no timestamp. */
-const STEP_NS = 1_000_000;
-const NS_MAX = 2 ** 52;
+export const UNTIMED_STEP_NS = 1_000_000;
+/** The limit on the time since the start of a run. */
+export const RUN_NS_MAX = 2 ** 52;
 
 export class SourceClock {
   /** True if the lines have timestamps. */
@@ -46,7 +47,7 @@ export class SourceClock {
       this.#firstNs ??= ns;
       this.timed = true;
       this.#moveTo(Number(ns - this.#firstNs));
-    } else this.#moveTo(this.#lines === 1 ? 0 : this.#nowNs + STEP_NS);
+    } else this.#moveTo(this.#lines === 1 ? 0 : this.#nowNs + UNTIMED_STEP_NS);
   }
 
   /**
@@ -119,6 +120,6 @@ export class SourceClock {
 
   /** Advances the clock. Timestamps in the file may go back slightly, but the trace time never does. */
   #moveTo(atNs: Nanoseconds): void {
-    if (atNs < NS_MAX) this.#nowNs = Math.max(this.#nowNs, atNs);
+    if (atNs < RUN_NS_MAX) this.#nowNs = Math.max(this.#nowNs, atNs);
   }
 }

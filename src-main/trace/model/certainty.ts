@@ -2,7 +2,7 @@
  * Defines which kinds of information (such as votes or faults) a trace must record for each metric. From
  * that, it determines whether a metric's value is exact, a lower bound or unknown. This module does no I/O.
  */
-import type { CoverageAspect, Coverage } from './coverage.ts';
+import { hasClientTimes, type CoverageAspect, type Coverage } from './coverage.ts';
 import type { ConsensusCosts } from './run-metrics.ts';
 import type { ElectionRow } from './rows.ts';
 
@@ -26,6 +26,8 @@ export interface MeasureCoverageRequirements {
   readonly exact?: readonly CoverageAspect[];
   /** Set if the metric is a duration or a rate, and is therefore unknown in a trace without timestamps. */
   readonly timed?: true;
+  /** Set if the metric compares the times of clients or faults with those of the servers. */
+  readonly aligned?: true;
 }
 
 function countNeeds(aspect: CoverageAspect): MeasureCoverageRequirements {
@@ -37,7 +39,7 @@ function countNeeds(aspect: CoverageAspect): MeasureCoverageRequirements {
  * a leader is visible only when another node reacts, so some durations become lower bounds.
  */
 export const MEASURE_COVERAGE_REQUIREMENTS = {
-  duration: { timed: true },
+  duration: { timed: true, aligned: true },
   seed: { some: ['setup'] },
   nodes: { some: ['roles'] },
   highestTerm: countNeeds('terms'),
@@ -49,7 +51,7 @@ export const MEASURE_COVERAGE_REQUIREMENTS = {
   detection: { some: ['roles'], exact: ['faults'], timed: true },
   campaign: { some: ['roles'], timed: true },
   firstCommit: { some: ['roles'], all: ['commits'], timed: true },
-  downtime: { some: ['roles'], all: ['clients'], timed: true },
+  downtime: { some: ['roles'], all: ['clients'], timed: true, aligned: true },
   operations: countNeeds('clients'),
   latency: { some: ['clients'], timed: true },
   messages: countNeeds('messages'),
@@ -77,11 +79,13 @@ export const COST_MEASURES: Readonly<Record<keyof ConsensusCosts, RunMetricName>
 };
 
 export function getCertaintyFromTraceCoverage(
-  { some = [], all = [], exact = [], timed }: MeasureCoverageRequirements,
+  { some = [], all = [], exact = [], timed, aligned }: MeasureCoverageRequirements,
   coverage: Coverage,
 ): MeasureCertainty {
   const isFull = (aspect: CoverageAspect): boolean => coverage[aspect] === 'full';
-  if (timed === true && coverage.times === 'none') return 'unknown';
+  const hasTimes = some.includes('clients') ? hasClientTimes(coverage) : coverage.times !== 'none';
+  if (timed === true && !hasTimes) return 'unknown';
+  if (aligned === true && coverage.alignment !== undefined) return 'unknown';
   if (some.some((aspect) => coverage[aspect] === 'none') || !all.every(isFull)) return 'unknown';
   return exact.every(isFull) ? 'exact' : 'at-least';
 }

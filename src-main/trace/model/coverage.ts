@@ -42,8 +42,20 @@ export type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
 export const TIMESTAMP_ACCURACY_LEVELS = ['exact', 'approximate', 'none'] as const;
 export type TimestampAccuracy = (typeof TIMESTAMP_ACCURACY_LEVELS)[number];
 
+/**
+ * Why the client history of a run cannot be related in time to the server logs that were imported with it.
+ *
+ * - `estimated`: the history is placed by a start time that may be wrong.
+ * - `unknown`: the history has only relative times, and is placed after the logs.
+ * - `order-only`: the history has no times at all, and is placed after the logs.
+ */
+const HISTORY_ALIGNMENTS = ['estimated', 'unknown', 'order-only'] as const;
+export type HistoryAlignment = (typeof HISTORY_ALIGNMENTS)[number];
+
 export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & {
   readonly times: TimestampAccuracy;
+  /** Absent if the times of clients and faults can be compared with those of the servers. */
+  readonly alignment?: HistoryAlignment;
 };
 
 /**
@@ -74,7 +86,32 @@ export function readCoverage(stored: Readonly<Record<string, unknown>>): Coverag
     COVERAGE_LEVELS.find((one) => one === stored[aspect]) ?? 'none',
   ]);
   const times = TIMESTAMP_ACCURACY_LEVELS.find((one) => one === stored['times']) ?? 'none';
-  return { ...(Object.fromEntries(extents) as Record<CoverageAspect, CoverageLevel>), times };
+  const coverage = { ...(Object.fromEntries(extents) as Record<CoverageAspect, CoverageLevel>), times };
+  if (stored['alignment'] === undefined) return coverage;
+  return {
+    ...coverage,
+    alignment: HISTORY_ALIGNMENTS.find((one) => one === stored['alignment']) ?? 'unknown',
+  };
+}
+
+/** Returns the coverage of a run that is built from two sources. Its times are as reliable as the worse ones. */
+export function mergeCoverage(one: Coverage, other: Coverage): Coverage {
+  const extents = COVERAGE_ASPECTS.map((aspect) => [
+    aspect,
+    COVERAGE_LEVELS.find((level) => level === one[aspect] || level === other[aspect]),
+  ]);
+  const times = TIMESTAMP_ACCURACY_LEVELS.findLast((level) => level === one.times || level === other.times);
+  return readCoverage({ ...(Object.fromEntries(extents) as object), times });
+}
+
+/** True if the times of client operations and faults are real, and do not only give their order. */
+export function hasClientTimes({ times, alignment }: Coverage): boolean {
+  return times !== 'none' && alignment !== 'order-only';
+}
+
+/** True if the trace's operations come from an imported history, with or without server logs. */
+export function hasImportedHistory({ clients, commits }: Coverage): boolean {
+  return clients !== 'none' && commits === 'none';
 }
 
 /** Whether the trace is a client history: it records operations, and nothing about the servers. */
@@ -105,6 +142,18 @@ const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {
   none: ['The source has no timestamps, so durations are unknown.'],
 };
 
+const NOT_RELATED = 'Operations and faults cannot be related in time to server events.';
+const ALIGNMENT_NOTES: Readonly<Record<HistoryAlignment, string>> = {
+  estimated: `The alignment of the client history with the server logs is only an estimate. ${NOT_RELATED}`,
+  unknown: `The alignment of the client history with the server logs is unknown, so the history is shown after the logs. ${NOT_RELATED}`,
+  'order-only': `The alignment of the client history with the server logs is unknown. The history has no timestamps, so its lines are shown 1 ms apart, after the logs. ${NOT_RELATED}`,
+};
+
+/** Returns a warning if the client history is not aligned with the server logs. */
+export function describeAlignment({ alignment }: Coverage): string | undefined {
+  return alignment && ALIGNMENT_NOTES[alignment];
+}
+
 /**
  * Returns sentences that describe which information the trace does not record. The list is empty if the trace
  * records everything.
@@ -120,5 +169,6 @@ export function describeMissingCoverage(coverage: Coverage): string[] {
     ...note('Not recorded', 'none'),
     ...note('Partly recorded', 'partial'),
     ...TIME_NOTES[coverage.times],
+    ...(coverage.alignment === undefined ? [] : [ALIGNMENT_NOTES[coverage.alignment]]),
   ];
 }

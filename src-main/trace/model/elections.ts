@@ -4,6 +4,7 @@
  */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { AcknowledgementTracker } from './acknowledgements.ts';
+import { FULL_COVERAGE, type Coverage } from './coverage.ts';
 import { formatEventId } from './events.ts';
 import type { EventHeader, EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
 import { LEADERLESS_TIME_EVENT_KINDS, LeaderlessTimeTracker } from './leaderless.ts';
@@ -15,6 +16,14 @@ import type { ElectionRow, LeaderlessPeriodRow } from './rows.ts';
 export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...LEADERLESS_TIME_EVENT_KINDS,
   'tally',
+]);
+
+/** The kinds of events that an imported client history contributes to a run. */
+const HISTORY_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+  'invoke',
+  'complete',
+  'fault-started',
+  'fault-ended',
 ]);
 
 interface Candidacy {
@@ -105,6 +114,7 @@ export class ElectionDetector {
   readonly #leaderships: Leadership[] = [];
   readonly #leaderless: LeaderlessTimeTracker;
   readonly #quorums: QuorumSizes;
+  readonly #coverage: Coverage;
   readonly #votes = new Map<string, NodeId[]>();
   readonly #acknowledged = new AcknowledgementTracker();
   /** Finalized elections, which are not recomputed. */
@@ -129,7 +139,9 @@ export class ElectionDetector {
   constructor(
     { elections, leaderless, beforeNs }: StoredElectionRows = NO_STORED_ROWS,
     quorums: QuorumSizes = MAJORITY_QUORUMS,
+    coverage: Coverage = FULL_COVERAGE,
   ) {
+    this.#coverage = coverage;
     this.#quorums = quorums;
     this.#leaderless = new LeaderlessTimeTracker(quorums.accept);
     this.#finalized = new Map(elections.map((row) => [row.term, row]));
@@ -137,8 +149,10 @@ export class ElectionDetector {
   }
 
   feed(event: TraceEvent): void {
+    if (this.#coverage.alignment !== undefined && HISTORY_EVENT_KINDS.has(event.kind)) return;
     const { isAwaited, sinceNs: lostNs } = this.#leaderless;
-    this.#leaderless.feed(event);
+    // A pending write prolongs a leaderless period until the next commit, which the trace may never show.
+    if (event.kind !== 'invoke' || this.#coverage.commits !== 'none') this.#leaderless.feed(event);
     switch (event.kind) {
       case 'append':
         if (event.entries !== undefined) this.#propose(event);

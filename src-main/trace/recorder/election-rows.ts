@@ -1,4 +1,6 @@
 /** Maintains the `election` and `leaderless` tables from the election detector's results. */
+import { readCoverageTable } from '../coverage-rows.ts';
+import type { Coverage } from '../model/coverage.ts';
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { ELECTION_EVENT_KINDS, ElectionDetector } from '../model/elections.ts';
@@ -24,6 +26,7 @@ const CHANGING_ROWS = 8;
 
 export class ElectionTableWriter {
   readonly #quorums: QuorumSizes;
+  readonly #coverage: Coverage;
   #detector: ElectionDetector;
   #last: TraceEvent | undefined;
   /** The time of the earliest event that arrived out of order. */
@@ -46,7 +49,8 @@ export class ElectionTableWriter {
   constructor(database: SqliteDatabase) {
     this.#database = database;
     this.#quorums = readRunQuorums(database);
-    this.#detector = new ElectionDetector(undefined, this.#quorums);
+    this.#coverage = readCoverageTable(database);
+    this.#detector = new ElectionDetector(undefined, this.#quorums, this.#coverage);
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
     this.#write = database.prepare(`INSERT OR REPLACE INTO election (${COLUMNS}) VALUES (${marks})`);
     this.#removeAbove = database.prepare('DELETE FROM election WHERE number > ?');
@@ -160,7 +164,7 @@ export class ElectionTableWriter {
   }
 
   #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_EVENT_KINDS)): void {
-    this.#detector = new ElectionDetector(this.#readStoredRows(), this.#quorums);
+    this.#detector = new ElectionDetector(this.#readStoredRows(), this.#quorums, this.#coverage);
     for (const event of events) {
       this.#detector.feed(event);
       this.#last = event;

@@ -3,7 +3,7 @@
  * election.
  */
 import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
-import type { BookmarkRow, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
+import type { BookmarkRow, Coverage, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { formatFaultTitle } from '../../wording/faults.ts';
 
 export interface AlignmentChoice {
@@ -20,7 +20,7 @@ export interface AlignableRun {
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
-  readonly info: { readonly protocol: string };
+  readonly info: { readonly protocol: string; readonly coverage?: Pick<Coverage, 'alignment'> };
 }
 
 /**
@@ -47,7 +47,7 @@ export function listAlignmentChoices({
     choice('start', 0, 'start of the run'),
     ...(first ? [choice('leader', first.electedNs, `first leader, ${first.leader}`)] : []),
     ...faults.map((fault) => {
-      const lost = causedLeaderLoss(fault, elections);
+      const lost = info.coverage?.alignment === undefined && causedLeaderLoss(fault, elections);
       return choice(
         `fault:${fault.id}`,
         fault.fromNs,

@@ -57,7 +57,9 @@ export const usePartitionSidesStore = defineStore('sides', () => {
   });
   const cutOff = computed(() => {
     const { accept } = run.info ? readQuorums(run.info.options) : MAJORITY_QUORUMS;
-    return findLeadersWithoutQuorum(displayed.nodes, displayed.faults, accept);
+    // The faults of an unaligned history may not have been active at the displayed time.
+    const faults = run.coverage.alignment === undefined ? displayed.faults : [];
+    return findLeadersWithoutQuorum(displayed.nodes, faults, accept);
   });
   return { sides, cutOff };
 });

@@ -6,6 +6,7 @@ import {
   formatTimestamp,
   getLeaderlessTimeMs,
   formatMeasure,
+  hasClientTimes,
   formatWithCertainty,
   getVocabulary,
 } from '../../../src-main/api/index.ts';
@@ -185,7 +186,7 @@ export function renderLatencySection({
   info,
 }: ReportData): Markup {
   const { coverage, durationNs: endNs } = info;
-  const isTimed = coverage.times !== 'none';
+  const isTimed = hasClientTimes(coverage);
   const chart = isTimed ? renderLatencyChart({ buckets, elections: held, faults: injected, endNs }) : null;
   const none = isTimed
     ? emptyText('clients', coverage, 'No client operation was acknowledged.')

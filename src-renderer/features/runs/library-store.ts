@@ -14,10 +14,8 @@ import { getErrorMessage } from '../../wording/format.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import { selectFilesOfOneRun } from './files-of-one-run.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
-
-/** Matches the extensions of files that are known not to be server logs. */
-const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
 
 /** The operation in progress, so that its button can show a busy state. */
 export type RunLibraryAction = 'start' | 'scenario' | 'open' | 'file' | 'sample' | 'delete' | 'rename';
@@ -111,10 +109,11 @@ export const useRunLibraryStore = defineStore('library', () => {
    * others are opened one by one.
    */
   async function openFiles(files: readonly BrowserFile[]): Promise<void> {
-    const [log, ...logs] = files.filter(({ name }) => !NO_LOG.test(name));
-    const areTogether = log !== undefined && logs.length > 0;
-    for (const file of files) if (!areTogether || NO_LOG.test(file.name)) await openFile(file);
-    if (areTogether) await openStarted(await attempt('file', () => bridge.openFile(log, ...logs)));
+    const together = selectFilesOfOneRun(files);
+    for (const file of files) if (!together.includes(file)) await openFile(file);
+    const [first, ...others] = together;
+    if (first !== undefined)
+      await openStarted(await attempt('file', () => bridge.openFile(first, ...others)));
   }
 
   /**

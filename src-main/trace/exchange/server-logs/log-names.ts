@@ -41,7 +41,7 @@ export function getLogSeries({ host, file }: Named): string {
 }
 
 /** Removes the domain from a host name, but keeps all of an IP address. */
-function shortenHost(host: string): string {
+export function shortenHost(host: string): string {
   return /^[\d.]+$/.test(host) ? host : host.replace(/(?<=.)\..*/, '');
 }
 
@@ -49,7 +49,7 @@ function shortenHost(host: string): string {
  * Removes folders, extensions and rotation suffixes: `consul-1.log.2.gz` and
  * `consul-1-2024-05-01T10-00-00.000.log` both give `consul-1`.
  */
-function getLogFileStem(file: string): string {
+export function getLogFileStem(file: string): string {
   const name = file
     .slice(file.lastIndexOf('/') + 1)
     .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[T_-][\d.-]+)?(?=\.|$)/, '');

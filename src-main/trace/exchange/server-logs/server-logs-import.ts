@@ -32,6 +32,8 @@ export interface InterleavedEvents {
   readonly firstUs: number;
   /** Records the remaining events up to `atUs`, in a run that starts at `startUs`. */
   recordUntil(atUs: number, startUs: number): void;
+  /** Returns notes for the user, once all events are recorded. */
+  describe(): ImportNote[];
 }
 
 type Interleave = (cluster: ClusterLogSummary, clock: SourceClock) => InterleavedEvents;
@@ -65,12 +67,8 @@ function buildRun(
   );
   const cluster = scanClusterLogs(chosen.logs);
   const clock = new SourceClock(job.spools);
-  const recording = new RunClock(
-    clock,
-    cluster,
-    new EventEvidence(cluster, texts),
-    interleave?.(cluster, clock),
-  );
+  const interleaved = interleave?.(cluster, clock);
+  const recording = new RunClock(clock, cluster, new EventEvidence(cluster, texts), interleaved);
   const run = new ServerLogEventBuilder(cluster, recording);
   const between = tasksBetweenLines(cluster, run);
   for (const line of mergeLogs(cluster)) {
@@ -87,7 +85,11 @@ function buildRun(
   const problems = files.flatMap(({ input, logs, problem }) =>
     problem !== undefined && (input.isNamed || logs.length > 0) ? [problem] : [],
   );
-  const remarks = [...[...chosen.notes, ...problems].map((text) => ({ text })), ...buildImportNotes(cluster)];
+  const remarks = [
+    ...(interleaved?.describe() ?? []),
+    ...[...chosen.notes, ...problems].map((text) => ({ text })),
+    ...buildImportNotes(cluster),
+  ];
   const labels = [...new Set(chosen.logs.map(({ file }) => file))];
   const summary = summarizeFiles(files, cluster);
   const header = createImportedHeader(

@@ -182,9 +182,6 @@ describe('the logs of etcd members', () => {
 
   it('are rejected if they lack timestamps', async () => {
     await expect(imported('{"msg":"a1 became leader at term 2"}\n')).rejects.toThrow(/has no timestamps/);
-    await expect(
-      imported('[:invoke :read]\n{:process 0, :type :invoke, :f :read}\n', etcdLog(ada)),
-    ).rejects.toThrow(/is imported one file at a time/);
   });
 });
 
