@@ -197,6 +197,33 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await takeScreenshot(window, 'imported-logs');
   });
 
+  it('imports a history with server logs as one run, and warns that it is not aligned', async () => {
+    const window = await look();
+    const { page } = window;
+    const logs = ['ada', 'bob', 'eve'].map((name) => path.join(folder, `${name}.log`));
+    for (const log of logs) writeFileSync(log, etcdLog({ name: path.basename(log, '.log') }));
+    const history = path.join(folder, 'clients.edn');
+    writeFileSync(
+      history,
+      '{:process 0, :type :invoke, :f :write, :value 3, :time 0}\n{:process 0, :type :ok, :f :write, :value 3, :time 20000000000}\n',
+    );
+    await drop(page, ...logs, history);
+    await page
+      .getByRole('heading', { name: 'clients.edn with server logs (imported)' })
+      .waitFor({ timeout: WAIT_MS });
+    await page.keyboard.press('Shift+T');
+    await page
+      .getByRole('note')
+      .getByText(/with the server logs is unknown/)
+      .waitFor({ timeout: WAIT_MS });
+    await page.getByRole('button', { name: /leader ada lost/ }).click();
+    await page
+      .getByRole('region', { name: 'What happened' })
+      .getByText(/^ada probably crashed at /)
+      .waitFor({ timeout: WAIT_MS });
+    await takeScreenshot(window, 'imported-history-with-logs');
+  });
+
   it('imports an external history, and explains why another file cannot be imported', async () => {
     const window = await look();
     const { page } = window;

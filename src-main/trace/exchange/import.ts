@@ -71,7 +71,10 @@ export async function importTrace(
     known = [...found, ...beside];
     const { format, inputs, companions } = selectInputs(found, options, given.length, beside);
     const [{ file }] = inputs;
-    const name = history?.taken?.name ?? (options.name ?? basename(options.file)).replace(/\.gz$/i, '');
+    // The history gives the run its title, even if it was not the first file.
+    const title =
+      companions !== undefined && inputs[0].isNamed ? inputs[0].label : (options.name ?? options.file);
+    const name = history?.taken?.name ?? basename(title).replace(/\.gz$/i, '');
     const { group, freshId, labVersion, now } = options;
     if (group !== undefined && format !== 'server-logs' && companions === undefined)
       throw new ExchangeError(

@@ -155,7 +155,7 @@ const before = computed(() => {
 });
 /** For imported server logs, the events that show how the previous leader's term ended. */
 const { answer: previousLeaderEvents } = useTraceQuery('events', () =>
-  !hasFaults.value && before.value
+  run.coverage.faults !== 'full' && before.value
     ? {
         fromNs: before.value.electedNs + 1,
         toNs: (run.info?.durationNs ?? 0) + 1,
@@ -216,7 +216,8 @@ function describeLoss(row: ElectionRow): string {
     return `${previousLeader ?? 'The leader'} transferred leadership by telling ${leader} to start an election immediately.`;
   if (!previousLeader)
     return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
-  if (!hasFaults.value) return lossInLogs(row);
+  const isLostToFault = lossEvents.value?.events.some(({ event }) => event.kind === 'fault-started') === true;
+  if (run.coverage.faults !== 'full' && !isLostToFault) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
     return `${previousLeader} ${describeLossCause(previousLeader) ?? `could no longer ${toCommit}`} at ${when.value(lostNs)}; the first node ${stood} ${formatElectionPhases(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood}, which cost it its quorum. ${forcedTimeout.value ?? ''}`.trimEnd();
