@@ -13,6 +13,7 @@ import RunSummaryBar from './features/ending/RunSummaryBar.vue';
 import ExercisePanel from './features/exercises/ExercisePanel.vue';
 import { useExercisesStore } from './features/exercises/exercises-store.ts';
 import ExportDialog from './features/exchange/ExportDialog.vue';
+import GroupDialog from './features/exchange/GroupDialog.vue';
 import ImportBars from './features/exchange/ImportBars.vue';
 import { createFaultCommands } from './features/faults/fault-commands.ts';
 import InjectDialog from './features/faults/InjectDialog.vue';
@@ -134,5 +135,6 @@ onUnmounted(() => {
     <LinkPrompt />
     <DropArea />
     <ExportDialog />
+    <GroupDialog />
   </ConfigProvider>
 </template>

@@ -17,7 +17,7 @@ import type {
 } from '../experiments/model/results.ts';
 import type { StudentSubmission } from '../exercises/model/results.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
-import type { ExportFormat, ExportTable } from '../trace/model/exchange-formats.ts';
+import type { ExportFormat, ExportTable, GroupChoice } from '../trace/model/exchange-formats.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkSourceRun, QueryName, TraceStatus } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
@@ -244,6 +244,8 @@ export interface ImportExportInProgress {
   phase: 'extracting' | 'reading' | 'recording' | 'writing';
   /** The progress, from 0 to 1. */
   share: number;
+  /** Present while an import waits for `chooseImportGroup`. */
+  groups?: GroupChoice;
 }
 
 export interface ExportResponse {
@@ -362,6 +364,8 @@ export interface ApiMethods {
   /** Reveals an exported file in its folder. Rejects if the file no longer exists. */
   showExport: { params: { shownAs: string }; answer: object };
   cancelTransfer: { params: { id: number }; answer: object };
+  /** Resumes an import of server logs with the Raft group that the user chose. */
+  chooseImportGroup: { params: { id: number; group: string }; answer: object };
   execute: { params: { runId: RunId; command: Command }; answer: CommandResult };
   /** Runs any query on a live or saved trace. */
   query: {

@@ -296,6 +296,7 @@ const methodSchemas = {
     redact: z.boolean(),
   }),
   showExport: z.strictObject({ shownAs: z.string().max(64) }),
+  chooseImportGroup: z.strictObject({ id: z.number().int().min(0), group: z.string().min(1).max(100) }),
   cancelTransfer: z.strictObject({ id: z.number().int().min(0) }),
   execute: z.strictObject({ runId, command: commandSchema }),
   query,

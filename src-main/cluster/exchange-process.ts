@@ -53,7 +53,7 @@ export const EXPORT_LIMITS: ImportExportLimits = {
   rssBytesMax: 1_536 * 2 ** 20,
 };
 
-const CANCELLED = 'Cancelled. Nothing was written.';
+export const CANCELLED = 'Cancelled. Nothing was written.';
 
 export function startExport(
   options: Omit<ExportOptions, 'part'>,

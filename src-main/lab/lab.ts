@@ -264,6 +264,10 @@ class DesktopLab implements AppBackend {
       this.#transfers.show(shownAs, this.#host);
       return {};
     },
+    chooseImportGroup: ({ id, group }) => {
+      this.#transfers.chooseGroup(id, group);
+      return {};
+    },
     cancelTransfer: ({ id }) => {
       this.#transfers.cancel(id);
       return {};

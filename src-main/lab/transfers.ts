@@ -6,11 +6,12 @@ import { v7 as uuid } from 'uuid';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import type { ExportResponse, MethodParams, ImportExportInProgress } from '../api/contract.ts';
-import { EXPORT_LIMITS, startExport, startImport } from '../cluster/exchange-process.ts';
+import { CANCELLED, EXPORT_LIMITS, startExport, startImport } from '../cluster/exchange-process.ts';
 import type { ImportExportTask } from '../cluster/exchange-process.ts';
 import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import type { ImportOutcome, ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
-import { buildExportFileName } from '../trace/model/exchange-formats.ts';
+import { ExchangeError } from '../trace/exchange/output-file.ts';
+import { buildExportFileName, type GroupChoice } from '../trace/model/exchange-formats.ts';
 import type { DataRoot } from './data-root.ts';
 import type { HostEnvironment } from './host.ts';
 import type { CheckableTrace } from './trace-checks.ts';
@@ -23,6 +24,12 @@ const SQLITE_MAGIC = 'SQLite format 3\0';
 export interface FileWithDisplayName {
   readonly file: string;
   readonly name: string;
+}
+
+/** A process, or a question that waits for the user's answer. */
+interface Task<T> extends ImportExportTask<T> {
+  readonly groups?: GroupChoice;
+  choose?(group: string): void;
 }
 
 interface Download {
@@ -61,10 +68,7 @@ export function needsImportBasedOnHeader(head: Buffer, name: string): boolean {
 export class ImportExportManager {
   readonly #root: DataRoot;
   readonly #reaper: ChildProcessReaper;
-  readonly #running = new Map<
-    number,
-    { transfer: ImportExportInProgress; task: ImportExportTask<unknown> }
-  >();
+  readonly #running = new Map<number, { transfer: ImportExportInProgress; task: Task<unknown> }>();
   readonly #watchers = new Set<(transfers: ImportExportInProgress[]) => void>();
   readonly #downloads = new Map<string, Download>();
   /** The paths of exported files, keyed by the handles given to the UI. */
@@ -139,21 +143,33 @@ export class ImportExportManager {
   }
 
   /**
-   * Imports a file as a trace.
+   * Imports a file as a trace. If server logs hold several Raft groups and a window is watching, the user is
+   * asked which one to import.
    *
    * @param more Log files of other servers in the same cluster. The promise rejects with
    *   `UnrelatedFilesError` if the files do not belong to one cluster.
    */
-  import(
+  async import(
     { file, name }: FileWithDisplayName,
     out: string,
     more: readonly FileWithDisplayName[] = [],
   ): Promise<ImportOutcome> {
     const now = new Date().toISOString();
     const asked = { file, name, more, format: 'auto', out, force: false, freshId: uuid(), now } as const;
-    return this.#run('import', name, (onProgress) =>
-      startImport({ ...asked, labVersion: getAppVersion() }, this.#reaper, onProgress),
-    );
+    const begin = (again?: { group: string; force: true }) =>
+      this.#run('import', name, (onProgress) =>
+        startImport({ ...asked, ...again, labVersion: getAppVersion() }, this.#reaper, onProgress),
+      );
+    const outcome = await begin();
+    const { groups } = outcome;
+    if (groups === undefined || this.#watchers.size === 0) return outcome;
+    const group = await this.#run('import', name, () => askForGroup(groups));
+    return group === groups.chosen ? outcome : begin({ group, force: true });
+  }
+
+  /** Resumes an import that is waiting for the choice of a Raft group. */
+  chooseGroup(id: number, group: string): void {
+    this.#running.get(id)?.task.choose?.(group);
   }
 
   takeDownload(address: string): { file: string; name: string; done(): void } | undefined {
@@ -188,7 +204,7 @@ export class ImportExportManager {
   async #run<T>(
     kind: ImportExportInProgress['kind'],
     name: string,
-    begin: (onProgress: (at: ImportExportProgress) => void) => ImportExportTask<T>,
+    begin: (onProgress: (at: ImportExportProgress) => void) => Task<T>,
   ): Promise<T> {
     if (this.#running.size >= TRANSFERS_MAX)
       throw new Error(
@@ -207,6 +223,7 @@ export class ImportExportManager {
       transfer.share = total === 0 ? 1 : Math.min(1, done / total);
       this.#publish();
     });
+    if (task.groups !== undefined) transfer.groups = task.groups;
     this.#running.set(id, { transfer, task });
     this.#publish();
     try {
@@ -225,4 +242,9 @@ export class ImportExportManager {
     const list = this.#list();
     for (const watcher of this.#watchers) watcher(list);
   }
+}
+
+function askForGroup(groups: GroupChoice): Task<string> {
+  const { promise, resolve, reject } = Promise.withResolvers<string>();
+  return { groups, outcome: promise, choose: resolve, cancel: () => reject(new ExchangeError(CANCELLED)) };
 }

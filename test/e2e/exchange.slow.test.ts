@@ -8,10 +8,11 @@ import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { writeBookmark } from '../../src-main/trace/writer/write-bookmark.ts';
 import { withTrace } from '../unit/trace/exchange/exchange-helpers.ts';
+import { formatTikvLog, STORES, TWO_REGIONS } from '../unit/trace/exchange/server-logs/sharded-logs.ts';
 import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { expectAccessible } from './harness/accessible.ts';
-import { inWindow } from './harness/every-window.ts';
+import { inEveryWindow, inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
@@ -244,6 +245,29 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       .getByRole('alert')
       .filter({ hasText: 'is not a trace or a file in a supported format' });
     await refusal.waitFor({ timeout: WAIT_MS });
+  });
+});
+
+inEveryWindow('server logs with several Raft groups', (open) => {
+  it('are imported as the group that the user chooses, or not at all', async () => {
+    const window = await open();
+    const { page } = window;
+    const logs = STORES.map((store) => {
+      const log = path.join(folder, `kv-${store}.log`);
+      writeFileSync(log, formatTikvLog(TWO_REGIONS, store));
+      return log;
+    });
+    const dialog = page.getByRole('dialog', { name: 'Choose a Raft group' });
+    await drop(page, ...logs);
+    await dialog.getByRole('button', { name: 'Cancel' }).click({ timeout: WAIT_MS });
+    await page.getByText('Cancelled. Nothing was written.').first().waitFor({ timeout: WAIT_MS });
+    await drop(page, ...logs);
+    await dialog.getByRole('radio', { name: 'TiKV region 3', checked: true }).waitFor({ timeout: WAIT_MS });
+    await expectAccessible(page);
+    await takeScreenshot(window, 'choose-group');
+    await dialog.getByRole('radio', { name: 'TiKV region 2' }).check();
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: /^TiKV region 2: / }).waitFor({ timeout: WAIT_MS });
   });
 });
 

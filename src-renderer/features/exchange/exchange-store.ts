@@ -61,8 +61,10 @@ export const useImportExportStore = defineStore('exchange', () => {
 
   const exporting = computed(() => transfers.value.find(({ kind }) => kind === 'export') ?? null);
   const importing = computed(() =>
-    transfers.value.filter(({ id, kind }) => kind === 'import' && slowTransfers.has(id)),
+    transfers.value.filter(({ id, kind, groups }) => kind === 'import' && !groups && slowTransfers.has(id)),
   );
+  /** The import that is waiting for the user to choose a Raft group. */
+  const choosing = computed(() => transfers.value.find(({ groups }) => groups !== undefined) ?? null);
 
   function open(run: ExportTarget): void {
     forget();
@@ -121,6 +123,11 @@ export const useImportExportStore = defineStore('exchange', () => {
     bridge.call('cancelTransfer', { id: transfer.id }).catch(() => undefined);
   }
 
+  function chooseGroup(group: string): void {
+    if (choosing.value !== null)
+      bridge.call('chooseImportGroup', { id: choosing.value.id, group }).catch(fail);
+  }
+
   return {
     target,
     way,
@@ -134,6 +141,8 @@ export const useImportExportStore = defineStore('exchange', () => {
     shownAs,
     exporting,
     importing,
+    choosing,
+    chooseGroup,
     open,
     close,
     forget,
