@@ -11,6 +11,8 @@ type Field = (name: string) => string;
 type Translation = readonly [form: RegExp, toEtcd: (field: Field, parts: readonly string[]) => string[]];
 
 const ID = /^\d{1,16}$/;
+/** Matches a random 64-bit id, which is longer than any of etcd. Its first 16 digits identify it well enough. */
+const LONG_ID = /\b(\d{16})\d{1,4}\b/g;
 /** Matches a field that slog appends to the message, as in `…, to: [2, 3], term: 5, raft_id: 1`. */
 const APPENDED_FIELD = /, ([a-z][a-z_ ]{0,20}): (\[[\d, ]*\]|[^,]*)/g;
 
@@ -65,10 +67,12 @@ const TRANSLATIONS: readonly Translation[] = [
 
 /** Returns the facts in a line of a server that runs a single Raft group. */
 export function parseRaftRsFacts(line: LogLine): readonly LogFact[] {
-  const fields = line.message.includes(', raft_id: ') ? parseAppendedFields(line.message) : line.fields;
+  const isAppended = line.message.includes(', raft_id: ');
+  const message = isAppended ? line.message.replace(LONG_ID, '$1') : line.message;
+  const fields = isAppended ? parseAppendedFields(message) : line.fields;
   if ('region_id' in fields) return [];
   // The library logs `newRaft` after its first role change, so that line does not mark where a process starts.
-  return parseRaftRsMessage(line.message, fields).filter(({ kind }) => kind !== 'start');
+  return parseRaftRsMessage(message, fields).filter(({ kind }) => kind !== 'start');
 }
 
 /** Returns the facts in a message of the library. The first one is `self`, with the id in `raft_id`. */

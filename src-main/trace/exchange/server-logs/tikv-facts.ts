@@ -20,7 +20,8 @@ export function parseTikvFacts({ message, fields, part }: LogLine): readonly Log
     return [{ kind: 'stop', signal: /^(?:SIGINT|2)$/.test(signal) ? 'SIGINT' : 'SIGTERM' }];
   const store = getIntegerField(fields, 'store_id');
   if (store === undefined) return [];
-  if (message === 'start store') return [{ kind: 'self', member: `store-${store}` }];
+  if (message === 'start store' || message === 'stop raft store thread')
+    return [{ kind: 'self', member: `store-${store}` }];
   if (/^connection abort(?:ed)?$/.test(message))
     return [{ kind: 'link', peer: `store-${store}`, isUp: false, reason: 'the connection was aborted' }];
   return [];

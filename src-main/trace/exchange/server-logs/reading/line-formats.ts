@@ -71,9 +71,9 @@ export const TEXT_LINE_FORMATS: readonly TextLineFormat[] = [
       stamped(`20${year}-${month}-${day}T${time}${zone}`, toCockroachLine(rest)),
   },
   {
-    // slog's terminal format, the default of raft-rs: `May 01 10:00:00.123 INFO …, raft_id: 1`. It has no year, so
-    // the time is left to the wrapper.
-    start: /(?<=\d\d:\d\d:\d\d\S* +)(?:INFO|WARN) +(?:[\w:]+: )?(?=.*, raft_id: \d)/,
+    // raft-rs through slog, tracing or env_logger: `… 10:00:00.123 INFO raft::raft: …, raft_id: 1`. The time may
+    // have no year, so it is treated as a wrapper's.
+    start: /(?<=\d\d:\d\d:\d\d\S{0,20} {1,2})(?:INFO|WARN) +(?:[\w:]+[:\]] )?(?=.*, raft_id: \d)/,
     parse: (_groups, message) => stamped(undefined, { message, fields: NO_FIELDS, part: '' }),
   },
   {

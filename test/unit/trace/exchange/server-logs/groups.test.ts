@@ -129,19 +129,20 @@ describe('the logs of CockroachDB', () => {
 });
 
 describe('the logs of other users of raft-rs', () => {
-  it.each(['May 01 10:00:02.000 INFO', '2026-05-01T10:00:02.000000Z  INFO raft::raft:'])(
-    'are read after "%s"',
-    async (prefix) => {
-      const ada = [
-        'became candidate at term 5, term: 5, raft_id: 3',
-        'received votes response, term: 5, type: MsgRequestVoteResponse, from: 4, vote: true, raft_id: 3',
-        'became leader at term 5, term: 5, raft_id: 3',
-      ].map((message) => `${prefix} ${message}\n`);
-      const { leaders, events } = await importLogs({ ada: ada.join('') });
-      expect(leaders).toEqual(['ada 5']);
-      expect(events).toContain('votes from ada, n4');
-    },
-  );
+  it.each([
+    'May 01 10:00:02.000 INFO',
+    '2026-05-01T10:00:02.000000Z  INFO raft::raft:',
+    '[2026-05-01T10:00:02.000Z INFO  raft::raft]',
+  ])('are read after "%s"', async (prefix) => {
+    const ada = [
+      'became candidate at term 5, term: 5, raft_id: 3',
+      'received votes response, term: 5, type: MsgRequestVoteResponse, from: 4, vote: true, raft_id: 3',
+      'became leader at term 5, term: 5, raft_id: 3',
+    ].map((message) => `${prefix} ${message.replace('raft_id: 3', 'raft_id: 12345678901234567890')}\n`);
+    const { leaders, events } = await importLogs({ ada: ada.join('') });
+    expect(leaders).toEqual(['ada 5']);
+    expect(events).toContain('votes from ada, n4');
+  });
 });
 
 describe('the logs of InfluxDB meta nodes', () => {
