@@ -34,6 +34,8 @@ export { MAJORITY_QUORUMS, resolveQuorumSize, readQuorums, formsQuorum } from '.
 export { appendUnit, formatInteger, formatSize } from '../trace/model/amounts.ts';
 export * from '../trace/model/time-format.ts';
 export { addBomIfNeeded, formatCsvRow } from '../trace/model/csv.ts';
+export { createLeaderLossQuery, describeLeaderLoss } from '../trace/model/describe-leader-loss.ts';
+export { getFaultName, isInferredFault } from '../trace/model/faults/inferred.ts';
 export { describeCommand } from '../trace/model/describe-command.ts';
 export { readDeclaredFormat } from '../trace/model/file-formats.ts';
 export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../trace/model/text-decoding.ts';

@@ -1,4 +1,10 @@
-import { listAllLinks, NODE_DOWN_FAULT_TYPES, isMessageHoldingFault } from '../../src-main/api/index.ts';
+import {
+  getFaultName,
+  isInferredFault,
+  listAllLinks,
+  NODE_DOWN_FAULT_TYPES,
+  isMessageHoldingFault,
+} from '../../src-main/api/index.ts';
 import type { ActiveFault, Command, FaultRow, Nanoseconds, NodeState } from '../../src-main/api/index.ts';
 import { formatFaultTargets } from './targets.ts';
 
@@ -101,6 +107,7 @@ export function listActiveFaultsAndOutages(
  * names the fault: `n1 down: wiped disk`.
  */
 function nodeText(node: NodeState, cause: ActiveFault | undefined): string {
+  if (cause !== undefined && isInferredFault(cause)) return formatFaultTitle(cause);
   const plain = cause === undefined || ['kill', 'stop', 'pause', 'crash'].includes(cause.type);
   return plain ? `${node.id} ${node.status}` : `${node.id} down: ${describeFaultEffect(cause)}`;
 }
@@ -121,13 +128,13 @@ export function formatFaultTitle(fault: FaultSummary): string {
   // For a partition, the description already lists the groups of nodes, which is clearer than listing the
   // blocked links.
   if (fault.type === 'partition' && what !== 'partition') return what;
-  return `${what} ${formatFaultTargets(fault.targets)}`.trim();
+  return together(what, formatFaultTargets(fault.targets), isInferredFault(fault) ? '(inferred)' : '');
 }
 
 /** Describes a fault without its targets: `loss 20% of RequestVote`. */
 export function describeFaultEffect({ type, parameters }: Pick<FaultSummary, 'type' | 'parameters'>): string {
   const of = new Parameters(parameters);
-  const words = together(type.replaceAll('-', ' '), measure(type, of));
+  const words = together(getFaultName({ type, parameters }), measure(type, of));
   const messages = of.names('messages');
   return messages.length === 0 ? words : `${words} of ${formatMessageTypes(messages)}`;
 }

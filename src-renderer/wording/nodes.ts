@@ -15,6 +15,7 @@ export function getRoleOrStatusLabel(
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   if (node.status === 'running') return words.roles[node.role];
+  if (node.status === 'paused') return words.paused;
   return node.status === 'absent' ? 'not started' : node.status;
 }
 
@@ -29,7 +30,7 @@ export function describeNodeStatus(
   if (node.status === 'running') return `${standing} for ${since(node.roleSinceNs)}`;
   if (node.status === 'absent') return 'not started yet';
   if (node.status === 'starting') return `starting for ${since(node.statusSinceNs)}`;
-  if (node.status === 'paused') return `paused for ${since(node.statusSinceNs)}, ${standing}`;
+  if (node.status === 'paused') return `${words.paused} for ${since(node.statusSinceNs)}, ${standing}`;
   return `${node.status} ${since(node.statusSinceNs)} ago`;
 }
 

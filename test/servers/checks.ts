@@ -1,10 +1,11 @@
 /**
  * Checks that the leaders found by importing the servers' logs match the leaders that the servers reported
- * while they were running.
+ * while they were running, and that the import names the faults that were injected.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Cluster, type ReportedLeader } from './cluster.ts';
+import type { InjectedFaults } from './fault-sequence.ts';
 import { importLogs, type ImportResult } from './imported.ts';
 import type { Member, Program } from './program.ts';
 import { shiftTimestamps, type Clock } from './shifted-logs.ts';
@@ -23,14 +24,22 @@ export function assertCheck(what: string, holds: boolean, instead = ''): void {
 }
 
 /** Imports the cluster's logs in several combinations. Throws at the first mismatch. */
-export async function checkImports(program: Program, cluster: Cluster, folder: string): Promise<void> {
+export async function checkImports(
+  program: Program,
+  cluster: Cluster,
+  injected: InjectedFaults,
+  folder: string,
+): Promise<void> {
   const { members } = cluster;
   const reported = cluster.reported.toSorted((a, b) => a.term - b.term);
   const logs = new Map(members.map((member, at) => [member, otherwiseClocked(member, CLOCKS[at])]));
   const out = path.join(folder, 'imported.qlab');
-  demandLeaders('all logs', await importLogs(members.map(Cluster.logOf), out), reported);
+  const plain = await importLogs(members.map(Cluster.logOf), out);
+  demandLeaders('all logs', plain, reported);
+  demandCauses(plain, injected);
   const whole = await importLogs([...logs.values()], out);
   demandLeaders('three time zones, and one clock 3 s ahead', whole, reported);
+  demandCauses(whole, injected);
   for (const missing of members) {
     const others = members.filter((member) => member !== missing);
     const files = others.map((member) => logs.get(member) ?? '');
@@ -65,6 +74,19 @@ function demandMissing({ name }: Member, { notes }: ImportResult, isNamed: boole
     notes.join('\n'),
   );
   return called;
+}
+
+/** Checks the cause of each lost leader, and that the import finds the injected faults and no others. */
+function demandCauses({ causes, faults }: ImportResult, { losses, outages }: InjectedFaults): void {
+  for (const { what, term, cause } of losses) {
+    const named = causes.get(term) ?? 'no cause';
+    assertCheck(`${what}: ${named}`, cause.test(named), `The cause must match ${cause}.`);
+  }
+  assertCheck(
+    `faults: ${outages.join(', ')}`,
+    faults.toSorted().join() === outages.toSorted().join(),
+    `The import found: ${faults.join(', ')}.`,
+  );
 }
 
 function otherwiseClocked(member: Member, clock: Clock | undefined): string {

@@ -2,7 +2,7 @@
  * Runs a three-member cluster of a real server program, and continuously polls the members for the leader.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ClusterPorts } from '../../src-main/cluster/ports.ts';
@@ -128,6 +128,16 @@ export class Cluster {
     this.#links?.heal();
   }
 
+  /** Sends SIGHUP, and resolves once the member has logged the reload. */
+  async reload(member: Member): Promise<void> {
+    const log = Cluster.logOf(member);
+    const { length } = readFileSync(log, 'utf8');
+    this.#processes.get(member)?.kill('SIGHUP');
+    await until(`${member.name} of ${this.#program.name} reloads`, () =>
+      /reload|hangup/i.test(readFileSync(log, 'utf8').slice(length)) ? true : undefined,
+    );
+  }
+
   freeze(member: Member): void {
     this.#processes.get(member)?.kill('SIGSTOP');
   }
@@ -165,6 +175,7 @@ export class Cluster {
   async #end(member: Member, signal: NodeJS.Signals): Promise<void> {
     const child = this.#processes.get(member);
     this.#processes.delete(member);
+    this.#said.delete(member);
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
     const ended = new Promise((resolve) => child.once('exit', resolve));
     child.kill(signal);

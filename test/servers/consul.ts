@@ -1,11 +1,12 @@
 import { configFile } from './config-file.ts';
-import { readLeaderTermFromStats, type Program } from './program.ts';
+import { readLeaderTermFromStats, sendCommand, type Program } from './program.ts';
 
 export const consul: Program = {
   name: 'consul',
   versionArgs: ['version'],
   tells: { names: true, terms: false },
   noticesLoss: true,
+  reloads: true,
   args: (member, all) => {
     const { name, host, peerPort, apiPort, gossipPort, folder, logsJson } = member;
     const config = {
@@ -20,11 +21,14 @@ export const consul: Program = {
       ports: { http: apiPort, server: peerPort, serf_lan: gossipPort, serf_wan: -1, dns: -1, grpc: -1 },
       retry_join: all.map((one) => `${one.host}:${one.gossipPort}`),
       retry_interval: '1s',
+      // Autopilot would remove a frozen member from the configuration, which changes the quorum.
+      autopilot: { cleanup_dead_servers: false },
       performance: { raft_multiplier: 1 },
       disable_update_check: true,
       log_json: logsJson,
     };
     return ['agent', '-config-file', configFile(member, config)];
   },
+  transfer: (leader) => sendCommand(leader, '/v1/operator/raft/transfer-leader', { method: 'POST' }),
   leadsIn: readLeaderTermFromStats,
 };

@@ -1,7 +1,11 @@
-import { requestJson, type Program } from './program.ts';
+import { requestJson, sendCommand, WORK_MS_MAX, type Program } from './program.ts';
 
 interface DebugVars {
   readonly 'raft.status'?: { readonly raftState: string; readonly term: number };
+}
+
+interface Status {
+  readonly header: { readonly member_id: string };
 }
 
 export const etcd: Program = {
@@ -9,6 +13,7 @@ export const etcd: Program = {
   versionArgs: ['--version'],
   tells: { names: false, terms: true },
   noticesLoss: true,
+  reloads: false,
   args: ({ name, host, peerPort, apiPort, folder, logsJson }, all) => [
     ...['--name', name, '--data-dir', folder],
     ...['--listen-peer-urls', `http://127.0.0.1:${peerPort}`],
@@ -18,6 +23,12 @@ export const etcd: Program = {
     ...['--initial-cluster', all.map((one) => `${one.name}=http://${one.host}:${one.peerPort}`).join(',')],
     ...(logsJson ? ['--logger', 'zap'] : []),
   ],
+  async transfer(leader, to) {
+    const how = { method: 'POST', body: {}, msMax: WORK_MS_MAX };
+    const status = (await requestJson(to, '/v3/maintenance/status', how)) as Status | undefined;
+    const body = { targetID: status?.header.member_id };
+    return sendCommand(leader, '/v3/maintenance/transfer-leadership', { method: 'POST', body });
+  },
   async leadsIn(member) {
     const vars = (await requestJson(member, '/debug/vars')) as DebugVars | undefined;
     const raft = vars?.['raft.status'];

@@ -2,6 +2,10 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import {
+  createLeaderLossQuery,
+  describeLeaderLoss,
+} from '../../src-main/trace/model/describe-leader-loss.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import type { ReportedLeader } from './cluster.ts';
 
@@ -10,6 +14,10 @@ const LOOK_MS = 50;
 
 export interface ImportResult {
   readonly leaders: readonly ReportedLeader[];
+  /** The cause that the window shows for each lost leader, by that leader's term. */
+  readonly causes: ReadonlyMap<number, string>;
+  /** The type and target of each fault, such as `crash alpha`. */
+  readonly faults: readonly string[];
   readonly notes: readonly string[];
   readonly tookMs: number;
   /** The sum of the peak memory use of the import's processes. */
@@ -36,7 +44,7 @@ export async function importLogs(logs: readonly string[], out: string): Promise<
   if (code !== 0) throw new Error(said.error.trim());
   const { notes = [] } = JSON.parse(said.out) as { notes?: string[] };
   return {
-    leaders: leadersIn(out),
+    ...readRun(out),
     notes,
     tookMs: performance.now() - startedMs,
     peakMib: [...peaks.values()].reduce((sum, kib) => sum + kib, 0) / 1024,
@@ -44,12 +52,28 @@ export async function importLogs(logs: readonly string[], out: string): Promise<
   };
 }
 
-function leadersIn(file: string): ReportedLeader[] {
+function readRun(file: string): Pick<ImportResult, 'leaders' | 'causes' | 'faults'> {
   const trace = openTrace(file);
   try {
-    return trace
-      .query('elections', {})
-      .elections.flatMap(({ leader, term }) => (leader === null ? [] : [{ leader, term }]));
+    const { elections } = trace.query('elections', {});
+    const { durationNs } = trace.query('info', {});
+    const causes = new Map<number, string>();
+    for (const [at, lost] of elections.entries()) {
+      const next = elections[at + 1];
+      if (next === undefined) break;
+      const events = trace
+        .query('events', createLeaderLossQuery(lost, durationNs))
+        .events.map(({ event }) => event);
+      causes.set(
+        lost.term,
+        describeLeaderLoss(next, lost.term, events, (ns) => `${(ns / 1e9).toFixed(1)} s`),
+      );
+    }
+    return {
+      leaders: elections.map(({ leader, term }) => ({ leader, term })),
+      causes,
+      faults: trace.query('faults', {}).faults.map(({ type, targets }) => `${type} ${targets.join()}`),
+    };
   } finally {
     trace.close();
   }

@@ -1,11 +1,12 @@
 import { configFile } from './config-file.ts';
-import { readLeaderTermFromStats, type Program } from './program.ts';
+import { readLeaderTermFromStats, sendCommand, type Program } from './program.ts';
 
 export const nomad: Program = {
   name: 'nomad',
   versionArgs: ['version'],
   tells: { names: true, terms: false },
   noticesLoss: true,
+  reloads: true,
   args: (member, all) => {
     const { name, host, peerPort, apiPort, gossipPort, unusedPort, folder, logsJson } = member;
     const config = {
@@ -26,6 +27,8 @@ export const nomad: Program = {
           retry_interval: '1s',
         },
       },
+      // Autopilot would remove a frozen member from the configuration, which changes the quorum.
+      autopilot: { cleanup_dead_servers: false },
       // Point Nomad at an unused port. It calls Consul even with these features off, and by default it would
       // reach a real Consul agent on this machine.
       consul: {
@@ -39,5 +42,9 @@ export const nomad: Program = {
     };
     return ['agent', '-config', configFile(member, config)];
   },
+  transfer: (leader, { host, peerPort }) =>
+    sendCommand(leader, `/v1/operator/raft/transfer-leadership?address=${host}:${peerPort}`, {
+      method: 'PUT',
+    }),
   leadsIn: readLeaderTermFromStats,
 };

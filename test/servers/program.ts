@@ -48,11 +48,18 @@ export interface Program {
    * leaders, and does not isolate or freeze them.
    */
   readonly noticesLoss: boolean;
+  /** Whether SIGHUP reloads the configuration. Otherwise that signal would end the process. */
+  readonly reloads: boolean;
   args(member: Member, all: readonly Member[]): readonly string[];
   /** Initializes a new cluster so that it can elect a leader. Called once, after all members have started. */
   found?(all: readonly Member[]): Promise<void>;
   /** Called after each restart of a member. */
   reopen?(member: Member): Promise<void>;
+  /**
+   * Asks the leader to transfer leadership, to `to` if the program accepts a target. Resolves with false if
+   * the installed version has no such request.
+   */
+  transfer(leader: Member, to: Member): Promise<boolean>;
   /**
    * Returns the term in which the member is the leader, null if it is not the leader, or undefined if it does
    * not respond.
@@ -68,26 +75,41 @@ const ANSWER_MS_MAX = 1_000;
 /** The longer timeout for requests that write to the disks of all members. */
 export const WORK_MS_MAX = 30_000;
 
+interface RequestOptions {
+  readonly method?: string;
+  readonly body?: object;
+  readonly headers?: Record<string, string>;
+  readonly msMax?: number;
+}
+
+function request({ apiPort }: Member, path: string, how: RequestOptions): Promise<Response> {
+  const { method = 'GET', body, headers = {}, msMax = ANSWER_MS_MAX } = how;
+  return fetch(`http://127.0.0.1:${apiPort}${path}`, {
+    method,
+    headers,
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+    signal: AbortSignal.timeout(msMax),
+  });
+}
+
 /**
  * Sends a request to a member's HTTP API. Returns undefined if the request fails or the response is not JSON.
  */
-export async function requestJson(
-  { apiPort }: Member,
-  path: string,
-  how: { method?: string; body?: object; headers?: Record<string, string>; msMax?: number } = {},
-): Promise<unknown> {
-  const { method = 'GET', body, headers = {}, msMax = ANSWER_MS_MAX } = how;
+export async function requestJson(member: Member, path: string, how: RequestOptions = {}): Promise<unknown> {
   try {
-    const answer = await fetch(`http://127.0.0.1:${apiPort}${path}`, {
-      method,
-      headers,
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      signal: AbortSignal.timeout(msMax),
-    });
+    const answer = await request(member, path, how);
     return answer.ok ? await answer.json() : undefined;
   } catch {
     return undefined;
   }
+}
+
+/** Sends a command to a member's HTTP API. Returns false if the API has no such path, and throws if it fails. */
+export async function sendCommand(member: Member, path: string, how: RequestOptions): Promise<boolean> {
+  const answer = await request(member, path, { msMax: WORK_MS_MAX, ...how });
+  const text = await answer.text();
+  if (!answer.ok && answer.status !== 404) throw new Error(`${member.name} refused ${path}: ${text}`);
+  return answer.ok;
 }
 
 /** Reads the leader's term from the Raft statistics of a Consul or Nomad agent. */

@@ -1,5 +1,5 @@
 import { configFile } from './config-file.ts';
-import { requestJson, WORK_MS_MAX, type Member, type Program } from './program.ts';
+import { requestJson, sendCommand, WORK_MS_MAX, type Member, type Program } from './program.ts';
 import { until } from './waiting.ts';
 
 interface Opened {
@@ -27,8 +27,12 @@ interface Autopilot {
   readonly servers: Readonly<Record<string, { readonly last_term: number }>>;
 }
 
+function tokenHeaders(member: Member): Record<string, string> {
+  return { 'X-Vault-Token': opened.get(member)?.root_token ?? '' };
+}
+
 async function autopilot(member: Member): Promise<Autopilot | undefined> {
-  const headers = { 'X-Vault-Token': opened.get(member)?.root_token ?? '' };
+  const headers = tokenHeaders(member);
   const answer = await requestJson(member, '/v1/sys/storage/raft/autopilot/state', { headers });
   return (answer as { data: Autopilot } | undefined)?.data;
 }
@@ -40,6 +44,7 @@ export const vault: Program = {
   // An isolated or frozen Vault server may report itself as the active node for minutes after it has lost
   // Raft leadership.
   noticesLoss: false,
+  reloads: true,
   args: (member, all) => {
     const { name, host, peerPort, apiPort, folder, logsJson } = member;
     const others = all.filter((one) => one !== member);
@@ -84,6 +89,8 @@ export const vault: Program = {
     });
   },
   reopen: unseal,
+  transfer: (leader) =>
+    sendCommand(leader, '/v1/sys/step-down', { method: 'PUT', headers: tokenHeaders(leader) }),
   async leadsIn(member) {
     const leader = (await requestJson(member, '/v1/sys/leader')) as { is_self?: boolean } | undefined;
     if (leader === undefined) return undefined;

@@ -8,6 +8,7 @@ import { describeMembers, NO_MEMBERS_TEXT } from './members.ts';
 import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
 import { hasBallots, getVocabulary } from './protocols.ts';
 import { formatEntryTerm } from './state.ts';
+import { getFaultName, isInferredFault } from './faults/inferred.ts';
 import { describeRecordedFault } from './faults/describe-fault.ts';
 import { countOutcomes } from './rule-outcome.ts';
 import { formatDuration, formatMilliseconds, formatTimestamp } from './time-format.ts';
@@ -220,7 +221,7 @@ function describeEnvironment(event: TraceEvent, words: ProtocolVocabulary): stri
     case 'process-exited':
       return describeExit(event);
     case 'process-paused':
-      return `${event.node} is paused`;
+      return event.via === 'derived' ? `${event.node} probably stalled` : `${event.node} is paused`;
     case 'process-resumed':
       return `${event.node} resumes`;
     case 'operator':
@@ -271,6 +272,8 @@ function describeStartedFault({
   targets,
   parameters,
 }: Extract<TraceEvent, { kind: 'fault-started' }>): string {
+  if (isInferredFault({ parameters }))
+    return `${getFaultName({ type, parameters })} of ${abbreviateList(targets)}`;
   const isOnLinks = targets[0]?.includes('>') === true;
   const words =
     isOnLinks || targets.length === 1

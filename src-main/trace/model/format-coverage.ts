@@ -44,6 +44,7 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
     terms: 'partial',
     votes: 'partial',
     messages: 'partial',
+    faults: 'partial',
     times: 'approximate',
   }),
 };
@@ -76,7 +77,9 @@ export function inferCoverageFromRunHeader({
   const format = [inOptions, (versions as Record<string, unknown>)['imported from']].find(isExternalFormat);
   if (format === undefined) return createPartialCoverage({});
   const { times } = (options as { imported: { times?: unknown } }).imported;
-  const coverage = getImportFormatCoverage(format, !String(times).startsWith('none'));
+  const current = getImportFormatCoverage(format, !String(times).startsWith('none'));
+  // Imports of server logs recorded no faults before trace version 6.
+  const coverage: Coverage = format === 'server-logs' ? { ...current, faults: 'none' } : current;
   // In a redacted trace, the import note that says whether the source had timestamps is hashed too, so the
   // timestamps cannot be assumed to be exact.
   return format === inOptions ? coverage : { ...coverage, times: 'approximate' };

@@ -44,6 +44,8 @@ export interface ProtocolVocabulary {
   readonly voters: string;
   /** The past-tense phrase for a node that tried to become leader. */
   readonly stood: string;
+  /** The status of a process that exists but does not run: `paused`, or `stalled` in a run from server logs. */
+  readonly paused: string;
   /**
    * Returns a phrase that describes what the leader of the given term does in a forked run, after it has been
    * restarted from its disk.
@@ -128,6 +130,7 @@ export const RAFT_VOCABULARY: ProtocolVocabulary = {
   voter: 'voter',
   voters: 'voters',
   stood: 'started an election',
+  paused: 'paused',
   standsAgain: (term) => `is asked to start the first election, and leads term ${term + 1} if it wins`,
   splitVotes: 'split votes',
   split: 'split',
@@ -216,6 +219,7 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   voter: 'acceptor',
   voters: 'acceptors',
   stood: 'prepared a ballot',
+  paused: 'paused',
   standsAgain: () => 'is asked to prepare a higher ballot first, and leads that ballot if a quorum promises',
   splitVotes: 'lost ballots',
   split: 'lost',

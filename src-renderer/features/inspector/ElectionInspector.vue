@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
+  createLeaderLossQuery,
+  describeLeaderLoss,
   getMeasureCertainty,
   formatDuration,
   hasBallots,
@@ -35,11 +37,6 @@ import PaperSections from './PaperSections.vue';
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
-/**
- * The number of the previous leader's events to fetch. One is not enough, because a leader may attempt
- * several leadership transfers.
- */
-const PREVIOUS_LEADER_EVENTS_MAX = 20;
 const run = useRunStore();
 const when = useTimestampFormatter();
 const cursor = useCursorStore();
@@ -156,34 +153,9 @@ const before = computed(() => {
 /** For imported server logs, the events that show how the previous leader's term ended. */
 const { answer: previousLeaderEvents } = useTraceQuery('events', () =>
   run.coverage.faults !== 'full' && before.value
-    ? {
-        fromNs: before.value.electedNs + 1,
-        toNs: (run.info?.durationNs ?? 0) + 1,
-        limit: PREVIOUS_LEADER_EVENTS_MAX,
-        filter: { nodes: [before.value.leader], kinds: ['role', 'process-exited', 'transfer'] },
-      }
+    ? createLeaderLossQuery(before.value, run.info?.durationNs ?? 0)
     : null,
 );
-
-function lossInLogs({ previousLeader, leader, candidates }: ElectionRow): string {
-  const events = (previousLeaderEvents.value?.events ?? []).map(({ event }) => event);
-  const at = events.findIndex(({ kind }) => kind !== 'transfer');
-  const handedTo = events
-    .slice(0, at === -1 ? events.length : at)
-    .findLast((event) => event.kind === 'transfer' && event.to === leader);
-  if (handedTo)
-    return `${previousLeader} transferred leadership to ${leader} at ${when.value(handedTo.atNs)}.`;
-  const end = events[at];
-  if (end?.kind === 'process-exited')
-    return `${previousLeader} ${end.via === 'derived' ? 'probably ' : ''}${end.reason} at ${when.value(end.atNs)}${end.error ? `: ${end.error}` : ''}.`;
-  if (end?.kind === 'role' && end.term === before.value?.term)
-    return `${previousLeader} ${end.via === 'derived' ? 'was replaced' : 'stepped down'} at ${when.value(end.atNs)}: ${end.reason}.`;
-  const first = candidates.find((id) => id !== previousLeader) ?? 'Another node';
-  const heard = end
-    ? `${previousLeader} learned of this at ${when.value(end.atNs)}`
-    : `The logs do not show what happened to ${previousLeader}`;
-  return `${first} did not hear from ${previousLeader} within its election timeout, and started an election. ${heard}.`;
-}
 
 const FAULTS: Readonly<Record<string, string>> = { kill: 'was killed', pause: 'was paused' };
 const ENDS = { killed: 'was killed', stopped: 'was stopped', crashed: 'crashed', failed: 'failed' } as const;
@@ -216,8 +188,15 @@ function describeLoss(row: ElectionRow): string {
     return `${previousLeader ?? 'The leader'} transferred leadership by telling ${leader} to start an election immediately.`;
   if (!previousLeader)
     return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
-  const isLostToFault = lossEvents.value?.events.some(({ event }) => event.kind === 'fault-started') === true;
-  if (run.coverage.faults !== 'full' && !isLostToFault) return lossInLogs(row);
+  // A fault without `via` was injected by a nemesis, rather than found in the server logs.
+  const isLostToFault =
+    lossEvents.value?.events.some(
+      ({ event }) => event.kind === 'fault-started' && event.via === undefined,
+    ) === true;
+  if (run.coverage.faults !== 'full' && !isLostToFault) {
+    const events = (previousLeaderEvents.value?.events ?? []).map(({ event }) => event);
+    return describeLeaderLoss(row, before.value?.term, events, when.value);
+  }
   if (lostNs !== null && firstCandidacyNs >= lostNs)
     return `${previousLeader} ${describeLossCause(previousLeader) ?? `could no longer ${toCommit}`} at ${when.value(lostNs)}; the first node ${stood} ${formatElectionPhases(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood}, which cost it its quorum. ${forcedTimeout.value ?? ''}`.trimEnd();

@@ -4,6 +4,7 @@ import { createForkCommands } from '../../../src-renderer/features/fork/fork-com
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useTimelineStore } from '../../../src-renderer/stores/timeline.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
+import { getRoleOrStatusLabel } from '../../../src-renderer/wording/nodes.ts';
 import { openWindow, RUN, summary } from './fake-lab.ts';
 import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
@@ -29,6 +30,13 @@ it('shows wall-clock time, as the logs do, until the user selects another ruler 
   expect(timeline.rulerMode).toBe('wall');
   timeline.rulerMode = 'absolute';
   expect(timeline.rulerMode).toBe('absolute');
+});
+
+it('calls a server that does not run stalled, because nobody is known to have paused it', () => {
+  const label = (): string => getRoleOrStatusLabel({ status: 'paused', role: 'leader' }, useRunStore().words);
+  expect(label()).toBe('paused');
+  beMadeOfLogs();
+  expect(label()).toBe('stalled');
 });
 
 it('cannot be forked, and says why', () => {

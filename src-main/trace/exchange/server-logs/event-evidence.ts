@@ -13,6 +13,9 @@ interface CitingEvent extends EventProvenance {
   readonly kind: EventKind;
   /** The node that the event is about, if that is not its source. */
   readonly node?: NodeId;
+  /** The type and targets of a fault. */
+  readonly type?: string;
+  readonly targets?: readonly string[];
 }
 
 /** A line with its time on the common clock. */
@@ -67,7 +70,7 @@ export class EventEvidence {
 
   /** Returns the source lines of an event that `source` records now. An event may bring its own lines. */
   findLines(source: string, event: CitingEvent): SourceLine[] {
-    const subject = event.node ?? source;
+    const subject = event.node ?? event.targets?.[0] ?? source;
     const found = event.sourceLines ?? [...this.#takeEarlier(subject, event), ...this.#now(subject, event)];
     const distinct = new Map<string, SourceLine>();
     for (const line of found) if (line !== undefined) distinct.set(`${line.line} ${line.file}`, line);
@@ -77,6 +80,8 @@ export class EventEvidence {
 
   /** Returns the earlier lines that led to the event, and forgets them. */
   #takeEarlier(node: NodeId, { kind }: CitingEvent): (SourceLine | undefined)[] {
+    // The exit that follows the fault cites the same lines.
+    if (kind === 'fault-started') return [this.#stops.get(node), this.#ends.get(node)];
     const kept =
       kind === 'role' ? [this.#reasons] : kind === 'process-exited' ? [this.#stops, this.#ends] : [];
     const lines = kept.map((byNode) => byNode.get(node));
@@ -85,10 +90,11 @@ export class EventEvidence {
     return lines;
   }
 
-  #now(node: NodeId, { kind }: CitingEvent): (SourceLine | undefined)[] {
+  #now(node: NodeId, { kind, type }: CitingEvent): (SourceLine | undefined)[] {
     // The run ends with the last line of the last log, which is rarely worth reading that file again.
     if (kind === 'run-stopped') return [];
-    if (this.#current !== undefined) return [this.#current];
+    const isStall = kind === 'process-paused' || type === 'pause';
+    if (this.#current !== undefined && !isStall) return [this.#current];
     const atUs = this.#atUs;
     const { edges, leaders } = (this.#landmarks ??= findLandmarks(this.#cluster));
     const begins = this.#cluster.leaderships.some(

@@ -12,12 +12,14 @@ const NO_LEADER_HEARD = 'it did not hear from a leader in time';
 const NO_QUORUM = 'it did not hear from a quorum before its lease expired';
 /** Added to the lines that only a leader logs. */
 const IS_LEADER: LogFact = { kind: 'status', isLeader: true };
-/** The signals that make an agent reload its configuration or report its state, or that it ignores. */
-const HARMLESS_SIGNAL = /hangup|SIGHUP|broken pipe|user defined signal/i;
+/** The signals that make an agent reload its configuration or report its state, or that it ignores. JSON logs give their numbers on Linux. */
+const HARMLESS_SIGNAL = /hangup|SIGHUP|broken pipe|user defined signal|^(?:1|10|12|13)$/i;
 
 /** The message patterns, mostly case-insensitive. The older forms include their values in the message. */
 const MESSAGE_PATTERNS: readonly MessagePattern[] = [
   ...MEMBERSHIP_PATTERNS,
+  // In Nomad's text format, this is the first line of a shutdown that has a timestamp.
+  [/^requesting shutdown$/i, () => [{ kind: 'stop', signal: 'SIGTERM' }]],
   [
     /^(?:Node at (\S+) \[Follower\] )?entering follower state(?: \(Leader: "(.*)"\))?$/i,
     (fields, [self, leader]) => [

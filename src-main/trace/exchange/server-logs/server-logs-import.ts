@@ -20,6 +20,7 @@ import { ServerLogEventBuilder, type EventSink } from './server-run.ts';
 import { findSilentLeaders } from './silent-leaders.ts';
 import { SourceTexts } from './source-texts.ts';
 import { summarizeFiles } from './summarize-files.ts';
+import { findUnloggedTransfers } from './unlogged-transfers.ts';
 
 const DAY_US = 86_400 * 1_000_000;
 /** The longest time range that a trace can represent. */
@@ -132,10 +133,17 @@ interface Task {
 /** Returns the inferred changes that have no log line of their own, latest first. */
 function tasksBetweenLines(cluster: ClusterLogSummary, run: ServerLogEventBuilder): Task[] {
   const { leaderships, holes } = cluster;
-  const tasks: Task[] = findSilentLeaders(cluster).map(({ leadership, atUs, reason }) => ({
-    atUs,
-    run: () => run.silence(leadership, atUs, reason),
-  }));
+  const tasks: Task[] = [];
+  for (const { leadership, atUs, reason, stall } of findSilentLeaders(cluster)) {
+    tasks.push({ atUs, run: () => run.silence(leadership, atUs, reason) });
+    if (stall === undefined) continue;
+    // The silence begins after the leader's last line, which may turn out to be the last of its process.
+    const fromUs = Math.min(stall.fromUs + 1, atUs);
+    tasks.push({ atUs: fromUs, run: () => run.stall(leadership.leader, fromUs, true) });
+    tasks.push({ atUs: stall.toUs, run: () => run.stall(leadership.leader, stall.toUs, false) });
+  }
+  for (const transfer of findUnloggedTransfers(cluster))
+    tasks.push({ atUs: transfer.atUs, run: () => run.transfer(transfer) });
   for (const leadership of leaderships) {
     if (leadership.isLogged && !leadership.isOngoing) continue;
     const { fromUs } = leadership;

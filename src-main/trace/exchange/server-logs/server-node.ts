@@ -175,6 +175,11 @@ export class ServerNode {
     return events;
   }
 
+  /** The voters in this member's configuration, or undefined if it has logged none. */
+  get voters(): readonly NodeId[] | undefined {
+    return this.#configuration?.voters.length ? this.#configuration.voters : undefined;
+  }
+
   /** Returns the number of votes needed to elect a leader, according to this member's configuration. */
   needed(members: number): number {
     const voters = this.#configuration?.voters.length ?? 0;

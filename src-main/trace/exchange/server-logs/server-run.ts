@@ -6,11 +6,14 @@ import { UNKNOWN_TERM } from '../etcd-log.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import { WarningBursts } from './warning-bursts.ts';
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
+import { findLastActivity } from './last-activity.ts';
 import type { LeadershipPeriod } from './leaderships.ts';
 import { logsEveryVote } from './log-system.ts';
 import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
+import { OutageTracker } from './outages.ts';
 import { ServerNode, type ServerEvent } from './server-node.ts';
 import { markUnprovenTerms } from './term-marks.ts';
+import type { UnloggedTransfer } from './unlogged-transfers.ts';
 import { VoteMessages } from './vote-messages.ts';
 
 /** The destination for events. It attaches the source lines to each event that does not bring its own. */
@@ -46,7 +49,14 @@ type RunningNodeFact = Extract<
 
 type RunFacts = Pick<
   ClusterLogSummary,
-  'members' | 'nodes' | 'servers' | 'counted' | 'leaderships' | 'areTermsCounted' | 'contradictions'
+  | 'members'
+  | 'nodes'
+  | 'servers'
+  | 'counted'
+  | 'leaderships'
+  | 'areTermsCounted'
+  | 'contradictions'
+  | 'clocks'
 >;
 
 export class ServerLogEventBuilder {
@@ -56,13 +66,9 @@ export class ServerLogEventBuilder {
   readonly #nodes = new Map<NodeId, ServerNode>();
   readonly #complaints = new Map<NodeId, WarningBursts>();
   readonly #messages: VoteMessages;
-  /** The incarnations whose log has ended but whose exit has not been confirmed yet. */
-  readonly #silent = new Map<NodeId, { incarnation: number }>();
-  readonly #incarnations = new Map<NodeId, number>();
+  readonly #outages: OutageTracker;
   /** The servers whose process has started but has not created its Raft node yet. */
   readonly #beginning = new Set<NodeId>();
-  /** The signal that each process reported when it began to shut down. */
-  readonly #stopping = new Map<NodeId, string>();
   /** The nodes whose current incarnation has a logged start. */
   readonly #started = new Set<NodeId>();
 
@@ -73,6 +79,7 @@ export class ServerLogEventBuilder {
     this.#to = markUnprovenTerms(to, facts.areTermsCounted, disputed);
     const voters = facts.servers.filter(({ logs }) => logs.every(({ system }) => logsEveryVote(system)));
     this.#messages = new VoteMessages(this.#to, facts.counted, new Set(voters.map(({ node }) => node)));
+    this.#outages = new OutageTracker(findLastActivity(facts), (event) => to.record('lab', event));
   }
 
   /** Processes one line. Lines must be passed in time order. */
@@ -98,7 +105,25 @@ export class ServerLogEventBuilder {
   silence({ leader, term }: LeadershipPeriod, atUs: number, reason: string): void {
     this.#to.moment(atUs);
     const node = this.#node(leader);
+    this.#outages.lost(node);
     if (node.isUp) this.#depose(node, term, reason);
+  }
+
+  /** Starts or ends the interval in which a stalled leader logged nothing. */
+  stall(id: NodeId, atUs: number, begins: boolean): void {
+    this.#to.moment(atUs);
+    if (begins) this.#outages.fallsSilent(this.#node(id));
+    else this.#outages.wakes(this.#node(id));
+  }
+
+  /** Records a leadership transfer that no log states. */
+  transfer({ from, to, atUs }: UnloggedTransfer): void {
+    this.#to.moment(atUs);
+    const leader = this.#node(from);
+    if (!leader.isUp || leader.role !== 'leader') return;
+    const reason = `${to} started an election without a heartbeat timeout`;
+    this.#to.record(from, { kind: 'transfer', stage: 'started', to, reason, via: 'derived' });
+    leader.because(`it transferred leadership to ${to}`);
   }
 
   #depose(node: ServerNode, term: number, reason: string): void {
@@ -123,8 +148,7 @@ export class ServerLogEventBuilder {
     switch (fact.kind) {
       case 'start':
         this.#beginning.delete(node.id);
-        this.#leaveSilently(node.id);
-        this.#stopping.delete(node.id);
+        this.#outages.restarting(node);
         // If this process already logged a start, it has only recreated its Raft node and becomes a follower.
         // Otherwise a new incarnation begins here.
         if (node.isUp && this.#started.has(node.id))
@@ -133,10 +157,10 @@ export class ServerLogEventBuilder {
         this.#started.add(node.id);
         return;
       case 'ended':
-        this.#end(node, fact.isLast);
+        this.#outages.linesEnded(node, fact.isLast);
         return;
       case 'stop':
-        this.#stopping.set(node.id, fact.signal);
+        this.#outages.stopping(node, fact.signal);
         return;
       case 'complaint':
         this.#complaintsOf(node.id).add(fact.about, atUs, fact.tookMs, source);
@@ -164,7 +188,7 @@ export class ServerLogEventBuilder {
     const { members } = this.#facts;
     switch (fact.kind) {
       case 'because':
-        node.because(members.reason(fact.reason));
+        node.because(fact.isAlone ? this.#explainLostQuorum(node, fact.reason) : members.reason(fact.reason));
         break;
       case 'role':
         this.#changeRole(node, fact, atUs);
@@ -201,7 +225,8 @@ export class ServerLogEventBuilder {
         break;
       case 'link': {
         const peer = members.nodeOf(fact.peer);
-        if (!fact.isUp) this.#leaveSilently(peer);
+        if (!fact.isUp) this.#outages.connectionFailed(this.#node(peer), fact.reason, atUs);
+        else if (this.#outages.isDownBeyondLog(this.#node(peer))) this.#running(peer, undefined);
         this.#recordAll(node, node.link(peer, fact.isUp, fact.reason.replaceAll(fact.peer, peer)));
         break;
       }
@@ -250,7 +275,7 @@ export class ServerLogEventBuilder {
     atUs: number,
   ): void {
     if (leader === undefined) {
-      if (node.leader !== null) this.#leaveSilently(node.leader);
+      if (node.leader !== null) this.#outages.lost(this.#node(node.leader));
       this.#recordAll(node, node.follow(null, term, 'log'));
       return;
     }
@@ -282,7 +307,8 @@ export class ServerLogEventBuilder {
   }
 
   #begin(node: ServerNode, started: ServerEvent): void {
-    this.#incarnations.set(node.id, (this.#incarnations.get(node.id) ?? 0) + 1);
+    this.#started.delete(node.id);
+    this.#outages.started(node);
     this.#to.begin(node.id);
     this.#to.record(node.id, started);
   }
@@ -298,42 +324,13 @@ export class ServerLogEventBuilder {
     return node;
   }
 
-  /**
-   * Handles the end of a node's lines. Its exit is certain only if it logged a shutdown or restarts later.
-   */
-  #end(node: ServerNode, isLast: boolean): void {
-    if (!node.isUp) return;
-    const signal = this.#stopping.get(node.id);
-    const incarnation = this.#incarnations.get(node.id) ?? 1;
-    if (signal !== undefined) this.#exit(node.id, incarnation, signal);
-    else if (!isLast) this.#silent.set(node.id, { incarnation });
-  }
-
-  /**
-   * Records the exit of a node whose log has ended. This happens only once other nodes lose contact with it
-   * or it restarts, because until then it may still have been running.
-   */
-  #leaveSilently(id: NodeId): void {
-    const silent = this.#silent.get(id);
-    if (silent !== undefined) this.#exit(id, silent.incarnation);
-  }
-
-  /** Records an exit. Without a signal, the process crashed or was killed before it could log anything. */
-  #exit(id: NodeId, of: number, signal?: string): void {
-    this.#silent.delete(id);
-    this.#stopping.delete(id);
-    this.#started.delete(id);
-    this.#node(id).isUp = false;
-    const how =
-      signal === undefined
-        ? ({
-            reason: 'crashed',
-            signal: null,
-            error: 'its log stops with no shutdown message',
-            via: 'derived',
-          } as const)
-        : ({ reason: 'stopped', signal, via: 'log' } as const);
-    this.#to.record('lab', { kind: 'process-exited', node: id, of, code: null, ...how });
+  #explainLostQuorum(leader: ServerNode, logged: string): string {
+    const peers = (leader.voters ?? this.#facts.nodes).filter((id) => id !== leader.id);
+    return this.#outages.explainLostQuorum(
+      leader,
+      peers.map((id) => this.#node(id)),
+      logged,
+    );
   }
 
   #flushWarnings(nowUs: number): void {

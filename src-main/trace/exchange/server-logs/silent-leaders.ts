@@ -2,6 +2,7 @@
 import { formatUtcTime, toCommonClock } from './clocks.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import type { LeadershipPeriod } from './leaderships.ts';
+import type { SilentInterval } from './log-survey.ts';
 
 /**
  * A leader that is running and connected is expected to log, within this time, that it has been replaced or
@@ -14,6 +15,8 @@ export interface SilentLeader {
   /** The time at which the next leader took over. */
   readonly atUs: number;
   readonly reason: string;
+  /** The leader's silence on the common clock, unless missing lines may explain it. */
+  readonly stall: SilentInterval | undefined;
 }
 
 type Surveyed = Pick<ClusterLogSummary, 'leaderships' | 'servers' | 'clocks' | 'holes'>;
@@ -22,28 +25,29 @@ export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
   return cluster.leaderships.flatMap((leadership, at) => {
     const next = cluster.leaderships[at + 1];
     if (!leadership.isLogged || next === undefined || next.leader === leadership.leader) return [];
-    const toUs = endOfSilence(leadership.leader, next.fromUs, cluster);
-    if (toUs === undefined) return [];
+    const silence = findSilence(leadership.leader, next.fromUs, cluster);
+    if (silence === undefined) return [];
     const isMissing = cluster.holes.some(
       (hole) => hole.node === leadership.leader && hole.fromUs <= next.fromUs && next.fromUs <= hole.toUs,
     );
+    const stall = isMissing || silence.toUs === Infinity ? undefined : silence;
     const reason =
-      isMissing || toUs === Infinity
+      stall === undefined
         ? 'another leader was elected while its log was silent'
-        : `it stalled and logged nothing until ${formatUtcTime(toUs)}`;
-    return [{ leadership, atUs: next.fromUs, reason }];
+        : `it stalled and logged nothing until ${formatUtcTime(stall.toUs)}`;
+    return [{ leadership, atUs: next.fromUs, reason, stall }];
   });
 }
 
 /**
- * Returns the time at which the leader started logging again, on the common clock. Returns undefined if its
- * log has no such pause, or if it then logged the loss of its quorum, which shows that it kept running.
+ * Returns the interval around `atUs` in which the leader logged nothing, on the common clock. Returns undefined
+ * if its log has no such pause, or if it then logged the loss of its quorum, which shows that it kept running.
  */
-function endOfSilence(
+function findSilence(
   leader: LeadershipPeriod['leader'],
   atUs: number,
   { servers, clocks }: Surveyed,
-): number | undefined {
+): SilentInterval | undefined {
   const at = servers.findIndex(({ node }) => node === leader);
   const [server, clock] = [servers[at], clocks[at]];
   if (server === undefined || clock === undefined) return undefined;
@@ -56,5 +60,7 @@ function endOfSilence(
     ({ fromUs, toUs }) =>
       toCommonClock(clock, fromUs) <= atUs && toCommonClock(clock, toUs) >= atUs + HEARD_WITHIN_US,
   );
-  return silence && toCommonClock(clock, silence.toUs);
+  return (
+    silence && { fromUs: toCommonClock(clock, silence.fromUs), toUs: toCommonClock(clock, silence.toUs) }
+  );
 }

@@ -54,18 +54,32 @@ function stepEvents(
   return nearest === undefined ? null : toStepResult(trace, nearest);
 }
 
-/**
- * If a trace records no faults, "next fault" and "previous fault" go to process exits and restarts instead.
- */
-const EXITS_AND_RESTARTS: readonly IndexedEventQuery[] = [
-  { index: 'event_by_kind', where: " AND kind = 'process-exited'", values: [] },
-  { index: 'event_by_kind', where: " AND kind = 'node-started' AND incarnation > 1", values: [] },
-];
+const FAULTS: IndexedEventQuery = {
+  index: 'event_by_kind',
+  where: " AND kind = 'fault-started'",
+  values: [],
+};
+const EXITS: IndexedEventQuery = {
+  index: 'event_by_kind',
+  where: " AND kind = 'process-exited'",
+  values: [],
+};
+const RESTARTS: IndexedEventQuery = {
+  index: 'event_by_kind',
+  where: " AND kind = 'node-started' AND incarnation > 1",
+  values: [],
+};
 
+/**
+ * In a trace that may lack faults, "next fault" and "previous fault" also go to restarts. In one that records no
+ * faults at all, process exits take their place.
+ */
 function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
-  if (trace.coverage.faults !== 'none')
-    return stepEvents(trace, { ...params, filter: {} }, ['fault-started']);
-  const found = EXITS_AND_RESTARTS.map((selection) => neighbourOf(trace, params, selection));
+  const { faults } = trace.coverage;
+  if (faults === 'full') return stepEvents(trace, { ...params, filter: {} }, ['fault-started']);
+  const found = [faults === 'none' ? EXITS : FAULTS, RESTARTS].map((selection) =>
+    neighbourOf(trace, params, selection),
+  );
   const nearest = nearestOf(found, params.direction === 'next');
   return nearest === undefined ? null : toStepResult(trace, nearest);
 }

@@ -48,7 +48,7 @@ export function formatSegmentLabel(
   if (form === 'dead') return segment.status;
   if (!words.isLed) return form === 'proposer' || form === 'follower' ? '' : form;
   if (form === 'follower') return term;
-  return `${form === 'paused' ? form : words.roles[form]} · ${term}`;
+  return `${form === 'paused' ? words.paused : words.roles[form]} · ${term}`;
 }
 
 /** Describes a node's role and status during the period that one bar covers, for the tooltip. */
@@ -58,7 +58,8 @@ export function describeSegment(segment: LaneSegment, words: ProtocolVocabulary 
   if (form === 'absent') return `${segment.node} is starting`;
   if (!words.isLed) return `${segment.node} ${form === 'dead' ? segment.status : form}`;
   if (form === 'dead') return `${segment.node} ${segment.status}, last in ${term}`;
-  if (form === 'paused') return `${segment.node} paused as ${words.roleIn(segment.role, segment.term)}`;
+  if (form === 'paused')
+    return `${segment.node} ${words.paused} as ${words.roleIn(segment.role, segment.term)}`;
   return `${segment.node} ${words.roles[segment.role]} in ${term}`;
 }
 

@@ -19,6 +19,8 @@ const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 const LOGS = getImportFormatCoverage('server-logs', true);
+/** Before version 6, an import of server logs recorded no faults. */
+const OLDER_LOGS = { ...LOGS, faults: 'none' };
 const coverageIn = (file: string): Coverage => withTrace(file, (trace) => trace.query('info', {}).coverage);
 
 let logs = '';
@@ -44,7 +46,7 @@ describe('coverage', () => {
   });
 
   it.each([false, true])('is derived for an export that lacks it (redacted: %s)', async (redact) => {
-    expect(coverageIn(await reimported(undefined, redact))).toEqual(LOGS);
+    expect(coverageIn(await reimported(undefined, redact))).toEqual(OLDER_LOGS);
   });
 
   it('is stored as its producer set it, and an invalid entry counts as not observed', async () => {
@@ -59,7 +61,7 @@ describe('coverage', () => {
     database.exec('DROP TABLE coverage; DROP TABLE fault; PRAGMA user_version = 5');
     database.exec(getSchemaForVersion(5)?.get('fault') ?? '');
     database.close();
-    expect(coverageIn(file)).toEqual(LOGS);
+    expect(coverageIn(file)).toEqual(OLDER_LOGS);
   });
 
   it('is derived from the header of an older trace', () => {

@@ -341,7 +341,7 @@ describe('the logs of servers that use hashicorp/raft', () => {
       return [crash, crash !== null && 'atNs' in crash ? next(crash.atNs) : null];
     });
     expect(met.map((step) => (step !== null && 'text' in step ? step.text : null))).toEqual([
-      expect.stringMatching(/^ada probably crashed/),
+      'Fault s1 starts: crash of ada (inferred)',
       expect.stringMatching(/^ada /),
     ]);
   });

@@ -1,0 +1,12 @@
+/** Recognises faults that an import inferred from their effects. This module does no I/O. */
+import type { FaultRow } from '../rows.ts';
+
+/** True if nobody recorded the fault, and the import inferred it from server logs. */
+export function isInferredFault({ parameters }: Pick<FaultRow, 'parameters'>): boolean {
+  return 'inferred' in parameters && parameters.inferred === true;
+}
+
+/** Returns the fault's type in words. An inferred pause is a stall, because its cause is unknown. */
+export function getFaultName(fault: Pick<FaultRow, 'type' | 'parameters'>): string {
+  return fault.type === 'pause' && isInferredFault(fault) ? 'stall' : fault.type.replaceAll('-', ' ');
+}
