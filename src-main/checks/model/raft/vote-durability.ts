@@ -45,7 +45,12 @@ export class VoteDurabilityRule implements InvariantRule {
     send: (event, at) => {
       if (event.type !== 'RequestVoteReply') return;
       if ((event.body as { readonly granted?: unknown }).granted !== true) return;
-      this.#vote(this.#voter(at), at, event.term, event.to, 'granted its vote to');
+      if (event.termAssumed === true)
+        this.#watch.markUnknown(
+          this.id,
+          `the trace does not prove in which term ${at.source} voted for ${event.to}`,
+        );
+      else this.#vote(this.#voter(at), at, event.term, event.to, 'granted its vote to');
     },
   };
 

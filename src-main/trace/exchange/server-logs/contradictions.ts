@@ -25,7 +25,7 @@ interface Claim {
   readonly witness: ServerFacts;
 }
 
-/** Two logs that are further apart than this may belong to different lifetimes of a cluster. */
+/** Two claims that are further apart than this may be about different lifetimes of a cluster. */
 const UNCOVERED_MAX_US = 60_000_000;
 
 export function findContradictions(
@@ -82,17 +82,17 @@ function findDoubt(
     timedFacts.find(
       ({ fact, atUs }) => fact.kind === 'start' && fact.term === 0 && atUs > one.atUs && atUs <= other.atUs,
     )?.atUs;
+  // A server that keeps its state from one claim to the other shows that the cluster was not recreated.
+  const continues = (server: ServerFacts): boolean =>
+    server.firstUs <= one.atUs && server.lastUs >= other.atUs && findEmptyStart(server) === undefined;
+  if (serverFacts.some(continues)) return undefined;
   for (const server of serverFacts) {
     const emptyUs = findEmptyStart(server);
-    if (emptyUs === undefined) continue;
-    // A server that keeps its state across that time shows that the cluster was not recreated.
-    const continues = (witness: ServerFacts): boolean =>
-      witness.firstUs <= one.atUs && witness.lastUs >= other.atUs && findEmptyStart(witness) === undefined;
-    if (!serverFacts.some(continues))
+    if (emptyUs !== undefined)
       return `${server.node} starts with an empty disk at ${formatUtcTime(emptyUs)}, so the cluster may have been recreated`;
   }
-  return other.witness.firstUs - one.witness.lastUs > UNCOVERED_MAX_US
-    ? `the log of ${one.witness.node} ends before that of ${other.witness.node} starts, and the cluster may have been recreated in between`
+  return other.atUs - one.atUs > UNCOVERED_MAX_US
+    ? `no log covers the whole time since ${formatUtcTime(one.atUs)}, in which the cluster may have been recreated`
     : undefined;
 }
 

@@ -98,7 +98,8 @@ export class EventEvidence {
     const atUs = this.#atUs;
     const { edges, leaders } = (this.#landmarks ??= findLandmarks(this.#cluster));
     const begins = this.#cluster.leaderships.some(
-      ({ leader, fromUs, isLogged }) => !isLogged && leader === node && fromUs === atUs,
+      ({ leader, fromUs, isLogged, isOngoing }) =>
+        (!isLogged || isOngoing) && leader === node && fromUs === atUs,
     );
     const naming = begins ? leaders.filter(({ leader }) => leader === node) : [];
     const followed = naming.find((line) => line.atUs >= atUs) ?? naming.at(-1);
@@ -120,6 +121,7 @@ function findLandmarks({ servers, clocks, members }: Cluster): Landmarks {
   for (const [at, { node, logs }] of servers.entries()) {
     const clock = clocks[at];
     const own: TimedLine[] = [];
+    let hasLed = false;
     for (const log of logs) {
       const resumesUs = new Set([log.firstUs, ...log.silences.map(({ toUs }) => toUs)]);
       let previous: TimedLine | undefined;
@@ -129,7 +131,13 @@ function findLandmarks({ servers, clocks, members }: Cluster): Landmarks {
         previous = line;
         if (leaders.length >= LEADER_LINES_MAX) continue;
         for (const fact of facts) {
-          if (fact.kind === 'role' && fact.to === 'leader') leaders.push({ ...line, leader: node });
+          if (fact.kind === 'leader' && fact.former !== undefined)
+            leaders.push({ ...line, leader: members.nodeOf(fact.former.member) });
+          const showsLeading: boolean =
+            !hasLed && (fact.kind === 'follower' || (fact.kind === 'status' && fact.isLeader === true));
+          hasLed ||= showsLeading;
+          if (showsLeading || (fact.kind === 'role' && fact.to === 'leader'))
+            leaders.push({ ...line, leader: node });
           else if (fact.kind === 'leader')
             leaders.push({
               ...line,

@@ -33,7 +33,7 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
     /^heartbeat timeout (?:from "(.*)" )?reached, starting election$/i,
     (fields, [leader]) => [
       ...leaderNamesIn(fields, 'last-leader'),
-      ...following(leader ?? leaderIn(fields, 'last-leader')),
+      ...followingOther(leader ?? leaderIn(fields, 'last-leader')),
       { kind: 'leader', leader: undefined, term: undefined },
       ...because(NO_LEADER_HEARD),
     ],
@@ -281,6 +281,10 @@ function leaderNamesIn(fields: LogFields, name: string): LogFact[] {
 
 function following(leader: string): LogFact[] {
   return leader === '' ? [] : [{ kind: 'leader', leader, term: undefined }];
+}
+
+function followingOther(leader: string): LogFact[] {
+  return leader === '' ? [] : [{ kind: 'other', member: leader }, ...following(leader)];
 }
 
 function because(reason: string, more: { isAlone?: true } = {}): LogFact[] {

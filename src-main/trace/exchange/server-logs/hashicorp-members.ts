@@ -16,10 +16,16 @@ const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
   [
-    /^initial configuration(?: \(index=\d+\): (\[.*\]))?$/i,
-    (fields, [servers]) => [
-      { kind: 'start', term: undefined, applied: undefined, last: undefined },
-      ...configurationIn(servers ?? getStringField(fields, 'servers')),
+    /^initial configuration(?: \(index=(\d+)\): (\[.*\]))?$/i,
+    (fields, [index = getStringField(fields, 'index'), servers = getStringField(fields, 'servers')]) => [
+      // A server without any configuration has never been part of a cluster.
+      {
+        kind: 'start',
+        term: index === '0' && servers === '[]' ? 0 : undefined,
+        applied: undefined,
+        last: undefined,
+      },
+      ...configurationIn(servers),
     ],
   ],
   [/^updating configuration$/i, (fields) => configurationIn(getStringField(fields, 'servers'))],

@@ -43,7 +43,7 @@ export function areTermsUnlogged(serverFacts: readonly ServerFacts[]): boolean {
   const facts = serverFacts.flatMap(({ timedFacts }) => timedFacts.map(({ fact }) => fact));
   return (
     facts.some((fact) => fact.kind === 'role' && fact.to === 'candidate') &&
-    !facts.some((fact) => 'term' in fact && fact.term !== undefined)
+    !facts.some((fact) => 'term' in fact && (fact.term ?? UNKNOWN_TERM) !== UNKNOWN_TERM)
   );
 }
 
@@ -141,9 +141,11 @@ function fitToOwnLog(period: LeadershipPeriod, { timedFacts }: ServerFacts): Lea
     return fact.term < period.term || (fact.term === period.term && 'to' in fact && fact.to === 'candidate');
   });
   const [before, after] = [changes[at], changes[at + 1]];
+  // If the log ends during the election, the server became leader after all that it logged about it.
+  const lastStepUs = (before && (after === undefined ? timedFacts.at(-1) : before))?.atUs ?? -Infinity;
   // One microsecond later, the leader's own line has already been applied.
   const toUs = Math.min(period.toUs ?? Infinity, (after?.atUs ?? Infinity) + 1);
-  const fromUs = Math.min(Math.max(period.fromUs, (before?.atUs ?? -Infinity) + 1), after?.atUs ?? Infinity);
+  const fromUs = Math.min(Math.max(period.fromUs, lastStepUs + 1), after?.atUs ?? Infinity);
   return {
     ...period,
     fromUs,

@@ -119,6 +119,7 @@ class Survey {
   #awaitsFirstMember = false;
   readonly #passingMembers = new Set<number>();
   #configurations = 0;
+  #hasConfiguration = false;
   #configuredUs = -Infinity;
   #version: string | undefined;
 
@@ -157,7 +158,7 @@ class Survey {
       shared: this.#shared,
       silences: this.#silences,
       aloneUs: this.#aloneUs,
-      hasConfiguration: this.#configurations > 0,
+      hasConfiguration: this.#hasConfiguration,
       hasPreVotes: this.#hasPreVotes,
       wonDirectlyUs: this.#wonDirectlyUs,
       passingMembers: this.#passingMembers,
@@ -233,6 +234,7 @@ class Survey {
       case 'members':
         if (this.#lastUs - this.#configuredUs < PASSING_US) this.#passingMembers.add(this.#configurations);
         this.#configurations++;
+        this.#hasConfiguration ||= fact.members.voters.length > 0;
         this.#configuredUs = this.#lastUs;
         for (const refs of [fact.members.voters, fact.members.learners])
           for (const ref of refs) this.#noteMember(ref);

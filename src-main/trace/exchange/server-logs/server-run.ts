@@ -127,7 +127,7 @@ export class ServerLogEventBuilder {
   }
 
   #depose(node: ServerNode, term: number, reason: string): void {
-    if (node.role !== 'leader' || node.term !== term) return;
+    if (node.role !== 'leader' || (node.term !== term && term !== UNKNOWN_TERM)) return;
     node.because(reason);
     this.#recordAll(node, node.become('follower', undefined, 'derived'));
     this.#recordAll(node, node.follow(null, undefined, 'derived'));

@@ -94,6 +94,7 @@ function ownersOf(
   members: MemberRegistry,
 ): Map<ServerLogSummary, MemberRef> {
   const owners = new Map<ServerLogSummary, MemberRef>();
+  const mentioned = new Set(logs.flatMap(({ met, others }) => [...met, ...others]));
   for (const log of logs) {
     const refs = [...log.self];
     // Prefer an id or address, because several members may have the same name.
@@ -104,7 +105,7 @@ function ownersOf(
     isNew = false;
     for (const log of logs) {
       if (owners.has(log)) continue;
-      const [only, ...more] = candidatesFor(log, owners, members);
+      const [only, ...more] = candidatesFor(log, mentioned, owners, members);
       if (only === undefined || more.length > 0) continue;
       owners.set(log, only);
       isNew = true;
@@ -130,7 +131,7 @@ function matchAddressesToHosts(
     for (const [log, owner] of owners) {
       if (!IP_ADDRESS.test(owner) || members.refsOf(owner).some((ref) => getMemberRefKind(ref) === 'id'))
         continue;
-      const [only, ...more] = candidatesFor(log, owners, members);
+      const [only, ...more] = candidatesFor(log, log.met, owners, members);
       if (!log.hasConfiguration || only === undefined || more.length > 0 || !isListedByHost(only)) continue;
       members.join([only, owner]);
       isNew = true;
@@ -138,8 +139,13 @@ function matchAddressesToHosts(
   }
 }
 
+/**
+ * Returns the members that may have written a log: the one after which its file or host is named, or else
+ * those in its configuration.
+ */
 function candidatesFor(
   log: ServerLogSummary,
+  mentioned: ReadonlySet<MemberRef>,
   owners: ReadonlyMap<ServerLogSummary, MemberRef>,
   members: MemberRegistry,
 ): MemberRef[] {
@@ -148,16 +154,21 @@ function candidatesFor(
   const isTaken = (ref: MemberRef): boolean =>
     [...owners].some(([other, owner]) => members.isSame(owner, ref) && overlaps(other, log));
   const left: MemberRef[] = [];
-  for (const ref of log.met)
+  for (const ref of mentioned)
     if (!isOther(ref) && !isTaken(ref) && !left.some((one) => members.isSame(one, ref))) left.push(ref);
   const named = left.filter((ref) => isIn(members.nodeOf(ref), log.host ?? posix.basename(log.file)));
-  return named.length === 1 ? named : left;
+  if (named.length === 1) return named;
+  return log.hasConfiguration
+    ? left.filter((ref) => [...log.met].some((met) => members.isSame(met, ref)))
+    : [];
 }
 
 function overlaps(one: ServerLogSummary, other: ServerLogSummary): boolean {
   return one.firstUs <= other.lastUs && other.firstUs <= one.lastUs;
 }
 
+/** True if a file name has the node's name as a whole word. */
 function isIn(node: NodeId, fileName: string): boolean {
-  return fileName.toLowerCase().includes(node.toLowerCase());
+  const toWords = (text: string): string => `-${text.toLowerCase().replace(/[^a-z\d]+/g, '-')}-`;
+  return toWords(fileName).includes(toWords(node));
 }

@@ -15,6 +15,7 @@ export function markUnprovenTerms(
   disputed: ReadonlySet<Term>,
 ): EventSink {
   const mark = (event: ServerEvent): ServerEvent => {
+    if (event.kind === 'send' && disputed.has(event.term)) return { ...event, termAssumed: true };
     if (event.kind !== 'role' && event.kind !== 'leader' && event.kind !== 'term' && event.kind !== 'vote')
       return event;
     if (areCounted) return { ...event, termAssumed: true, termCounted: true };

@@ -5,27 +5,10 @@ import { importTrace } from '../../../../../src-main/trace/exchange/import.ts';
 import { markAssumedTerms } from '../../../../../src-main/trace/migrate/assumed-terms.ts';
 import { openDatabase } from '../../../../../src-main/trace/sqlite.ts';
 import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange-helpers.ts';
+import { candidate, etcd, follower, leader, preVoteWon, start, vault, type Line } from './short-logs.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
-
-type Line = readonly [second: number, text: string];
-
-const stamp = (second: number): string => new Date(Date.UTC(2026, 4, 1, 10) + second * 1_000).toISOString();
-const etcd = (...lines: Line[]): string =>
-  lines.map(([second, msg]) => `${JSON.stringify({ level: 'info', ts: stamp(second), msg })}\n`).join('');
-const vault = (...lines: Line[]): string =>
-  lines.map(([second, text]) => `${stamp(second)} [INFO]  storage.raft: ${text}\n`).join('');
-
-const at = (host: number, role: string): string => `"Node at 10.0.0.${host}:8201 [${role}]"`;
-const candidate = (host: number, term?: number): string =>
-  `entering candidate state: node=${at(host, 'Candidate')}${term === undefined ? '' : ` term=${term}`}`;
-const preVoteWon = (term: number): string => `pre-vote successful, starting election: term=${term} tally=2`;
-const leader = (host: number): string => `entering leader state: leader=${at(host, 'Leader')}`;
-const follower = (host: number, of?: number): string =>
-  `entering follower state: follower=${at(host, 'Follower')} leader-address=${of === undefined ? '' : `10.0.0.${of}:8201`}`;
-const start = (id: string, term: number, last: number): string =>
-  `newRaft ${id} [peers: [], term: ${term}, commit: ${last}, applied: 0, lastindex: ${last}, lastterm: ${term}]`;
 
 async function imported(...logs: string[]): Promise<string> {
   const [file = '', ...more] = logs.map((text) => folder.write('log', text));
