@@ -32,7 +32,7 @@ export const useRunStore = defineStore('run', () => {
    */
   const words = computed(() => {
     const vocabulary = getVocabulary(protocol.value, info.value?.coverage);
-    return hasServerClocks.value ? { ...vocabulary, paused: 'stalled' } : vocabulary;
+    return usesServerClocks.value ? { ...vocabulary, paused: 'stalled' } : vocabulary;
   });
   /** Which aspects of the run the trace records, such as client operations and exact times. */
   const coverage = computed(() => info.value?.coverage ?? FULL_COVERAGE);

@@ -33,10 +33,9 @@ interface StepResult {
 
 export async function injectFaults(program: Program, cluster: Cluster): Promise<InjectedFaults> {
   const steps = [
-    // This comes first, because a Vault server that joined the cluster later may ignore a step-down request.
-    transferLeadership,
     crashLeader,
     ...(program.noticesLoss ? [isolateLeader, stallLeader] : []),
+    transferLeadership,
     crashFollowers,
     restartFollower,
     stopAll,

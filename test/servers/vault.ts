@@ -12,13 +12,14 @@ const opened = new Map<Member, Opened>();
 
 async function unseal(member: Member): Promise<void> {
   const key = opened.get(member)?.keys[0];
+  // Submit the key only once. A joining server that gets it twice runs two standby loops, and then ignores
+  // step-down requests and the loss of its leadership.
+  await until(`${member.name} accepts its key`, () =>
+    requestJson(member, '/v1/sys/unseal', { method: 'PUT', body: { key }, msMax: WORK_MS_MAX }),
+  );
   await until(`${member.name} is unsealed`, async () => {
-    const answer = (await requestJson(member, '/v1/sys/unseal', {
-      method: 'PUT',
-      body: { key },
-      msMax: WORK_MS_MAX,
-    })) as { sealed: boolean } | undefined;
-    return answer?.sealed === false || undefined;
+    const status = (await requestJson(member, '/v1/sys/seal-status')) as { sealed: boolean } | undefined;
+    return status?.sealed === false || undefined;
   });
 }
 

@@ -145,6 +145,10 @@ describe('a leader that was replaced', () => {
     expect([statusAt20[0], statusAtEnd[0]]).toEqual(['paused', 'running']);
   });
 
+  it('did not stall if it stepped down before its log fell silent', async () => {
+    expect((await importRun({ a: [...stepsDown(9), idles(30)], b })).faults).toEqual([]);
+  });
+
   it.each(['hangup', '1'])('crashed if a new process logs next, even after signal %s', async (signal) => {
     const { cause, faults } = await importRun({
       a: [[5, `Caught: signal=${signal}`], idles(8), ...starts(30, 'a')],
