@@ -2,7 +2,8 @@
  * The time scales of the Timeline ruler: time since the start of the run, time relative to a chosen origin,
  * and wall-clock time.
  */
-import { formatTimestamp } from '../../src-main/api/index.ts';
+import { formatTimestamp, hasServerClocks } from '../../src-main/api/index.ts';
+import type { TraceInfo } from '../../src-main/api/index.ts';
 import { getDecimalsForTimeStep } from '../wording/time.ts';
 import type { Viewport } from './viewport.ts';
 
@@ -97,6 +98,19 @@ function formatClock(sinceMidnightNs: number, decimals: number): string {
   const two = (value: number): string => String(value).padStart(2, '0');
   const clock = `${two(Math.floor(seconds / 3_600) % 24)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
   return decimals === 0 ? clock : `${clock}.${String(ticks - seconds * perSecond).padStart(decimals, '0')}`;
+}
+
+type RunTiming = Pick<TraceInfo, 'coverage' | 'startedAt'>;
+
+/** Returns UTC for imported server logs, and otherwise the time since the start of the run. */
+export function getDefaultTimeScale(run: RunTiming | null): TimeScale {
+  return run !== null && hasServerClocks(run.coverage) ? createWallClockScale(run.startedAt) : RUN_TIME_SCALE;
+}
+
+/** Formats a time on the run's default scale, for text that has no ruler to name the scale. */
+export function formatRunTime(run: RunTiming | null, atNs: number, decimals = 3): string {
+  const scale = getDefaultTimeScale(run);
+  return scale.mode === 'wall' ? `${scale.write(atNs, decimals)} UTC` : scale.write(atNs, decimals);
 }
 
 export function createTimeScale(

@@ -1,6 +1,5 @@
 import { computed, type ComputedRef } from 'vue';
-import { formatTimestamp } from '../../src-main/api/index.ts';
-import { createWallClockScale } from '../drawing/ruler.ts';
+import { formatRunTime } from '../drawing/ruler.ts';
 import { useRunStore } from './run.ts';
 
 /** Formats a time in the run, by default to the millisecond. */
@@ -13,9 +12,7 @@ export type TimestampFormatter = (atNs: number, decimals?: number) => string;
 export function useTimestampFormatter(): ComputedRef<TimestampFormatter> {
   const run = useRunStore();
   return computed(() => {
-    const startedAt = run.hasServerClocks ? run.info?.startedAt : undefined;
-    if (startedAt === undefined) return formatTimestamp;
-    const clock = createWallClockScale(startedAt);
-    return (atNs, decimals = 3) => `${clock.write(atNs, decimals)} UTC`;
+    const { info } = run;
+    return (atNs, decimals) => formatRunTime(info, atNs, decimals);
   });
 }

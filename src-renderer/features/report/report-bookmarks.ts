@@ -2,8 +2,9 @@
  * The Bookmarks section of a report: each bookmark's note, the Timeline around it, and the state of every
  * node.
  */
-import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary, TraceInfo } from '../../../src-main/api/index.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
 import { describeNodeBallot } from '../../wording/ballots.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
 import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
@@ -36,7 +37,7 @@ function renderBookmark(
   { redacted }: ReportOptions,
 ): Markup {
   const words = getVocabulary(info.protocol, info.coverage);
-  const when = formatTimestamp(bookmark.atNs);
+  const when = formatRunTime(info, bookmark.atNs);
   const sentence = event !== null && !(redacted && WRITTEN_KINDS.has(event.event.kind)) && event.text;
   return html`<article class="moment" aria-labelledby="moment-${number}">
     <header>

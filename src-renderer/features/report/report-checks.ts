@@ -2,14 +2,13 @@
 import {
   countOutcomes,
   describeOmittedFindings,
-  formatEventTimestamp,
-  formatTimestamp,
   groupFindings,
   getRuleOutcome,
   RELATED_FINDINGS_HEADING,
 } from '../../../src-main/api/index.ts';
 import type { RuleFindings, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
 import { pluralize } from '../../wording/format.ts';
 import { getRuleName, getRuleDescription } from '../../wording/verdicts.ts';
 import { buildRuleStatusRows, getSelectionForFinding } from '../checks/check-rows.ts';
@@ -117,7 +116,7 @@ function renderFinding(
   return html`<article class="finding">
     <header>
       <h3>${getRuleName(rule)}</h3>
-      <span class="when">${formatTimestamp(atNs)}</span>
+      <span class="when">${formatRunTime(info, atNs)}</span>
       ${renderRunLink(info, atNs, selected === null ? undefined : formatSelection(selected))}
     </header>
     ${
@@ -132,7 +131,7 @@ function renderFinding(
       !redacted &&
       evidence.length > 0 &&
       html`<ul class="evidence">
-        ${evidence.map((one) => html`<li><span class="mono">${formatEventTimestamp(one.atNs)}</span> ${one.text}</li>`)}
+        ${evidence.map((one) => html`<li><span class="mono">${formatRunTime(info, one.atNs, 6)}</span> ${one.text}</li>`)}
       </ul>`
     }
     ${picture !== null && renderImageFigure(picture)}

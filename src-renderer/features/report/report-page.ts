@@ -15,6 +15,7 @@ import {
 import type { DesignTokens } from '../../drawing/tokens.ts';
 import { bytes, formatCount, pluralize } from '../../wording/format.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
+import { hideLogFiles } from './hide-log-files.ts';
 import { html, Markup } from './markup.ts';
 import { renderChecksSection } from './report-checks.ts';
 import type { ReportOptions, ReportData, ReportSection } from './report-data.ts';
@@ -28,7 +29,8 @@ import {
 } from './report-sections.ts';
 import { buildReportCss } from './report-style.ts';
 
-export function renderReportPage(data: ReportData, choice: ReportOptions, tokens: DesignTokens): string {
+export function renderReportPage(gathered: ReportData, choice: ReportOptions, tokens: DesignTokens): string {
+  const data = choice.redacted ? hideLogFiles(gathered) : gathered;
   const { info } = data;
   // If there are violations, the Checks section comes first.
   const isBroken = data.findings.length > 0;

@@ -3,7 +3,6 @@ import {
   COVERAGE_ASPECT_NAMES,
   getMeasureCertainty,
   formatMilliseconds,
-  formatTimestamp,
   getLeaderlessTimeMs,
   formatMeasure,
   hasClientTimes,
@@ -19,6 +18,7 @@ import type {
   RunMetricName,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatElectionTerm, formatTimeToFirstCommit, formatVoters } from '../../wording/election-times.ts';
 import { formatFaultTitle, formatFaultParameterLines } from '../../wording/faults.ts';
 import { bytes, formatCount, pluralize } from '../../wording/format.ts';
@@ -57,7 +57,7 @@ export function renderElectionsSection(data: ReportData): Markup {
           <th scope="row">${row.leader}</th>
           ${renderNumberCells(formatElectionTerm(row, words))}
           <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
-          ${renderNumberCells(formatTimestamp(row.electedNs), ...electionTimes(row, words, coverage))}
+          ${renderNumberCells(formatRunTime(info, row.electedNs), ...electionTimes(row, words, coverage))}
           <td>${formatVoters(row, coverage)}</td>
           <td>${renderRunLink(info, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,
@@ -219,7 +219,7 @@ export function renderFaultsSection({ faults: rows, exits, info }: ReportData): 
       (row) =>
         html`<tr>
           <th scope="row">${formatFaultTitle(row)}</th>
-          ${renderNumberCells(formatTimestamp(row.fromNs), row.toNs === null ? 'the end' : formatTimestamp(row.toNs))}
+          ${renderNumberCells(formatRunTime(info, row.fromNs), row.toNs === null ? 'the end' : formatRunTime(info, row.toNs))}
           <td>${formatFaultParameterLines(row.parameters).join(', ') || '–'}</td>
           <td>${renderRunLink(info, row.fromNs, `fault:${row.id}`)}</td>
         </tr>`,
@@ -240,7 +240,7 @@ function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
       ({ id, text, event }) =>
         html`<tr>
           <th scope="row">${text}</th>
-          ${renderNumberCells(formatTimestamp(event.atNs))}
+          ${renderNumberCells(formatRunTime(info, event.atNs))}
           <td>${renderRunLink(info, event.atNs, `event:${id}`)}</td>
         </tr>`,
     ),

@@ -1,7 +1,7 @@
 /** Helpers for the tables of a report. */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { formatLink } from '../../../src-main/api/links.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatCount } from '../../wording/format.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
@@ -65,9 +65,9 @@ export function renderNumberCells(...values: (string | number)[]): Markup[] {
 }
 
 /** Renders a link that opens the run in Quorum Lab at this time. */
-export function renderRunLink({ runId }: TraceInfo, atNs: number, select?: string): Markup {
+export function renderRunLink(info: TraceInfo, atNs: number, select?: string): Markup {
   const link = formatLink({
-    runId,
+    runId: info.runId,
     view: 'timeline',
     atNs: Math.round(atNs),
     ...(select === undefined ? {} : { select }),
@@ -75,7 +75,7 @@ export function renderRunLink({ runId }: TraceInfo, atNs: number, select?: strin
   return html`<a
     class="link"
     href="${link}"
-    aria-label="Open the run at ${formatTimestamp(atNs)} in Quorum Lab"
+    aria-label="Open the run at ${formatRunTime(info, atNs)} in Quorum Lab"
     >open</a
   >`;
 }

@@ -3,9 +3,8 @@
  * resolution.
  */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
-import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../drawing/palette.ts';
-import { RUN_TIME_SCALE, formatTimeAtZoom } from '../../drawing/ruler.ts';
+import { formatRunTime, getDefaultTimeScale, formatTimeAtZoom } from '../../drawing/ruler.ts';
 import { assignSpansToRows } from '../../drawing/spans.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { clampViewport, getViewportDurationNs } from '../../drawing/viewport.ts';
@@ -38,6 +37,7 @@ export async function renderTimelineImage(
   const { nodes, durationNs: edgeNs } = info;
   const { atNs } = moment;
   const view = viewAround(moment, info);
+  const scale = getDefaultTimeScale(info);
   const facts = await loadWholeRunAnnotations(ask);
   const wish = {
     view,
@@ -75,25 +75,25 @@ export async function renderTimelineImage(
     view,
     data,
     edgeNs,
-    scale: RUN_TIME_SCALE,
+    scale,
     clocks: null,
     cursorNs: atNs,
     faults,
   });
   const names = {
     ...buildGutterLabels(state.nodes, state.clients, palette.words),
-    ruler: RUN_TIME_SCALE.name,
+    ruler: scale.name,
   };
   drawGutter(context, layout, names, palette);
   paintTimeline(context, picture, palette);
   context.translate(layout.gutterPx, 0);
-  const text = formatTimeAtZoom(RUN_TIME_SCALE, atNs, getViewportDurationNs(view) / layout.plotPx);
+  const text = formatTimeAtZoom(scale, atNs, getViewportDurationNs(view) / layout.plotPx);
   drawCursor(context, layout, picture.axis, { atNs, text, ticks: picture.ticks }, palette);
   return {
     dataUrl: canvas.toDataURL('image/png'),
     widthPx: layout.widthPx,
     heightPx: layout.heightPx,
-    text: `The Timeline from ${formatTimestamp(view.fromNs)} to ${formatTimestamp(view.toNs)}, with the cursor at ${formatTimestamp(atNs)}.`,
+    text: `The Timeline from ${formatRunTime(info, view.fromNs)} to ${formatRunTime(info, view.toNs)}, with the cursor at ${formatRunTime(info, atNs)}.`,
   };
 }
 

@@ -38,7 +38,7 @@ const choices = computed(() => [
   ...(run.words.isLed ? [] : [{ value: 'ballots', label: 'Ballots' } as const]),
   { value: 'events', label: 'Events' } as const,
   { value: 'messages', label: 'Messages' } as const,
-  { value: 'operations', label: 'Operations' } as const,
+  ...(run.hasClients ? [{ value: 'operations', label: 'Operations' } as const] : []),
 ]);
 const group = ref('');
 const view = useDebounce(

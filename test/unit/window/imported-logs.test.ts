@@ -1,6 +1,8 @@
 /** Tests how the window treats a run imported from the logs of real servers. */
 import { beforeEach, expect, it } from 'vitest';
+import { fitViewportToRun } from '../../../src-renderer/drawing/viewport.ts';
 import { createForkCommands } from '../../../src-renderer/features/fork/fork-commands.ts';
+import { useTimestampFormatter } from '../../../src-renderer/stores/run-clock.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useTimelineStore } from '../../../src-renderer/stores/timeline.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
@@ -37,6 +39,19 @@ it('calls a server that does not run stalled, because nobody is known to have pa
   expect(label()).toBe('paused');
   beMadeOfLogs();
   expect(label()).toBe('stalled');
+});
+
+it('opens on the Timeline of the whole run, and formats every time in UTC', () => {
+  const run = useRunStore();
+  const when = useTimestampFormatter();
+  expect([run.firstView, when.value(1.5e9)]).toEqual(['cluster', '1.500 s']);
+  beMadeOfLogs();
+  if (run.info !== null)
+    run.info = { ...run.info, durationNs: 3_600e9, startedAt: '2026-05-01T10:00:00.000Z' };
+  expect([run.firstView, when.value(1.5e9)]).toEqual(['timeline', '10:00:01.500 UTC']);
+  const timeline = useTimelineStore();
+  timeline.appear();
+  expect(timeline.view).toEqual(fitViewportToRun(3_600e9));
 });
 
 it('cannot be forked, and says why', () => {

@@ -156,7 +156,9 @@ describe('the report page', () => {
       operationBuckets: { buckets: [] },
     });
     const text = markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
-    expect(text).toContain('1.900 s unknown 900 ms unknown at least 900 ms unknown unknown at least n1');
+    expect(text).toContain(
+      '09:00:04.400 UTC unknown 900 ms unknown at least 900 ms unknown unknown at least n1',
+    );
     expect(text).toContain('Unknown: the trace does not record client operations.');
     expect(text).toContain('n2 has crashed');
     expect(text).not.toMatch(/never completed|\b0 ms|\d B\b|No faults were injected|No client operation/);
@@ -261,6 +263,24 @@ describe('the report page', () => {
     for (const rule of telling) expect(redacted).not.toContain(`${rule}: read`);
     expect(redacted).not.toContain('key door');
     expect(redacted).toContain('election-safety: read');
+  });
+
+  it('shows UTC for server logs, and hides their file names if it is redacted', async () => {
+    const skipped = [{ file: 'site-7.log', reason: 'site-7.log has no timestamps.' }];
+    const summary = { files: [], fileCount: 0, skipped, skippedCount: 1 };
+    const imported = {
+      info: {
+        ...(await trace({})('info', {})),
+        title: 'site-7.log (imported)',
+        startedAt: '2026-05-01T10:00:00.000Z',
+        coverage: getImportFormatCoverage('server-logs', true),
+        options: { imported: { format: 'server-logs', summary } },
+      },
+      events: { events: [] },
+      bookmarks: { bookmarks: [bookmark(1e9, 'site-7.log has no timestamps.', 'See site-7.log')] },
+    };
+    expect(await page(imported)).toMatch(/site-7\.log.*10:00:01\.000 UTC/s);
+    expect(await page(imported, { redacted: true })).not.toContain('site-7');
   });
 
   it('explains why there are no verdicts', async () => {
