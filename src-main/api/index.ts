@@ -4,6 +4,7 @@ export type * from '../trace/model/commands.ts';
 export * from './contract.ts';
 export * from './exercise-types.ts';
 export * from './limits.ts';
+export * from './utc-time.ts';
 export type * from '../trace/model/live-snapshot.ts';
 export type * from '../trace/model/ballot-progress.ts';
 export type * from '../trace/model/ballots.ts';

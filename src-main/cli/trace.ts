@@ -5,6 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
+import { formatUtcTimestamp, toUtcTimestamp } from '../api/utc-time.ts';
 import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
@@ -19,12 +20,7 @@ import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts
 import { getAppliedIndex, getLogIndexIfRecorded } from '../trace/model/state.ts';
 import { readImportSummary } from '../trace/model/import-summary.ts';
 import { readSourceLines } from '../trace/model/source-lines.ts';
-import {
-  formatEventTimestamp,
-  formatTimestamp,
-  formatUtcTimestamp,
-  toUtcTimestamp,
-} from '../trace/model/time-format.ts';
+import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { formatImportSummary } from './format-import-summary.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
 import {
