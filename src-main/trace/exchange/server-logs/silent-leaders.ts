@@ -2,13 +2,18 @@
 import { formatUtcTime, toCommonClock } from './clocks.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import type { LeadershipPeriod } from './leaderships.ts';
-import type { SilentInterval } from './log-survey.ts';
+import type { ServerLogSummary, SilentInterval } from './log-survey.ts';
 
 /**
  * A leader that is running and connected is expected to log, within this time, that it has been replaced or
  * has lost its followers.
  */
 const HEARD_WITHIN_US = 1_000_000;
+/**
+ * An isolated hashicorp/raft leader loses its lease before its successor is elected. If it reports the loss more
+ * than this much later, which allows for clock error, it has just woken from a stall.
+ */
+const LEASE_LOST_WITHIN_US = 2_000_000;
 
 export interface SilentLeader {
   readonly leadership: LeadershipPeriod;
@@ -41,7 +46,7 @@ export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
 
 /**
  * Returns the interval around `atUs` in which the leader logged nothing, on the common clock. Returns undefined
- * if its log has no such pause, or if it then logged the loss of its quorum, which shows that it kept running.
+ * if its log has no such pause, or if it then logged the loss of its quorum as early as a running leader would.
  */
 function findSilence(
   leader: LeadershipPeriod['leader'],
@@ -52,8 +57,11 @@ function findSilence(
   const [server, clock] = [servers[at], clocks[at]];
   if (server === undefined || clock === undefined) return undefined;
   const { logs } = server;
+  const keptRunning = ({ aloneUs, system }: ServerLogSummary, toUs: number): boolean =>
+    aloneUs.has(toUs) &&
+    (system !== 'hashicorp/raft' || toCommonClock(clock, toUs) < atUs + LEASE_LOST_WITHIN_US);
   const silences = [
-    ...logs.flatMap((log) => log.silences.filter(({ toUs }) => !log.aloneUs.has(toUs))),
+    ...logs.flatMap((log) => log.silences.filter(({ toUs }) => !keptRunning(log, toUs))),
     ...logs.map(({ lastUs }, index) => ({ fromUs: lastUs, toUs: logs[index + 1]?.firstUs ?? Infinity })),
   ];
   const silence = silences.find(

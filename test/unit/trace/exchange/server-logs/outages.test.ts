@@ -145,6 +145,10 @@ describe('a leader that was replaced', () => {
     expect([statusAt20[0], statusAtEnd[0]]).toEqual(['paused', 'running']);
   });
 
+  it('stalled if it reports the loss of its quorum long after it was replaced', async () => {
+    expect((await importRun({ a: stepsDown(30), b })).cause).toMatch(/^a probably stalled at 10 s/);
+  });
+
   it('did not stall if it stepped down before its log fell silent', async () => {
     expect((await importRun({ a: [...stepsDown(9), idles(30)], b })).faults).toEqual([]);
   });
