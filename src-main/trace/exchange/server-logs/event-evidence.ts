@@ -11,6 +11,7 @@ type Cluster = Pick<ClusterLogSummary, 'servers' | 'clocks' | 'members' | 'leade
 
 interface CitingEvent extends EventProvenance {
   readonly kind: EventKind;
+  readonly fault?: string;
   /** The node that the event is about, if that is not its source. */
   readonly node?: NodeId;
   /** The type and targets of a fault. */
@@ -44,6 +45,8 @@ export class EventEvidence {
   readonly #stops = new Map<NodeId, SourceLine>();
   /** For each node, the last line of the incarnation that ended most recently. */
   readonly #ends = new Map<NodeId, SourceLine>();
+  /** The node of each fault that has started. */
+  readonly #targets = new Map<string | undefined, NodeId>();
   #landmarks: Landmarks | undefined;
   #atUs = 0;
   #current: SourceLine | undefined;
@@ -60,7 +63,7 @@ export class EventEvidence {
     this.#current = line?.source;
     if (line === undefined) return;
     const { node, source, facts } = line;
-    if (source.text !== '') this.#latest = source;
+    this.#latest = source;
     for (const { kind } of facts) {
       if (kind === 'because') this.#reasons.set(node, source);
       else if (kind === 'stop') this.#stops.set(node, source);
@@ -70,7 +73,8 @@ export class EventEvidence {
 
   /** Returns the source lines of an event that `source` records now. An event may bring its own lines. */
   findLines(source: string, event: CitingEvent): SourceLine[] {
-    const subject = event.node ?? event.targets?.[0] ?? source;
+    const subject = event.node ?? event.targets?.[0] ?? this.#targets.get(event.fault) ?? source;
+    if (event.kind === 'fault-started') this.#targets.set(event.fault, subject);
     const found = event.sourceLines ?? [...this.#takeEarlier(subject, event), ...this.#now(subject, event)];
     const distinct = new Map<string, SourceLine>();
     for (const line of found) if (line !== undefined) distinct.set(`${line.line} ${line.file}`, line);
@@ -91,8 +95,7 @@ export class EventEvidence {
   }
 
   #now(node: NodeId, { kind, type }: CitingEvent): (SourceLine | undefined)[] {
-    // The run ends with the last line of the last log, which is rarely worth reading that file again.
-    if (kind === 'run-stopped') return [];
+    if (kind === 'run-stopped') return [this.#latest];
     const isStall = kind === 'process-paused' || type === 'pause';
     if (this.#current !== undefined && !isStall) return [this.#current];
     const atUs = this.#atUs;
@@ -106,7 +109,7 @@ export class EventEvidence {
     if (followed !== undefined) return [followed.source];
     // Cite both sides of the node's silence, and what the others logged about their leader during it.
     const own = edges.get(node) ?? [];
-    const isEnd = kind === 'gap' || kind === 'process-resumed';
+    const isEnd = kind === 'gap' || kind === 'process-resumed' || kind === 'fault-ended';
     const isBefore = (line: TimedLine): boolean => (isEnd ? line.atUs < atUs : line.atUs <= atUs);
     const after = own.find((line) => !isBefore(line));
     const change = leaders.find((line) => line.atUs >= atUs);

@@ -13,7 +13,9 @@ const TEXT_LENGTH_MAX = 2_000;
 export class SourceTexts {
   readonly #inputs: readonly InputFile[];
   readonly #database: SqliteDatabase;
-  readonly #loaded = new Set<number>();
+  readonly #loaded = new Set<InputFile>();
+  /** The first line that was needed from each file. Most files need no other, and are never copied. */
+  readonly #firsts = new Map<InputFile, SourceLine>();
 
   constructor(inputs: readonly InputFile[], scratchFolder: string) {
     this.#inputs = inputs;
@@ -30,8 +32,11 @@ export class SourceTexts {
     if (source.text !== '') return source;
     const [input, ...namesakes] = this.#inputs.filter(({ label }) => label === source.file);
     if (input === undefined || namesakes.length > 0) return source;
+    const first = this.#firsts.get(input) ?? { ...source, text: readText(input, source.line) };
+    this.#firsts.set(input, first);
+    if (first.line === source.line) return first;
     const at = this.#inputs.indexOf(input);
-    if (!this.#loaded.has(at)) this.#load(at, input);
+    if (!this.#loaded.has(input)) this.#load(at, input);
     const select = this.#database.prepare('SELECT text FROM text WHERE id = (? << 32) + ?').pluck();
     return { ...source, text: (select.get(at, source.line) as string | undefined) ?? '' };
   }
@@ -40,14 +45,25 @@ export class SourceTexts {
     this.#database.close();
   }
 
-  /** Copies a file to the database, so that it is read only once, however many of its lines are needed. */
-  #load(at: number, { file }: InputFile): void {
-    this.#loaded.add(at);
+  /** Copies a file to the database, so that it is not read again for each further line. */
+  #load(at: number, input: InputFile): void {
+    this.#loaded.add(input);
     // A JSON export may have several records on one line.
     const insert = this.#database.prepare(
       "INSERT INTO text VALUES ((? << 32) + ?, ?) ON CONFLICT DO UPDATE SET text = ''",
     );
-    for (const { number, text } of readLogRecords(file))
+    for (const { number, text } of readLogRecords(input.file))
       insert.run(at, number, text.slice(0, TEXT_LENGTH_MAX));
   }
+}
+
+function readText({ file }: InputFile, line: number): string {
+  let found: string | undefined;
+  for (const { number, text } of readLogRecords(file)) {
+    if (number > line) break;
+    if (number < line) continue;
+    if (found !== undefined) return '';
+    found = text.slice(0, TEXT_LENGTH_MAX);
+  }
+  return found ?? '';
 }

@@ -99,6 +99,27 @@ describe('the source lines of an imported event', () => {
     expect(textsOf(elected)).toEqual(containing('e3 elected leader a1 at term 2'));
   });
 
+  it('surround the silence of a stalled leader, and end the run with the last line', async () => {
+    const { out } = await importFolder({
+      'ada.log':
+        line('00:01.000', 'a1 became leader at term 2') +
+        line('00:09.000', 'before the stall') +
+        line('00:40.000', 'after the stall') +
+        line('00:40.100', 'a1 became follower at term 3'),
+      'bob.log':
+        line('00:01.020', 'raft.node: b2 elected leader a1 at term 2') +
+        line('00:11.000', 'b2 became candidate at term 3') +
+        line('00:11.000', 'raft.node: b2 lost leader a1 at term 3') +
+        line('00:11.010', 'b2 became leader at term 3') +
+        line('00:45.000', 'the last line'),
+    });
+    const events = eventsIn(out);
+    const cited = (wanted: string): string[] => textsOf(events.find(({ kind }) => kind === wanted));
+    expect(cited('fault-started')).toEqual(containing('before the stall', 'lost leader', 'after the stall'));
+    expect(cited('fault-ended')).toEqual(containing('before the stall', 'after the stall'));
+    expect(cited('run-stopped')).toEqual(containing('the last line'));
+  });
+
   it('are bounded for a burst of warnings, and include the worst one', async () => {
     const warnings = Array.from({ length: 40 }, (_, at) =>
       line(`02:00.${100 + at}`, 'slow fdatasync', { took: at === 30 ? '9s' : '2s' }),
