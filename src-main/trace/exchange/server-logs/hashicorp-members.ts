@@ -31,6 +31,8 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
   [/^updating configuration$/i, (fields) => configurationIn(getStringField(fields, 'servers'))],
   // The first line that a Vault process logs. Its Raft instance may start much later.
   [/^proxy environment$/i, () => [{ kind: 'begin' }]],
+  // The first lines of a Nomad process. On a busy machine, they come well before its Raft instance starts.
+  [/^(?:Starting Nomad agent\.\.\.|setting up raft bolt store)$/, () => [{ kind: 'begin' }]],
   // Vault logs its whole Raft configuration.
   [
     /^creating Raft$/i,

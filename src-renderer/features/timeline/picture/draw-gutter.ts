@@ -24,7 +24,7 @@ export function buildGutterLabels(
   return {
     nodes: nodes.map(({ id, status, role, term }) => ({
       id,
-      words: status === 'running' ? roleOf(role, term, words) : status,
+      words: status === 'running' ? roleOf(role, term, words) : status === 'paused' ? words.paused : status,
       down: status !== 'running' && status !== 'absent' && status !== 'starting',
     })),
     clients: clients > 0 ? `${clients} writing` : 'acknowledged',

@@ -95,6 +95,15 @@ describe('a leader that lost its quorum', () => {
     expect(faults).toEqual(['crash b (inferred), 10 s to 30 s', 'crash c (inferred), 10 s to 30 s']);
   });
 
+  it('does not take the lines of a slow restart for signs of life', async () => {
+    const slowly = (name: Name): Line[] => [
+      [29, 'Starting Nomad agent...'],
+      [29.9, 'setting up raft bolt store'],
+      ...starts(30, name),
+    ];
+    expect((await importRun({ a, b: slowly('b'), c: slowly('c') })).cause).toMatch(/b and c crashed, so/);
+  });
+
   it('distinguishes a stopped follower from a crashed one', async () => {
     const { cause, faults } = await importRun({
       a,
