@@ -62,6 +62,7 @@ export async function importTrace(
     notes.push(`The history was imported without server logs. ${relabel(error.message)}`);
   };
   const extracting = (done: number, total: number): void => progress({ phase: 'extracting', done, total });
+  const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
   try {
     const found = await findInputFiles([...given, ...more], scratchFolder, extracting);
     const beside =
@@ -69,7 +70,7 @@ export async function importTrace(
         ? ((await findFilesBeside(history.files[0], scratchFolder, extracting).catch(skipLogs)) ?? [])
         : [];
     known = [...found, ...beside];
-    const { format, inputs, companions } = selectInputs(found, options, given.length, beside);
+    const { format, inputs, companions } = selectInputs(found, options, given.length, beside, read);
     const [{ file }] = inputs;
     // The history gives the run its title, even if it was not the first file.
     const title =
@@ -80,7 +81,6 @@ export async function importTrace(
       throw new ExchangeError(
         `${name} is in ${format} format. Omit --group, which applies only to server logs.`,
       );
-    const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
     const job = { file, name, inputs, scratchFolder, group, freshId, labVersion, now, progress: read };
     const record = (reader: (job: ImportJob) => ImportedRun): ReturnType<typeof recordImportedTrace> =>
       recordImportedTrace(

@@ -1,4 +1,5 @@
 /** Decides which of the input files to import, and in which format. */
+import { statSync } from 'node:fs';
 import { isHistoryFormat, type ImportFormat } from '../model/exchange-formats.ts';
 import type { CompanionFiles } from './combined/combined-import.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from './combined/run-files.ts';
 import { detectImportFormat } from './detect-format.ts';
 import type { ImportOptions } from './exchange-messages.ts';
+import type { ImportJob } from './import-job.ts';
 import type { FoundFile, InputFile } from './input-files.ts';
 import { ExchangeError, UnrelatedFilesError } from './output-file.ts';
 import { containsServerLog } from './server-logs/reading/scan-file.ts';
@@ -32,6 +34,7 @@ interface HistoryWithFiles {
  *
  * @param ownFiles The number of files that make up the first input. Some histories have one file per client.
  * @param beside The files in the folder in which the first input was found.
+ * @param progress Reports the search for server logs among those files, which may be large.
  * @throws ExchangeError if the format is unknown, and UnrelatedFilesError if the files cannot form one run.
  */
 export function selectInputs(
@@ -39,18 +42,19 @@ export function selectInputs(
   options: ImportOptions,
   ownFiles: number,
   beside: readonly InputFile[],
+  progress: ImportJob['progress'],
 ): SelectedInputs {
   const [first, ...others] = found;
   if (first === undefined) throw new ExchangeError(`${options.name ?? options.file} contains no files.`);
   const asked = options.format === 'auto' ? undefined : options.format;
   const own: HistoryWithFiles = { inputs: [first, ...others.slice(0, ownFiles - 1)], beside };
-  if (others.length < ownFiles) return selectWithLogs(own, [], asked);
+  if (others.length < ownFiles) return selectWithLogs(own, [], asked, progress);
   const [history, second] = asked === 'server-logs' ? [] : findHistories(own, others.slice(ownFiles - 1));
   if (history !== undefined) {
     if (second !== undefined) throw createUnrelatedError(history.inputs[0], 'a history');
     const isSeparate = ({ argument }: FoundFile): boolean =>
       history.inputs.every((input) => input.argument !== argument);
-    return selectWithLogs(history, found.filter(isSeparate), asked);
+    return selectWithLogs(history, found.filter(isSeparate), asked, progress);
   }
   // A log may consist of lines that identify no server, so the first file is not always enough to decide.
   const format = first.isNamed ? tryDetectFormat(first, asked, others) : 'server-logs';
@@ -63,16 +67,29 @@ function selectWithLogs(
   { inputs, beside }: HistoryWithFiles,
   separate: readonly InputFile[],
   asked: ImportFormat | undefined,
+  progress: ImportJob['progress'],
 ): SelectedInputs {
   const format = detectImportFormat(inputs[0].file, asked);
   const given = separate.filter((input) => !isWrittenByJepsen(input));
-  const isLog = (input: InputFile): boolean => !isWrittenByJepsen(input) && containsServerLog(input.file);
-  if (separate.length > 0 && !(isHistoryFormat(format) && given.some(isLog)))
+  if (separate.length > 0 && !(isHistoryFormat(format) && given.some(({ file }) => containsServerLog(file))))
     throw createUnrelatedError(inputs[0], `in ${format} format`);
-  const [log, ...logs] = [...beside.filter(isLog), ...given];
+  const [log, ...logs] = [...findServerLogs(beside, progress), ...given];
   if (log === undefined) return { format, inputs };
-  const testFiles = [...new Set([...inputs, ...beside, ...separate])].filter(isWrittenByJepsen);
+  // The history may be jepsen.log itself, and is already among the files of its folder.
+  const testFiles = [...(beside.length > 0 ? beside : inputs), ...separate].filter(isWrittenByJepsen);
   return { format, inputs, companions: { logs: [log, ...logs], testFiles, isOptional: given.length === 0 } };
+}
+
+function findServerLogs(files: readonly InputFile[], progress: ImportJob['progress']): InputFile[] {
+  const candidates = files.filter((input) => !isWrittenByJepsen(input));
+  const sizes = candidates.map(({ file }) => statSync(file, { throwIfNoEntry: false })?.size ?? 0);
+  const total = sizes.reduce((sum, size) => sum + size, 0);
+  let done = 0;
+  return candidates.filter(({ file }, at) => {
+    const isLog = containsServerLog(file, (bytes) => progress(done + bytes, total));
+    done += sizes[at] ?? 0;
+    return isLog;
+  });
 }
 
 /**

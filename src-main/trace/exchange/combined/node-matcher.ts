@@ -1,5 +1,6 @@
 /** Translates the node names that a nemesis uses to the names of the servers in the logs. */
 import type { NodeId } from '../../../consensus/replica.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import type { ClusterLogSummary } from '../server-logs/cluster-survey.ts';
 import { getLogFileStem, shortenHost } from '../server-logs/log-names.ts';
 
@@ -26,7 +27,7 @@ export class NodeMatcher {
 
   /** Returns notes on the names that were changed or could not be matched. */
   describe(): string[] {
-    const matches = [...this.#matches];
+    const matches = [...this.#matches].sort(([one], [other]) => compareNodeIds(one, other));
     const renamed = matches.flatMap(([name, node = name]) => (node === name ? [] : `${name} is ${node}`));
     const unmatched = matches.flatMap(([name, node]) => (node === undefined ? name : []));
     const notes: string[] = [];

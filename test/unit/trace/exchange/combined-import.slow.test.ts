@@ -163,6 +163,17 @@ describe('a history with server logs', () => {
     expect(coverage.alignment).toBeUndefined();
   });
 
+  it('is aligned if jepsen.log is the only history', async () => {
+    const lines = OPS.map(([seconds, process, type, f, value]) => {
+      const at = new Date(Date.UTC(2026, 4, 1, 12, 0, 10) + seconds * 1e3).toISOString().slice(0, -1);
+      return `INFO [${at}] jepsen worker 0 - jepsen.util ${process}\t:${type}\t:${f}\t${value}\n`;
+    });
+    const store = writeFolder(inFolder(RUN, { ...LOGS, 'jepsen.log': JEPSEN_LOG + lines.join('') }));
+    const { out, format } = await importFiles(store);
+    expect(format).toBe('jepsen');
+    expect(readRun(out).faults).toEqual(KILLED);
+  });
+
   it('keeps the name of a node that matches no server, and says so', async () => {
     const uploads = writeSeparately({ 'history.edn': HISTORY, ...LOGS }).map((file, at) => ({
       file,

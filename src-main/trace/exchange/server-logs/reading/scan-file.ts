@@ -117,10 +117,10 @@ function noteProgram(stream: OpenStream, { system, product }: LoggingProgram): v
  * Returns true if the file has a line from a supported server, or from a system that is recognised as
  * unsupported. The whole file may be read, because a server can log nothing of interest for days.
  */
-export function containsServerLog(file: string): boolean {
+export function containsServerLog(file: string, progress?: Parameters<typeof readLogRecords>[1]): boolean {
   let lines = 0;
   try {
-    for (const { text, fields } of readLogRecords(file)) {
+    for (const { text, fields } of readLogRecords(file, progress)) {
       if (isServerLogLine(fields ?? text)) return true;
       if (++lines <= UNSUPPORTED_LINES_MAX && recognizeUnsupportedSystem(text) !== undefined) return true;
     }
