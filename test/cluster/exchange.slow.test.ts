@@ -291,7 +291,9 @@ describe('the lab', () => {
           [dropped, 'register/20260402T083000.000Z/history.txt (imported)'],
         ]),
       );
-      await expect(served.openFile(at('home-of-histories'))).rejects.toThrow(/contains no history/);
+      await expect(served.openFile(at('home-of-histories'))).rejects.toThrow(
+        /No file in home-of-histories is a client history/,
+      );
     } finally {
       await served.close();
       delete process.env['QUORUM_LAB_HOME'];

@@ -18,13 +18,11 @@ export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'tally',
 ]);
 
-/** The kinds of events that an imported client history contributes to a run. */
-const HISTORY_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
-  'invoke',
-  'complete',
-  'fault-started',
-  'fault-ended',
-]);
+/** In a run from a history and server logs, true for the history's events. Faults from logs have `via`. */
+function isFromHistory(event: TraceEvent): boolean {
+  if (event.kind === 'fault-started' || event.kind === 'fault-ended') return event.via === undefined;
+  return event.kind === 'invoke' || event.kind === 'complete';
+}
 
 interface Candidacy {
   node: NodeId;
@@ -149,7 +147,7 @@ export class ElectionDetector {
   }
 
   feed(event: TraceEvent): void {
-    if (this.#coverage.alignment !== undefined && HISTORY_EVENT_KINDS.has(event.kind)) return;
+    if (this.#coverage.alignment !== undefined && isFromHistory(event)) return;
     const { isAwaited, sinceNs: lostNs } = this.#leaderless;
     // A pending write prolongs a leaderless period until the next commit, which the trace may never show.
     if (event.kind !== 'invoke' || this.#coverage.commits !== 'none') this.#leaderless.feed(event);

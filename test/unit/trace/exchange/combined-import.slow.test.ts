@@ -93,7 +93,8 @@ function readRun(file: string) {
   return withTrace(file, (trace) => {
     const { coverage, startedAt } = trace.query('info', {});
     const { elections } = trace.query('elections', {});
-    const faults = trace.query('faults', {}).faults.map(({ targets, fromNs }) => {
+    const kills = trace.query('faults', {}).faults.filter(({ type }) => type === 'kill');
+    const faults = kills.map(({ targets, fromNs }) => {
       const at = new Date(Date.parse(startedAt) + Math.round(fromNs / 1e6)).toISOString();
       return `${targets.join()} ${at.slice(11, 21)}`;
     });
@@ -236,6 +237,19 @@ describe('a history that cannot be aligned', () => {
     const { bookmarks } = withTrace(out, (trace) => trace.query('bookmarks', {}));
     expect(bookmarks.map(({ title }) => title)).toContainEqual(warning);
     expect((await checkTrace(out)).linearizability.verdict).toBe('linearizable');
+  });
+
+  it('does not hide a shutdown that the logs show', async () => {
+    const signal =
+      '{"level":"info","ts":"2026-05-01T10:01:00.000Z","msg":"received signal; shutting down","signal":"terminated"}\n';
+    const stopped = etcdLog({ name: 'ada' }).replace(/^(?=.*T10:01:10\.000Z)/m, signal);
+    const logs = { ...LOGS, 'n1/etcd.log': stopped };
+    const [, alone] = readRun((await importFiles(writeFolder(logs))).out).elections;
+    const [, combined] = readRun(
+      (await importFiles(writeFolder({ ...logs, 'history.edn': HISTORY }))).out,
+    ).elections;
+    expect(alone?.detectionMs).toBeGreaterThan(500);
+    expect(combined?.lostNs).toBe(alone?.lostNs);
   });
 
   it('stays unaligned in a redacted export', async () => {
