@@ -99,7 +99,8 @@ const RAFT_MESSAGES: readonly (readonly [RegExp, FactParser])[] = [
     /^is starting a new election at term (\d+)/,
     ([term]) => [
       { kind: 'status', term: parseCount(term) },
-      { kind: 'because', reason: 'it did not hear from a leader in time' },
+      // A leadership transfer also starts an election.
+      { kind: 'because', reason: 'it did not hear from a leader in time', isFallback: true },
     ],
   ],
   [

@@ -74,9 +74,16 @@ export type LogFact =
   | { readonly kind: 'preVotes' }
   /**
    * The reason for the next role change. Member references in the text are enclosed in braces. `isAlone`
-   * means that the leader was running but could not reach a quorum.
+   * means that the leader was running but could not reach a quorum. `isFallback` means that an earlier line
+   * may have given the real reason.
    */
-  | { readonly kind: 'because'; readonly reason: string; readonly term?: Term; readonly isAlone?: true }
+  | {
+      readonly kind: 'because';
+      readonly reason: string;
+      readonly term?: Term;
+      readonly isAlone?: true;
+      readonly isFallback?: true;
+    }
   | {
       readonly kind: 'ask';
       readonly pre: boolean;

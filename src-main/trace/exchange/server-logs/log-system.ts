@@ -50,6 +50,11 @@ export function logsEveryVote(system: LogSourceSystem): boolean {
   return system !== 'hashicorp/raft';
 }
 
+/** True if idle Raft groups stop their timers, so that a running leader may not notice that it was replaced. */
+export function suspendsIdleGroups(system: LogSourceSystem): boolean {
+  return system === 'TiKV' || system === 'CockroachDB';
+}
+
 /** True if every Raft message names the server that logged it. TiKV names only the replica. */
 export function namesWriterInRaftLines(system: LogSourceSystem): boolean {
   return system !== 'hashicorp/raft' && system !== 'TiKV';

@@ -63,8 +63,9 @@ export class ServerNode {
     };
   }
 
-  because(reason: string): void {
-    this.#reason = reason;
+  /** @param isFallback True if the reason applies only when the next role change has no other. */
+  because(reason: string, isFallback = false): void {
+    if (!isFallback || this.#reason === undefined) this.#reason = reason;
   }
 
   /** Enters a higher term. Returns no events if the member is already in that term or a later one. */
@@ -92,6 +93,8 @@ export class ServerNode {
     // A candidate that starts another election gets a role event even though its role is unchanged. So does a
     // leader of a new term, if the lines in between are missing.
     const isAgain = to === 'candidate' || to === 'pre-candidate' || (to === 'leader' && term !== termBefore);
+    // A reason that has explained a new term must not also explain the next role.
+    if (events.length > 0) this.#reason = undefined;
     if (to === this.role && !isAgain) return events;
     // The term of a role replaces a higher one, which can only have been inferred.
     this.term = term ?? this.term;

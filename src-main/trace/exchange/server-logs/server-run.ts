@@ -190,7 +190,10 @@ export class ServerLogEventBuilder {
     const { members } = this.#facts;
     switch (fact.kind) {
       case 'because':
-        node.because(fact.isAlone ? this.#explainLostQuorum(node, fact.reason) : members.reason(fact.reason));
+        node.because(
+          fact.isAlone ? this.#explainLostQuorum(node, fact.reason) : members.reason(fact.reason),
+          fact.isFallback,
+        );
         break;
       case 'role':
         this.#changeRole(node, fact, atUs);
@@ -214,6 +217,7 @@ export class ServerLogEventBuilder {
           members.nodeOf(fact.candidate),
           {
             ...fact,
+            term: fact.term ?? this.#getCandidacyTerm(members.nodeOf(fact.candidate), fact.pre),
             reason: members.reason(fact.reason),
           },
           'log',
@@ -262,6 +266,12 @@ export class ServerLogEventBuilder {
       const next = leaderships.find(({ fromUs }) => fromUs >= atUs)?.term ?? leaderships.length + 1;
       this.#recordAll(node, node.become(to, areTermsCounted ? next : UNKNOWN_TERM, 'log', true));
     } else this.#recordAll(node, node.become(to, term, 'log'));
+  }
+
+  /** Returns the term of a member's current election, for a vote whose line gives no term. */
+  #getCandidacyTerm(id: NodeId, isPre: boolean): number | undefined {
+    const { role, term } = this.#node(id);
+    return role === 'candidate' && !isPre ? term : undefined;
   }
 
   /** Infers the candidacy of a member without a log from the vote requests that others received. */

@@ -3,6 +3,7 @@ import { formatUtcTime, toCommonClock } from './clocks.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import type { LeadershipPeriod } from './leaderships.ts';
 import type { ServerLogSummary, SilentInterval } from './log-survey.ts';
+import { suspendsIdleGroups } from './log-system.ts';
 
 /**
  * A leader that is running and connected is expected to log, within this time, that it has been replaced or
@@ -20,7 +21,7 @@ export interface SilentLeader {
   /** The time at which the next leader took over. */
   readonly atUs: number;
   readonly reason: string;
-  /** The leader's silence on the common clock, unless missing lines may explain it. */
+  /** The leader's silence on the common clock, unless missing lines or an idle group may explain it. */
   readonly stall: SilentInterval | undefined;
 }
 
@@ -35,7 +36,10 @@ export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
     const isMissing = cluster.holes.some(
       (hole) => hole.node === leadership.leader && hole.fromUs <= next.fromUs && next.fromUs <= hole.toUs,
     );
-    const stall = isMissing || silence.toUs === Infinity ? undefined : silence;
+    const maySleep = cluster.servers.some(({ logs }) =>
+      logs.some(({ system }) => suspendsIdleGroups(system)),
+    );
+    const stall = isMissing || maySleep || silence.toUs === Infinity ? undefined : silence;
     const reason =
       stall === undefined
         ? 'another leader was elected while its log was silent'

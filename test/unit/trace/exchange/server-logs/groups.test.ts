@@ -54,6 +54,44 @@ describe('the logs of TiKV', () => {
     expect(events.match(/\w+ probably crashed/g)).toEqual(['ada probably crashed']);
   });
 
+  it('name a leadership transfer as the reason for an election', async () => {
+    const own = { term: 5, raft_id: 21, region_id: 2 };
+    const { events } = await importLogs(
+      tikv([
+        [0, 'bob', '[term 5] received MsgTimeoutNow from 22 and starts an election', own],
+        [0, 'bob', 'starting a new election', own],
+        ...elect(1, 2, 6, 'bob', 'eve'),
+      ]),
+    );
+    expect(events).toContain('bob becomes candidate in term 6: eve is transferring leadership to it');
+  });
+
+  it('do not show a silent leader as stalled, because an idle region sleeps', async () => {
+    const { leaders, events } = await importLogs(
+      tikv([
+        ...elect(0, 2, 6, 'ada', 'bob'),
+        ...elect(30_000, 2, 7, 'eve', 'bob'),
+        [60_000, 'ada', 'became follower at term 7', { term: 7, raft_id: 20, region_id: 2 }],
+      ]),
+    );
+    expect(leaders).toEqual(['ada 6', 'eve 7']);
+    expect(events).not.toContain('stall');
+  });
+
+  it('do not give an election the reason for an earlier term', async () => {
+    const own = { term: 4, raft_id: 21, region_id: 2 };
+    const higher = { 'msg type': 'MsgHeartbeat', message_term: 5, ...own };
+    const { events } = await importLogs(
+      tikv([
+        [0, 'bob', 'received a message with higher term from 22', higher],
+        [0, 'bob', 'became follower at term 5', own],
+        [9_000, 'bob', 'starting a new election', { ...own, term: 5 }],
+        ...elect(9_001, 2, 6, 'bob', 'eve'),
+      ]),
+    );
+    expect(events).toContain('bob becomes candidate in term 6: it did not hear from a leader in time');
+  });
+
   it('list the regions if the requested one does not exist', async () => {
     await expect(importLogs(tikv(TWO_REGIONS), '9')).rejects.toThrow(/no Raft group "9".*region 3.*region 2/);
   });
@@ -172,6 +210,16 @@ describe('the logs of InfluxDB meta nodes', () => {
     expect(notes).not.toContain('cluster-tracing');
     expect(events).toContain("ada's link to eve is down: connection refused");
     expect(events).toContain('bob follows ada');
+  });
+
+  it('show a rejected vote, although no line gives its term', async () => {
+    const { events } = await importLogs({
+      one: start('eve') + line(4, '[INFO] raft: Node at eve:8088 [Candidate] entering Candidate state'),
+      two:
+        start('bob') + line(5, '[WARN] raft: Rejecting vote from eve:8088 since we have a leader: ada:8088'),
+      three: start('ada') + leads,
+    });
+    expect(events).toMatch(/^bob .*eve.*: it still follows ada/m);
   });
 
   it('are read from logfmt', async () => {
