@@ -20,7 +20,7 @@ export interface AlignableRun {
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
-  readonly info: { readonly protocol: string; readonly coverage?: Pick<Coverage, 'alignment'> };
+  readonly info: { readonly protocol: string; readonly coverage?: Coverage };
 }
 
 /**

@@ -63,9 +63,9 @@ export function findLeadershipPeriods(
     const own = serverFacts.find(({ node }) => node === period.leader);
     return own === undefined ? period : fitToOwnLog(period, own);
   });
-  const inOrder = sortByTerm([...logged, ...inferred]).map((period, at, all) =>
-    period.isLogged ? period : between(period, all[at - 1], all[at + 1]),
-  );
+  const inOrder = sortByTerm([...logged, ...inferred])
+    .filter((period, at, all) => !mayBeSame(period, all[at + 1]))
+    .map((period, at, all) => (period.isLogged ? period : between(period, all[at - 1], all[at + 1])));
   return areTermsUnlogged(serverFacts) ? inOrder.map((period, at) => ({ ...period, term: at + 1 })) : inOrder;
 }
 
@@ -164,6 +164,11 @@ function sortByTerm(periods: readonly LeadershipPeriod[]): LeadershipPeriod[] {
     })
     .sort((a, b) => a.rank - b.rank)
     .map(({ period }) => period);
+}
+
+/** True if an inferred leadership may be the one in which its leader's log begins, in an unknown term. */
+function mayBeSame({ leader, isLogged }: LeadershipPeriod, next: LeadershipPeriod | undefined): boolean {
+  return !isLogged && next?.leader === leader && next.isOngoing && next.term === UNKNOWN_TERM;
 }
 
 /** Clamps an inferred leadership so that it does not overlap the neighbouring terms. */

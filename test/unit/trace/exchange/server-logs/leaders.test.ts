@@ -98,6 +98,14 @@ describe('a leader that was elected before the logs begin', () => {
     expect((await imported({ bob: etcdSuccessor })).leaders).toEqual(['a1@7', 'bob@8']);
   });
 
+  it('appears once if a follower lost it before its own log begins', async () => {
+    const { leaders } = await imported({
+      ada: vault([60, NO_QUORUM], [60, follower(1)]),
+      bob: vault([30, timeout(1)], [30, candidate(2, 4)]),
+    });
+    expect(leaders).toEqual(['ada@0']);
+  });
+
   it('gets its term from a follower, and leads from its first line until it steps down', async () => {
     const run = await imported({
       ada: vault([0, 'snapshot complete up to: index=9'], [60, NO_QUORUM], [60, follower(1)]),
