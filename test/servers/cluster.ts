@@ -187,8 +187,11 @@ export class Cluster {
 
   async #watch(member: Member): Promise<void> {
     while (!this.#isOver) {
+      const asked = this.#processes.get(member);
       const said = await this.#program.leadsIn(member);
-      if (said === undefined) this.#said.delete(member);
+      // A reply from a process that is being ended says nothing about its successor.
+      const isStale = asked === undefined || asked !== this.#processes.get(member);
+      if (said === undefined || isStale) this.#said.delete(member);
       else this.#said.set(member, said);
       if (typeof said === 'number') this.#report({ leader: member.name, term: said });
       await wait(ASKED_EVERY_MS);
