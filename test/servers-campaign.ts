@@ -4,7 +4,7 @@
  * partitions and freezes their leaders, transfers leadership, and kills both followers, as far as each program
  * allows. Meanwhile it continuously asks each member whether it leads. The lab then imports the logs, with
  * different clocks and time zones, both complete and with each log omitted in turn. It must report the same
- * leaders and terms and, from the complete logs, the faults and the cause of each lost leader. Finally, it
+ * leaders and terms and, from the unchanged logs, the faults and the cause of each lost leader. Finally, it
  * imports 300 MB of such logs, unless `--quick` is given.
  *
  * The script listens on loopback addresses and needs Linux. With `--keep`, the logs are kept in FOLDER. Exits

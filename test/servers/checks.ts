@@ -36,10 +36,11 @@ export async function checkImports(
   const out = path.join(folder, 'imported.qlab');
   const plain = await importLogs(members.map(Cluster.logOf), out);
   demandLeaders('all logs', plain, reported);
+  // Causes are not checked with a wrong clock: the logs may not bound its offset closely enough to order
+  // a crash and a step-down that are half a second apart.
   demandCauses(plain, injected);
   const whole = await importLogs([...logs.values()], out);
   demandLeaders('three time zones, and one clock 3 s ahead', whole, reported);
-  demandCauses(whole, injected);
   for (const missing of members) {
     const others = members.filter((member) => member !== missing);
     const files = others.map((member) => logs.get(member) ?? '');

@@ -105,17 +105,15 @@ export class ServerLogEventBuilder {
   silence({ leader, term }: LeadershipPeriod, atUs: number, reason: string): void {
     this.#to.moment(atUs);
     const node = this.#node(leader);
-    if (node.role === 'leader') this.#outages.lost(node);
+    this.#outages.lost(node);
     if (node.isUp) this.#depose(node, term, reason);
   }
 
   /** Starts or ends the interval in which a stalled leader logged nothing. */
   stall(id: NodeId, atUs: number, begins: boolean): void {
     this.#to.moment(atUs);
-    const node = this.#node(id);
-    if (!begins) this.#outages.wakes(node);
-    // A server that has already stepped down has nothing to log about its successor.
-    else if (node.role === 'leader') this.#outages.fallsSilent(node);
+    if (begins) this.#outages.fallsSilent(this.#node(id));
+    else this.#outages.wakes(this.#node(id));
   }
 
   /** Records a leadership transfer that no log states. */

@@ -72,7 +72,11 @@ function findSilence(
     ({ fromUs, toUs }) =>
       toCommonClock(clock, fromUs) <= atUs && toCommonClock(clock, toUs) >= atUs + HEARD_WITHIN_US,
   );
-  return (
-    silence && { fromUs: toCommonClock(clock, silence.fromUs), toUs: toCommonClock(clock, silence.toUs) }
-  );
+  if (silence === undefined) return undefined;
+  // A server that has already stepped down has nothing to log about its successor.
+  const lastRole = logs
+    .flatMap(({ shared }) => shared)
+    .findLast((one) => one.fact.kind === 'role' && one.atUs <= silence.fromUs)?.fact;
+  if (lastRole?.kind === 'role' && lastRole.to === 'follower') return undefined;
+  return { fromUs: toCommonClock(clock, silence.fromUs), toUs: toCommonClock(clock, silence.toUs) };
 }
