@@ -24,7 +24,7 @@ import {
 } from './leaderships.ts';
 import type { ServerLog } from './log-line.ts';
 import { MixedServerLogError, scanServerLog, type ServerLogSummary } from './log-survey.ts';
-import { MemberRegistry } from './member-registry.ts';
+import { getDomainName, MemberRegistry } from './member-registry.ts';
 import { resolvePreVotes } from './pre-votes.ts';
 import { groupLogsByServer, collectCrossServerFacts, type ServerWithLogs } from './servers.ts';
 
@@ -141,6 +141,9 @@ function nodesOf(
 ): NodeId[] {
   const nodes = new Set(servers.map(({ node }) => node));
   for (const { met } of logs) for (const ref of met) nodes.add(members.nodeOf(ref));
+  // Other kinds of peer reference may be a second name for a known member, but a domain name would match it.
+  for (const { others } of logs)
+    for (const ref of others) if (getDomainName(ref) === ref) nodes.add(members.nodeOf(ref));
   return [...nodes].sort(compareNodeIds);
 }
 

@@ -4,7 +4,7 @@
  */
 import { parseEtcdFacts } from './etcd-facts.ts';
 import type { LogFact } from './facts.ts';
-import { toMemberNameRef, toSignalName } from './go-values.ts';
+import { toMemberNameRef } from './go-values.ts';
 import type { LogLine } from './log-line.ts';
 import { scopeToGroup } from './replica-facts.ts';
 
@@ -34,8 +34,6 @@ function parseServerMessage(message: string): LogFact[] {
   if (message === 'starting cockroach node') return [{ kind: 'begin' }];
   const [, version] = /^binary: CockroachDB \w+ v(\S+)/.exec(message) ?? [];
   if (version !== undefined) return [{ kind: 'version', system: 'CockroachDB', version }];
-  const [, signal] = /^received signal '(terminated|interrupt)'/.exec(message) ?? [];
-  if (signal !== undefined) return [{ kind: 'stop', signal: toSignalName(signal) }];
   const [, called] = /^running on machine: ([\w-]+)/.exec(message) ?? [];
   if (called === undefined) return [];
   const member = toMemberNameRef(called);

@@ -95,7 +95,7 @@ function remarksOnClock(
       text: `The clock of ${node} was ${formatOffset(last.aheadUs)}${formatUncertainty(last)}${zone}.`,
     });
   }
-  if (last.uncertaintyUs === Infinity)
+  if (last.uncertaintyUs === Infinity && remarks.length === 0)
     remarks.push({
       text: `The clock of ${node} could not be verified against other logs, so its timestamps are trusted.`,
     });

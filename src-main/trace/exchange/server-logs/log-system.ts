@@ -6,6 +6,7 @@ import { parseHashicorpFacts } from './hashicorp-facts.ts';
 import { parseInfluxFacts } from './influxdb-facts.ts';
 import type { LogLine } from './log-line.ts';
 import { parseRaftRsFacts } from './raft-rs-facts.ts';
+import { parseShutdownFacts } from './shutdown-facts.ts';
 import { parseTikvFacts } from './tikv-facts.ts';
 
 const READERS = {
@@ -61,7 +62,8 @@ export function namesWriterInRaftLines(system: LogSourceSystem): boolean {
 }
 
 export function parseLogFacts(system: LogSourceSystem, line: LogLine): readonly LogFact[] {
-  return READERS[system](line);
+  const facts = READERS[system](line);
+  return facts.length > 0 ? facts : parseShutdownFacts(line);
 }
 
 /**

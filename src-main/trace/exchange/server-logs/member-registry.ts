@@ -120,8 +120,14 @@ export class MemberRegistry {
   }
 }
 
-/** Shortens a UUID to its first eight characters. */
+/** Returns the host of an id or address such as `vault-1.example.com:8201`, or undefined if it has no domain. */
+export function getDomainName(ref: MemberRef): string | undefined {
+  return /^([a-z][\w-]*(?:\.[\w-]+)+)(?::\d+)?$/i.exec(ref)?.[1];
+}
+
+/** Shortens a UUID to its first eight characters, and a domain name to its first part. */
 function shortOf(ref: MemberRef): string {
+  if (getDomainName(ref) !== undefined) return ref.slice(0, ref.indexOf('.'));
   return /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]+$/i.test(ref) ? ref.slice(0, 8) : ref;
 }
 

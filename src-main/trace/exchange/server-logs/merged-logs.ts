@@ -18,6 +18,7 @@ const SECOND_US = 1_000_000;
  * logged more than this much later.
  */
 const WAITS_MAX_US = 5 * SECOND_US;
+const SHUTDOWN_SILENCE_MAX_US = 60 * SECOND_US;
 const QUIET_US = 50_000;
 const STARTS_WITHIN_US = 5 * SECOND_US;
 
@@ -135,6 +136,8 @@ function* readServerFacts(
   let last: SourceLine | undefined;
   let isBeginning = false;
   let logsProcessStart = false;
+  let isStopping = false;
+  let hasFacts = false;
   // The most recent interval without log lines. It is used to find where a process really started, because a
   // process may log a few lines before its start message.
   let quiet = { fromUs: -Infinity, toUs: -Infinity, last };
@@ -151,12 +154,17 @@ function* readServerFacts(
       // Vault can recreate its Raft instance without restarting the process.
       const begins =
         !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !logsProcessStart));
+      // Old versions log nothing that marks a start, but a process is not silent for long while it shuts down.
+      const resumes = isStopping && !logsProcessStart && ownUs - lastUs > SHUTDOWN_SILENCE_MAX_US;
       const isBehindQuiet = ownUs - lastUs <= QUIET_US && quiet.toUs > ownUs - STARTS_WITHIN_US;
       const endedUs = isBehindQuiet ? quiet.fromUs : lastUs;
-      const ended = isBehindQuiet ? quiet.last : last;
+      const isStartup = !hasFacts && ownUs - log.firstUs < STARTS_WITHIN_US;
+      const ended = isStartup ? undefined : isBehindQuiet ? quiet.last : last;
+      hasFacts ||= facts.length > 0;
       // Do not end an incarnation if all earlier lines may belong to the startup of this process.
-      if (begins && ended !== undefined)
+      if ((begins || resumes) && ended !== undefined)
         yield { node, atUs: at(endedUs), facts: [{ kind: 'ended', isLast: false }], source: ended };
+      isStopping = facts.some(({ kind }) => kind === 'stop') || (isStopping && !begins && !resumes);
       if (begins) isBeginning = true;
       if (facts.some(({ kind }) => kind === 'start')) isBeginning = false;
       if (ownUs - lastUs > QUIET_US) quiet = { fromUs: lastUs, toUs: ownUs, last };

@@ -5,7 +5,7 @@ import { compareNodeIds } from '../../model/reducer.ts';
 import type { MemberRef } from './facts.ts';
 import { nameLogs } from './log-names.ts';
 import type { ServerLogSummary } from './log-survey.ts';
-import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
+import { getDomainName, getMemberRefKind, type MemberRegistry } from './member-registry.ts';
 import { toMemberNameRef } from './go-values.ts';
 
 /** A server whose log was provided. */
@@ -46,6 +46,7 @@ export function groupLogsByServer(
   logs: readonly ServerLogSummary[],
   members: MemberRegistry,
 ): ServerWithLogs[] {
+  matchIdsToAddresses(logs, members);
   const owners = ownersOf(logs, members);
   matchAddressesToHosts(owners, members);
   const names = nameLogs(logs, (one, other) => areOfOneServer(one, other, owners, members));
@@ -69,6 +70,15 @@ export function groupLogsByServer(
       isNamedByFile,
     }))
     .sort((a, b) => compareNodeIds(a.node, b.node));
+}
+
+/** Vault's ids are often host names. An id and an address with the same domain name are one member. */
+function matchIdsToAddresses(logs: readonly ServerLogSummary[], members: MemberRegistry): void {
+  const mentioned = new Set(logs.flatMap(({ met, others }) => [...met, ...others]));
+  for (const ref of mentioned) {
+    const host = getDomainName(ref);
+    if (host !== undefined && mentioned.has(host)) members.join([host, ref]);
+  }
 }
 
 /** A log that does not identify its server may be a rotated part, or a copy, of another log in its folder. */
@@ -156,8 +166,11 @@ function candidatesFor(
   const left: MemberRef[] = [];
   for (const ref of mentioned)
     if (!isOther(ref) && !isTaken(ref) && !left.some((one) => members.isSame(one, ref))) left.push(ref);
-  const named = left.filter((ref) => isIn(members.nodeOf(ref), log.host ?? posix.basename(log.file)));
-  if (named.length === 1) return named;
+  const label = log.host ?? posix.basename(log.file);
+  for (const matches of [isIn, isAbbreviatedIn]) {
+    const named = left.filter((ref) => matches(members.nodeOf(ref), label));
+    if (named.length === 1) return named;
+  }
   return log.hasConfiguration
     ? left.filter((ref) => [...log.met].some((met) => members.isSame(met, ref)))
     : [];
@@ -171,4 +184,10 @@ function overlaps(one: ServerLogSummary, other: ServerLogSummary): boolean {
 function isIn(node: NodeId, fileName: string): boolean {
   const toWords = (text: string): string => `-${text.toLowerCase().replace(/[^a-z\d]+/g, '-')}-`;
   return toWords(fileName).includes(toWords(node));
+}
+
+/** True if a file is named after the start of the node's name, up to its number: `db1.log` for `db1-east`. */
+function isAbbreviatedIn(node: NodeId, fileName: string): boolean {
+  const [stem = ''] = fileName.toLowerCase().split('.');
+  return /^\D.*\d$/.test(stem) && node.toLowerCase().startsWith(stem) && !/\d/.test(node.charAt(stem.length));
 }

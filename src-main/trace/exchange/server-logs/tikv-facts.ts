@@ -15,9 +15,6 @@ export function parseTikvFacts({ message, fields, part }: LogLine): readonly Log
   if (message === 'Welcome to TiKV') return [{ kind: 'begin' }];
   const [, version] = /^Release Version: +(\S+)/.exec(message) ?? [];
   if (version !== undefined) return [{ kind: 'version', system: 'TiKV', version }];
-  const [, signal] = /^receive signal (\w+), stopping server/.exec(message) ?? [];
-  if (signal !== undefined)
-    return [{ kind: 'stop', signal: /^(?:SIGINT|2)$/.test(signal) ? 'SIGINT' : 'SIGTERM' }];
   const store = getIntegerField(fields, 'store_id');
   if (store === undefined) return [];
   if (message === 'start store' || message === 'stop raft store thread')

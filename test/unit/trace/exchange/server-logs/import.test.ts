@@ -1,5 +1,5 @@
-import { readdirSync, writeFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../../src-main/checks/trace/check-trace.ts';
@@ -328,6 +328,48 @@ describe('the logs of servers that use hashicorp/raft', () => {
         'ada becomes follower in term 2: another leader was elected while its log was silent (inferred)',
       ]);
     });
+  });
+
+  it('show no crash before a log that begins with a slow start', async () => {
+    const follows = line(-9_000, 'heartbeat timeout reached, starting election', { 'last-leader-id': 'x1' });
+    const { out } = await imported(
+      line(-900, 'expecting 3 servers') + line(-400, 'setting up') + begins + joins('ada'),
+      follows + line(-8_999, 'entering candidate state', { node: {}, term: 3 }) + joins('bob'),
+    );
+    expect(sentencesIn(out, 'process-exited')).toEqual([]);
+  });
+
+  it.each(['received signal "interrupt"', 'Got signal to exit: signal=terminated', 'requesting shutdown'])(
+    'show a stop, not a crash, after "%s", even if no line marks the next start',
+    async (shutdown) => {
+      const run = (day: number): string =>
+        ['raft: Node at 10.0.0.1:4647 [Follower] entering Follower state', shutdown]
+          .map((text, second) => `2026/05/0${day} 10:00:0${second} [INFO] ${text}\n`)
+          .join('');
+      const { out } = await imported(run(1) + run(2));
+      expect(sentencesIn(out, 'process-exited')).toEqual(
+        Array(2).fill(expect.stringContaining('has stopped')),
+      );
+    },
+  );
+
+  it('are matched to members by domain name if they hold only warnings', async () => {
+    const warn = (text: string): string => `2026-05-01T10:00:00.000Z [WARN]  storage.raft: ${text}\n`;
+    const logs = folder.file('logs');
+    mkdirSync(logs);
+    const lost = ['db2a', 'db3a'].map((host) =>
+      warn(`failed to contact: server-id=${host}.example.test time=3s`),
+    );
+    writeFileSync(
+      join(logs, 'db1.log'),
+      lost.join('') + warn('failed to contact quorum of nodes, stepping down'),
+    );
+    writeFileSync(
+      join(logs, 'db2.log'),
+      warn('heartbeat timeout reached, starting election: last-leader=db1a.example.test:8201'),
+    );
+    const { out } = await importedFiles(logs);
+    expect(withTrace(out, (trace) => trace.query('info', {})).nodes).toEqual(['db1', 'db2', 'db3a']);
   });
 
   it('let you step through crashes and restarts as through faults', async () => {
