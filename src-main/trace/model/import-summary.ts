@@ -12,6 +12,8 @@ export interface FileSummary {
   /** The time of the first line in ISO 8601 format, on the server's own clock. */
   readonly from: string;
   readonly to: string;
+  /** Present if the file states no time zone. Its times are then local, although they end in `Z`. */
+  readonly isLocalTime?: true;
 }
 
 export interface SkippedFile {
@@ -45,9 +47,11 @@ export function readImportSummary(options: object): ImportSummary | undefined {
 }
 
 /** Formats the time range of a file, such as `2026-05-01 10:00:00 to 10:01:35 UTC`. */
-export function formatFileTimeRange({ from, to }: FileSummary): string {
+export function formatFileTimeRange({ from, to, isLocalTime }: FileSummary): string {
   const isOneDay = from.slice(0, 10) === to.slice(0, 10);
-  return `${from.slice(0, 19)} to ${to.slice(isOneDay ? 11 : 0, 19)}`.replaceAll('T', ' ').concat(' UTC');
+  return `${from.slice(0, 19)} to ${to.slice(isOneDay ? 11 : 0, 19)}`
+    .replaceAll('T', ' ')
+    .concat(isLocalTime ? ' (no time zone)' : ' UTC');
 }
 
 /** Returns a sentence for each of the first skipped files, and one that counts the rest. */

@@ -48,6 +48,7 @@ function summarizeFile({ input, lines }: FileReading, logs: readonly ServerLogSu
     version: versions.length === 0 ? null : list(versions),
     from: toIso(Math.min(...logs.map(({ firstUs }) => firstUs))),
     to: toIso(Math.max(...logs.map(({ lastUs }) => lastUs))),
+    ...(logs.some(({ isZoned }) => !isZoned) && { isLocalTime: true }),
   };
 }
 
