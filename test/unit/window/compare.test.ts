@@ -139,7 +139,7 @@ describe('the table of metrics', () => {
         : [];
     };
     expect(shown(/^Election 1/, 'detection')).toEqual(['150', '≥ 150', '–']);
-    expect(shown(/^Run$/, 'faults')).toEqual(['1', 'unknown', '–']);
+    expect(shown(/^Run$/, 'faults')).toEqual(['1', '≥ 1', '–']);
     expect(shown(/^Operations$/, 'acknowledged')).toEqual(['0', 'unknown', '–']);
   });
 

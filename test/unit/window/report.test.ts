@@ -133,7 +133,11 @@ async function page(
 
 describe('the report page', () => {
   it('shows values that server logs do not record as unknown or as bounds, and lists the crashes', async () => {
-    const info = { ...(await trace()('info', {})), coverage: getImportFormatCoverage('server-logs', true) };
+    // Older imports of server logs recorded exits, but no faults.
+    const info = {
+      ...(await trace()('info', {})),
+      coverage: { ...getImportFormatCoverage('server-logs', true), faults: 'none' as const },
+    };
     const election = {
       ...{
         number: 1,
