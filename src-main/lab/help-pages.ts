@@ -18,7 +18,7 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
   Check: ['checks'],
   Measure: ['experiments', 'measures', 'performance'],
   Exercises: ['exercises', 'teaching', 'writing-exercises'],
-  'Import and export': ['exchange', 'server-logs', 'foreign-traces', 'trace-format'],
+  'Import and export': ['exchange', 'server-logs', 'log-inference', 'foreign-traces', 'trace-format'],
   Reference: ['command-line', 'raft', 'paxos', 'raft-and-paxos', 'limits', 'glossary', 'papers'],
   Development: ['architecture', 'extending'],
 };

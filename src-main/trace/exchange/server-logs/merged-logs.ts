@@ -155,7 +155,7 @@ function* readServerFacts(
       const begins =
         !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !logsProcessStart));
       // Old versions log nothing that marks a start, but a process is not silent for long while it shuts down.
-      const resumes = isStopping && !logsProcessStart && ownUs - lastUs > SHUTDOWN_SILENCE_MAX_US;
+      const resumes: boolean = isStopping && !logsProcessStart && ownUs - lastUs > SHUTDOWN_SILENCE_MAX_US;
       const isBehindQuiet = ownUs - lastUs <= QUIET_US && quiet.toUs > ownUs - STARTS_WITHIN_US;
       const endedUs = isBehindQuiet ? quiet.fromUs : lastUs;
       const isStartup = !hasFacts && ownUs - log.firstUs < STARTS_WITHIN_US;
