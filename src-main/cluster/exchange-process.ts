@@ -126,6 +126,8 @@ function start<T>(
     },
     {
       stdout: toStandardOutput ? 'inherit' : 'ignore',
+      // By default, the young generation grows by more than 100 MiB while a long file is parsed.
+      flags: ['--max-semi-space-size=16'],
       ...(bounded === undefined ? {} : { heapMibMax: bounded.limits.heapMibMax }),
     },
   );

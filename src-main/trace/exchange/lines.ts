@@ -21,7 +21,8 @@ export interface ReadLinesOptions {
   readonly progress?: (bytesRead: number, bytesTotal: number) => void;
 }
 
-const CHUNK_BYTES = 1024 * 1024;
+/** A chunk's text must be small enough to be collected as short-lived garbage, or memory use doubles. */
+const CHUNK_BYTES = 64 * 1024;
 const LINE_FEED = 0x0a;
 /** The line terminator of files without line feeds, as on classic Mac OS. */
 const CARRIAGE_RETURN = 0x0d;

@@ -105,6 +105,11 @@ export class OutageTracker {
     return !node.isUp && this.#ended.has(node);
   }
 
+  /** True if the server is down until a later line of its own log shows that it has started again. */
+  awaitsLoggedRestart(node: ServerNode): boolean {
+    return !node.isUp && this.#active.has(node) && !this.#ended.has(node);
+  }
+
   /**
    * Explains why a leader lost its quorum, such as `b and c crashed, so a lost its quorum`. Also records the
    * outages that the loss confirms.

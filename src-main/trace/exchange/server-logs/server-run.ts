@@ -298,6 +298,7 @@ export class ServerLogEventBuilder {
 
   /** Infers from a leader's log that a member follows it. The follower may not have logged this. */
   #isFollowed(leader: ServerNode, id: NodeId): void {
+    if (this.#outages.awaitsLoggedRestart(this.#node(id))) return;
     const follower = this.#running(id, leader.term);
     if (leader.role !== 'leader' || follower.term > leader.term) return;
     this.#recordAll(follower, follower.follow(leader.id, leader.term, 'derived', leader.isTermAssumed));

@@ -330,6 +330,24 @@ describe('the logs of servers that use hashicorp/raft', () => {
     });
   });
 
+  it('keep a crashed server down until its own log shows the restart', async () => {
+    const elected = (atMs: number, term: number): string =>
+      line(atMs, 'entering candidate state', { node: {}, term }) +
+      line(atMs + 4, 'entering leader state', { leader: {} });
+    const { out } = await imported(
+      begins +
+        joins('ada') +
+        elected(1_000, 2) +
+        line(30_000, 'initial configuration', { servers: `[${servers}]` }),
+      begins +
+        joins('bob') +
+        line(8_999, 'heartbeat timeout reached, starting election', { 'last-leader-id': 'x1' }) +
+        elected(9_000, 3) +
+        line(9_010, 'pipelining replication', { peer: { ID: 'x1', Address: '10.0.0.1:4647' } }),
+    );
+    expect(sentencesIn(out, 'node-started').filter((text) => text.startsWith('ada'))).toHaveLength(2);
+  });
+
   it('show no crash before a log that begins with a slow start', async () => {
     const follows = line(-9_000, 'heartbeat timeout reached, starting election', { 'last-leader-id': 'x1' });
     const { out } = await imported(
