@@ -22,10 +22,11 @@ export function nameLogs<Log extends Named>(
   logs: readonly Log[],
   areOfOneServer: (one: Log, other: Log) => boolean,
 ): Map<Log, string> {
+  const hosts = new Map(logs.map((log) => [log, log.host ?? findHostOfRotations(log, logs)]));
   for (const source of NAME_SOURCES) {
     const names = new Map<Log, string>();
     for (const log of logs) {
-      const name = source(log);
+      const name = source({ file: log.file, host: hosts.get(log) });
       if (name === undefined) break;
       if ([...names].some(([other, taken]) => taken === name && !areOfOneServer(log, other))) break;
       names.set(log, name);
@@ -38,6 +39,14 @@ export function nameLogs<Log extends Named>(
 /** Returns a key that the rotated files of one log share. */
 export function getLogSeries({ host, file }: Named): string {
   return `${host} ${file.slice(0, file.lastIndexOf('/') + 1)}${getLogFileStem(file)}`;
+}
+
+/** Returns the host that the rotated parts of a file name, if they name exactly one. */
+function findHostOfRotations({ file }: Named, logs: readonly Named[]): string | undefined {
+  const toBase = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1) + getLogFileStem(path);
+  const parts = logs.filter((other) => other.file !== file && toBase(other.file) === toBase(file));
+  const hosts = new Set(parts.flatMap(({ host }) => host ?? []));
+  return hosts.size === 1 ? [...hosts][0] : undefined;
 }
 
 /** Removes the domain from a host name, but keeps all of an IP address. */
