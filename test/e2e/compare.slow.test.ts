@@ -72,7 +72,12 @@ const compared = (trace: TraceHandle): ComparedRun => ({
 });
 
 async function figure(page: Page, name: string, group: string): Promise<string[]> {
-  const body = page.getByTestId('figures').locator('tbody').filter({ hasText: group }).first();
+  // A pattern is case-sensitive, so that a group's title does not match the name of a metric.
+  const body = page
+    .getByTestId('figures')
+    .locator('tbody')
+    .filter({ hasText: new RegExp(group) })
+    .first();
   const row = body.getByRole('row').filter({ has: page.getByRole('rowheader', { name, exact: true }) });
   return row.getByRole('cell').allTextContents();
 }
