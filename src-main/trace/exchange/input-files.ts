@@ -1,7 +1,8 @@
-/** Finds the files in what the user handed over: single files, folders, and gzip, ZIP and tar archives. */
+/** Finds the files in what the user gave: single files, folders, and gzip, ZIP and tar archives. */
 import { mkdirSync, readdirSync, statSync, type Stats } from 'node:fs';
 import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { formatInteger } from '../model/amounts.ts';
 import { ArchiveExtractor, detectArchiveKind } from './archives.ts';
 import type { ImportedFile } from './exchange-messages.ts';
 import { ExchangeError } from './output-file.ts';
@@ -102,7 +103,7 @@ class InputFinder {
     this.#entries += entries;
     if (this.#entries > ENTRIES_MAX)
       throw new ExchangeError(
-        `${label} exceeds the limit of ${ENTRIES_MAX.toLocaleString('en-US')} files per import. Import only the servers' logs.`,
+        `${label} exceeds the limit of ${formatInteger(ENTRIES_MAX)} files per import. Import only the servers' logs.`,
       );
   }
 }

@@ -46,3 +46,13 @@ function datedNs(text: string): bigint | undefined {
 function nanos(fraction: string): bigint {
   return BigInt(fraction.slice(0, 9).padEnd(9, '0'));
 }
+
+/** All offsets between time zones are multiples of this. */
+export const ZONE_STEP_US = 15 * 60 * 1_000_000;
+/** The largest offset of a time zone from UTC. */
+export const ZONE_MAX_US = 14 * 3_600 * 1_000_000;
+
+/** Rounds the difference between two clocks to the nearest possible difference between time zones. */
+export function roundToZone(us: number): number {
+  return Math.round(us / ZONE_STEP_US) * ZONE_STEP_US;
+}

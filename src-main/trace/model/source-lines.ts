@@ -11,6 +11,8 @@ export interface SourceLine {
 
 /** The limit on the source lines of one event. */
 export const SOURCE_LINES_MAX = 6;
+/** The limit on the characters that are kept of one source line. */
+export const SOURCE_TEXT_LENGTH_MAX = 2_000;
 
 /** Returns the source lines of an event. Malformed lines are left out, because a trace is untrusted. */
 export function readSourceLines({ sourceLines }: { readonly sourceLines?: unknown }): SourceLine[] {

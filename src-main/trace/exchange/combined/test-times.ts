@@ -2,7 +2,7 @@
 import { isJepsenLogLine, readLoggedSeconds } from '../history-log.ts';
 import type { InputFile } from '../input-files.ts';
 import { readLines } from '../lines.ts';
-import { parseLogTimestamp } from '../logged-time.ts';
+import { parseLogTimestamp, roundToZone, ZONE_MAX_US } from '../logged-time.ts';
 import { ExchangeError } from '../output-file.ts';
 import { getFileName } from './run-files.ts';
 
@@ -22,8 +22,6 @@ export interface TestTimes {
 }
 
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
-const ZONE_STEP_US = 15 * 60 * 1e6;
-const ZONE_MAX_US = 14 * 3_600 * 1e6;
 /** Matches `20260501T100000.000Z`, as in a folder name, and `2026-05-01T12:00:00.000+02:00`. */
 const ZONED_TIME = /(\d{4})-?(\d\d)-?(\d\d)T(\d\d):?(\d\d):?(\d\d(?:\.\d+)?)(Z|[+-]\d\d:?\d\d)/;
 /** Matches the start time in a test map, which may be printed as a string or as a tagged object. */
@@ -82,7 +80,7 @@ function readFileTimes(file: string): FileTimes {
 /** The log begins when the test starts, so the difference between the two times is the log's time zone. */
 function inferZone(firstLineUs: number | undefined, startUs: number | undefined): number | undefined {
   if (firstLineUs === undefined || startUs === undefined) return undefined;
-  const zoneUs = Math.round((firstLineUs - startUs) / ZONE_STEP_US) * ZONE_STEP_US;
+  const zoneUs = roundToZone(firstLineUs - startUs);
   return Math.abs(zoneUs) <= ZONE_MAX_US ? zoneUs : undefined;
 }
 

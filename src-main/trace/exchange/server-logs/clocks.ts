@@ -2,6 +2,7 @@
  * Aligns the servers' logs to a common clock. Server clocks have offsets, including time zones, and may drift
  * or be reset. The offsets are therefore estimated again whenever the logs contradict the current estimate.
  */
+import { ZONE_STEP_US } from '../logged-time.ts';
 import { ClockBounds, type ClockConstraint } from './clock-bounds.ts';
 
 /** A server's clock offset, valid from `fromUs` until the next one. */
@@ -18,7 +19,6 @@ export interface ServerClock {
   readonly settings: readonly ClockOffset[];
 }
 
-const QUARTER_US = 15 * 60 * 1_000_000;
 /**
  * If the expected clock offset is outside the known bounds, and the bounds are less than this far apart,
  * their midpoint is used instead.
@@ -115,8 +115,8 @@ function guess(
 function believedBetween(leastUs: number, mostUs: number, isZoned: boolean): number {
   if (isZoned || (leastUs <= 0 && mostUs >= 0)) return 0;
   return leastUs > 0
-    ? Math.ceil(leastUs / QUARTER_US) * QUARTER_US
-    : Math.floor(mostUs / QUARTER_US) * QUARTER_US;
+    ? Math.ceil(leastUs / ZONE_STEP_US) * ZONE_STEP_US
+    : Math.floor(mostUs / ZONE_STEP_US) * ZONE_STEP_US;
 }
 
 /**

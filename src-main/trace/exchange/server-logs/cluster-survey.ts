@@ -23,7 +23,7 @@ import {
   type ServerFacts,
 } from './leaderships.ts';
 import type { ServerLog } from './log-line.ts';
-import { MixedServerLogError, scanServerLog, type ServerLogSummary } from './log-survey.ts';
+import { scanServerLog, type ServerLogSummary } from './log-survey.ts';
 import { getDomainName, MemberRegistry } from './member-registry.ts';
 import { resolvePreVotes } from './pre-votes.ts';
 import { groupLogsByServer, collectCrossServerFacts, type ServerWithLogs } from './servers.ts';
@@ -56,7 +56,9 @@ export interface ClusterLogSummary {
  */
 export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSummary {
   const members = new MemberRegistry();
-  const logs = resolvePreVotes(serverLogs.flatMap((log) => survey(verifyLeaderClaims(log), members) ?? []));
+  const logs = resolvePreVotes(
+    serverLogs.flatMap((log) => scanServerLog(verifyLeaderClaims(log), members) ?? []),
+  );
   const servers = groupLogsByServer(logs, members);
   const serverFacts = servers.map((server): ServerFacts => ({
     node: server.node,
@@ -88,17 +90,6 @@ export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSum
     lines: logs.reduce((sum, { lineCount }) => sum + lineCount, 0),
     versions: [...new Set(logs.flatMap(({ system, product, version }) => version ?? product ?? system))],
   };
-}
-
-function survey(log: ServerLog, members: MemberRegistry): ServerLogSummary | undefined {
-  try {
-    return scanServerLog(log, members);
-  } catch (error) {
-    if (!(error instanceof MixedServerLogError)) throw error;
-    throw new ExchangeError(`${log.file} ${error.message}. Provide the logs of one cluster.`, {
-      cause: error,
-    });
-  }
 }
 
 /**

@@ -1,10 +1,10 @@
 /** Reduces the logs of servers that run many Raft groups to the logs of one group. */
-import { ExchangeError } from '../output-file.ts';
 import type { LogFact, MemberRef } from './facts.ts';
 import { getGroupOf } from './group-survey.ts';
 import type { FactLine, ServerLog } from './log-line.ts';
 import { getLogSeries } from './log-names.ts';
 import { getMemberRefKind } from './member-registry.ts';
+import { createMixedLinesError } from './reading/split-servers.ts';
 
 const UNLOGGED_START: LogFact = { kind: 'start', term: undefined, applied: undefined, last: undefined };
 
@@ -46,10 +46,7 @@ function identifyWriter(log: ServerLog, group: string): Writer {
       if (fact.kind === 'self' && getMemberRefKind(fact.member) === 'id') ids.add(fact.member);
       if (fact.kind !== 'replica' || fact.group !== group || fact.member === current) continue;
       // A server can get a new replica of a group, but never gets an earlier one back.
-      if (replicas.has(fact.member))
-        throw new ExchangeError(
-          `${log.file} mixes the lines of several servers, and does not say which server wrote each line. Export the log with host names, or provide a separate log for each server.`,
-        );
+      if (replicas.has(fact.member)) throw createMixedLinesError(log.file);
       replicas.add((current = fact.member));
     }
   return { log, ids: [...ids], hasReplica: replicas.size > 0 };

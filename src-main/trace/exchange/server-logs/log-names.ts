@@ -22,7 +22,17 @@ export function nameLogs<Log extends Named>(
   logs: readonly Log[],
   areOfOneServer: (one: Log, other: Log) => boolean,
 ): Map<Log, string> {
-  const hosts = new Map(logs.map((log) => [log, log.host ?? findHostOfRotations(log, logs)]));
+  const rotations = new Map<string, Log[]>();
+  for (const log of logs) {
+    const stem = getPathStem(log.file);
+    if (log.host !== undefined) rotations.set(stem, [...(rotations.get(stem) ?? []), log]);
+  }
+  const hosts = new Map(
+    logs.map((log) => [
+      log,
+      log.host ?? findHostOfRotations(log, rotations.get(getPathStem(log.file)) ?? []),
+    ]),
+  );
   for (const source of NAME_SOURCES) {
     const names = new Map<Log, string>();
     for (const log of logs) {
@@ -38,14 +48,17 @@ export function nameLogs<Log extends Named>(
 
 /** Returns a key that the rotated files of one log share. */
 export function getLogSeries({ host, file }: Named): string {
-  return `${host} ${file.slice(0, file.lastIndexOf('/') + 1)}${getLogFileStem(file)}`;
+  return `${host} ${getPathStem(file)}`;
+}
+
+/** Returns a file's path without its extensions and rotation suffixes. */
+function getPathStem(file: string): string {
+  return file.slice(0, file.lastIndexOf('/') + 1) + getLogFileStem(file);
 }
 
 /** Returns the host that the rotated parts of a file name, if they name exactly one. */
-function findHostOfRotations({ file }: Named, logs: readonly Named[]): string | undefined {
-  const toBase = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1) + getLogFileStem(path);
-  const parts = logs.filter((other) => other.file !== file && toBase(other.file) === toBase(file));
-  const hosts = new Set(parts.flatMap(({ host }) => host ?? []));
+function findHostOfRotations({ file }: Named, parts: readonly Named[]): string | undefined {
+  const hosts = new Set(parts.filter((part) => part.file !== file).map(({ host }) => host));
   return hosts.size === 1 ? [...hosts][0] : undefined;
 }
 

@@ -3,6 +3,7 @@
  * covers, and the facts that can be matched with other logs. Memory use is bounded regardless of the log's
  * length.
  */
+import { ExchangeError } from '../output-file.ts';
 import type { LogFact, MemberRef } from './facts.ts';
 import type { FactLine, ServerLog } from './log-line.ts';
 import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
@@ -17,12 +18,6 @@ const SILENCES_MAX = 32;
 const MEMBERS_MAX = 1_000;
 
 const PASSING_US = 1_000_000;
-
-/**
- * Thrown if a file is not the log of a single server. The message completes a sentence that starts with the
- * file name.
- */
-export class MixedServerLogError extends Error {}
 
 /** A fact with the timestamp of its line, on its server's clock. */
 export interface TimestampedLogFact<F extends LogFact = LogFact> {
@@ -91,12 +86,13 @@ const SHARED: ReadonlySet<LogFact['kind']> = new Set<CrossServerFact['kind']>([
 
 /** Runs the first pass over a log. Returns undefined if it has no lines. */
 export function scanServerLog(log: ServerLog, members: MemberRegistry): ServerLogSummary | undefined {
-  const survey = new Survey(members);
+  const survey = new Survey(log, members);
   for (const line of log.lines()) survey.take(line);
-  return survey.found(log);
+  return survey.found();
 }
 
 class Survey {
+  readonly #log: ServerLog;
   readonly #members: MemberRegistry;
   readonly #self = new Set<MemberRef>();
 
@@ -123,7 +119,8 @@ class Survey {
   #configuredUs = -Infinity;
   #version: string | undefined;
 
-  constructor(members: MemberRegistry) {
+  constructor(log: ServerLog, members: MemberRegistry) {
+    this.#log = log;
     this.#members = members;
   }
 
@@ -139,14 +136,14 @@ class Survey {
     }
   }
 
-  found(log: ServerLog): ServerLogSummary | undefined {
+  found(): ServerLogSummary | undefined {
     if (this.#firstUs === undefined) return undefined;
     const own = [...this.#self].filter((ref) => getMemberRefKind(ref) !== 'name');
     this.#members.joinOwn(own);
     // Different members may have the same name, so a name alone must not merge them.
     for (const ref of this.#self) this.#members.join([...own.slice(0, 1), ref]);
     return {
-      ...log,
+      ...this.#log,
       lineCount: this.#lines,
       understoodCount: this.#understood,
       firstUs: this.#firstUs,
@@ -190,7 +187,9 @@ class Survey {
   #noteMember(member: MemberRef): void {
     if (member === '' || this.#met.has(member)) return;
     if (this.#met.size >= MEMBERS_MAX)
-      throw new MixedServerLogError('mentions more members than a cluster can have');
+      throw new ExchangeError(
+        `${this.#log.file} mentions more members than a cluster can have. Provide the logs of one cluster.`,
+      );
     this.#met.add(member);
     this.#members.know(member);
   }

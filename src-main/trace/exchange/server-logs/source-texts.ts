@@ -3,12 +3,10 @@
  * that text, because few of these lines are ever needed.
  */
 import { join } from 'node:path';
-import type { SourceLine } from '../../model/source-lines.ts';
+import { SOURCE_TEXT_LENGTH_MAX, type SourceLine } from '../../model/source-lines.ts';
 import { openDatabase, type SqliteDatabase } from '../../sqlite.ts';
 import type { InputFile } from '../input-files.ts';
 import { readLogRecords } from './reading/records.ts';
-
-const TEXT_LENGTH_MAX = 2_000;
 
 export class SourceTexts {
   readonly #inputs: readonly InputFile[];
@@ -53,7 +51,7 @@ export class SourceTexts {
       "INSERT INTO text VALUES ((? << 32) + ?, ?) ON CONFLICT DO UPDATE SET text = ''",
     );
     for (const { number, text } of readLogRecords(input.file))
-      insert.run(at, number, text.slice(0, TEXT_LENGTH_MAX));
+      insert.run(at, number, text.slice(0, SOURCE_TEXT_LENGTH_MAX));
   }
 }
 
@@ -63,7 +61,7 @@ function readText({ file }: InputFile, line: number): string {
     if (number > line) break;
     if (number < line) continue;
     if (found !== undefined) return '';
-    found = text.slice(0, TEXT_LENGTH_MAX);
+    found = text.slice(0, SOURCE_TEXT_LENGTH_MAX);
   }
   return found ?? '';
 }

@@ -2,14 +2,12 @@
  * Determines the time of each line of one program. The server's own timestamp is preferred. Where it lacks a
  * time zone, or is missing, the wrapper and the neighbouring lines supply the zone and the year.
  */
+import { roundToZone, ZONE_MAX_US } from '../../logged-time.ts';
 import type { LineTime } from '../log-line.ts';
 import type { Timestamp, WrapperTimestamp, YearlessTimestamp } from './timestamps.ts';
 
 const MINUTE_US = 60_000_000;
 const DAY_US = 1_440 * MINUTE_US;
-/** All time zones are multiples of this, and a wrapper's timestamp is assumed to be closer than half of it. */
-const ZONE_STEP_US = 15 * MINUTE_US;
-const ZONE_MAX_US = 14 * 60 * MINUTE_US;
 
 export class LineClock {
   /** A local time near the next line, from which a missing year is taken. */
@@ -99,8 +97,4 @@ export class LineClock {
   #toTime(atUs: number, { withinUs }: WrapperTimestamp): LineTime {
     return { atUs, withinUs, isZoned: this.#isZoned };
   }
-}
-
-function roundToZone(us: number): number {
-  return Math.round(us / ZONE_STEP_US) * ZONE_STEP_US;
 }

@@ -2,6 +2,7 @@
  * Keeps the times and facts of all lines in a temporary database. Each file is therefore parsed only once, its
  * lines can be read back in any order, and memory use does not depend on its length.
  */
+import { SOURCE_TEXT_LENGTH_MAX } from '../../../model/source-lines.ts';
 import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../../sqlite.ts';
 import type { LogFact, MemberRef } from '../facts.ts';
 import type { FactLine, LineTime } from '../log-line.ts';
@@ -33,7 +34,6 @@ export interface StoredLine {
   readonly text: string;
 }
 
-const TEXT_LENGTH_MAX = 2_000;
 const LINES_PER_REPORT = 10_000;
 /** How often an import usually reads each line back. */
 const USUAL_PASSES = 4;
@@ -75,7 +75,8 @@ export class LineStore {
     const content =
       facts.length === 0
         ? null
-        : this.#insertContent.run(JSON.stringify(facts), text.slice(0, TEXT_LENGTH_MAX)).lastInsertRowid;
+        : this.#insertContent.run(JSON.stringify(facts), text.slice(0, SOURCE_TEXT_LENGTH_MAX))
+            .lastInsertRowid;
     this.#insert.run(
       ...[stream, this.#lines++, time.atUs, time.withinUs, Number(time.isZoned)],
       ...[program?.system ?? null, program?.product ?? null, writer],

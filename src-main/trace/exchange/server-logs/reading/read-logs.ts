@@ -8,7 +8,7 @@ import { namesWriterInRaftLines, SUPPORTED_SERVERS } from '../log-system.ts';
 import { TimeSteps } from './line-order.ts';
 import type { LineSelection, LineStore, LoggingProgram } from './line-store.ts';
 import { FileScanner, type LineStream, type ScannedFile } from './scan-file.ts';
-import { splitByServer } from './split-servers.ts';
+import { createMixedLinesError, splitByServer } from './split-servers.ts';
 
 /** What was found in one input file. */
 export interface FileReading {
@@ -105,9 +105,7 @@ function splitFile(
         : split.writers.map((writer) => ({ ...selection, writer }));
     // Lines that do not name their server cannot be attributed.
     if ((split.kind === 'interleaved' && !namesWriterInRaftLines(system)) || selections.length > PARTS_MAX)
-      throw new ExchangeError(
-        `${input.label} mixes the lines of several servers, and does not say which server wrote each line. Export the log with host names, or provide a separate log for each server.`,
-      );
+      throw createMixedLinesError(input.label);
     if (split.kind === 'interleaved')
       problem = `${input.label} mixes the lines of several servers. Lines that do not name their server, such as shutdown messages, were left out.`;
     const aliases =

@@ -17,7 +17,7 @@ const CSV_BATCH_ROWS = 500;
 /** A quoted CSV value that spans more lines than this is taken to be a stray quote. */
 const CSV_ROW_LINES_MAX = 200;
 /** Matches the first line of an entry in `journalctl -o export` and `journalctl -o verbose`. */
-const JOURNAL_ENTRY = /^__CURSOR=|^(.*\d) ?(\S*) \[s=[0-9a-f]{32};/;
+const JOURNAL_ENTRY = /^__CURSOR=|^.*\d ?\S* \[s=[0-9a-f]{32};/;
 const JOURNAL_FIELD = /^([A-Z_][A-Z0-9_]*)=(.*)$/;
 
 /**

@@ -2,6 +2,7 @@
  * Splits lines that no wrapper tells apart into the logs of single servers. Files may have been joined one
  * after the other, or merged by time.
  */
+import { ExchangeError } from '../../output-file.ts';
 import type { MemberRef } from '../facts.ts';
 import { getMemberRefKind, type MemberRefKind } from '../member-registry.ts';
 import { JITTER_US } from './line-order.ts';
@@ -70,6 +71,13 @@ export function splitByServer(lines: Iterable<AttributedLine>): ServerSplit {
   if (isInterleaved)
     return { kind: 'interleaved', writers: [...new Set(pieces.flatMap(({ writers }) => [...writers]))] };
   return { kind: 'consecutive', ranges: joinClockSteps(pieces).map(({ skip, count }) => ({ skip, count })) };
+}
+
+/** Returns the error for a file whose lines cannot be attributed to their servers. */
+export function createMixedLinesError(file: string): ExchangeError {
+  return new ExchangeError(
+    `${file} mixes the lines of several servers, and does not say which server wrote each line. Export the log with host names, or provide a separate log for each server.`,
+  );
 }
 
 /** Joins the pieces that were separated only because their server's clock was set back. */

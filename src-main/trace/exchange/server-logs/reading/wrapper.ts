@@ -32,7 +32,6 @@ const LABEL_GROUP_KEY = /^(?:labels|kubernetes|resource|host|stream|fields|attri
 
 /** Parses the text that precedes a server's own line. */
 export function parseTextWrapper(prefix: string): Wrapper {
-  if (prefix === '') return NO_WRAPPER;
   const found = findWrapperTimestamp(prefix);
   const rest = found === undefined ? prefix : `${prefix.slice(0, found.start)} ${prefix.slice(found.end)}`;
   const words = rest
