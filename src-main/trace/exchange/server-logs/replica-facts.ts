@@ -33,8 +33,16 @@ function renameIn(fact: LogFact, rename: (id: string) => MemberRef): LogFact {
       return { ...fact, candidate: rename(fact.candidate), reason: inText(fact.reason) };
     case 'answer':
       return { ...fact, voter: rename(fact.voter) };
-    case 'leader':
-      return { ...fact, leader: fact.leader && rename(fact.leader) };
+    case 'status':
+      return fact.outrankedBy === undefined ? fact : { ...fact, outrankedBy: rename(fact.outrankedBy) };
+    case 'leader': {
+      const { leader, former } = fact;
+      return {
+        ...fact,
+        leader: leader && rename(leader),
+        ...(former && { former: { ...former, member: rename(former.member) } }),
+      };
+    }
     case 'members': {
       const members = { ...fact.members };
       for (const list of ['voters', 'outgoing', 'learners', 'learnersNext'] as const)

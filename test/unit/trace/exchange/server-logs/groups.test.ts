@@ -160,6 +160,14 @@ describe('the logs of CockroachDB', () => {
     expect((await importLogs(logs, '8')).leaders).toEqual(['bob 7']);
   });
 
+  it('name a lost leader after its replica', async () => {
+    const bob = [
+      v2(1, 2, '7/11', 'b became candidate at term 8'),
+      v2(2, 2, '7/11', 'raft.node: b lost leader 1 at term 8'),
+    ].join('');
+    expect((await importLogs({ bob })).leaders).toEqual(['replica-1 7']);
+  });
+
   it('are refused with a remedy at the default verbosity', async () => {
     const ada = v2(1, 1, '7/1', '1 stepped down to follower since quorum is not active');
     await expect(importLogs({ ada })).rejects.toThrow('--vmodule=raft=2');
