@@ -166,7 +166,11 @@ export class ArchiveExtractor {
       entry.on('data', (chunk) => writeFileSync(entryFd, chunk));
     };
     // The parser calls its listeners synchronously, so an error in one of them is thrown by `write`.
-    const parser = new TarParser({ strict: true, onReadEntry }).on('error', (error) => (failure ??= error));
+    // It must not decompress anything, because those bytes would not count towards the limits.
+    const parser = new TarParser({ strict: true, zstd: false, onReadEntry }).on(
+      'error',
+      (error) => (failure ??= error),
+    );
     try {
       const packed = createReadStream(archive.file, { highWaterMark: 2 ** 20 });
       for await (const chunk of packed as AsyncIterable<Buffer>) {

@@ -51,6 +51,17 @@ describe('finding the input files', () => {
     expect((await find({ bundle })).texts).toEqual({ 'bundle/a.tgz/ü.log.1.gz': 'one' });
   });
 
+  it('does not decompress a tar file that starts like a zstd file, which would evade the size limits', async () => {
+    const bundle = buildTar({ abcd: 'one' });
+    const sum = (bytes: Buffer): number => bytes.reduce((total, byte) => total + byte, 0);
+    const magic = Buffer.from([0x28, 0xb5, 0x2f, 0xfd]);
+    const checksum =
+      parseInt(bundle.toString('latin1', 148, 156), 8) - sum(bundle.subarray(0, 4)) + sum(magic);
+    magic.copy(bundle);
+    bundle.write(`${checksum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1');
+    expect(Object.values((await find({ bundle })).texts)).toEqual(['one']);
+  });
+
   it('writes nothing outside the scratch folder, whatever the entries are called', async () => {
     const outside = path.join(folder.path, 'outside');
     const entries = { '../up.log': 'one', [outside]: 'two', 'link/in.log': 'three' };
