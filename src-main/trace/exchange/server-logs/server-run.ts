@@ -3,6 +3,7 @@ import type { Configuration, NodeId } from '../../../consensus/replica.ts';
 import type { EventId } from '../../model/events.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import { UNKNOWN_TERM } from '../etcd-log.ts';
+import { findCandidacies, type Candidacy } from './candidacies.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import { WarningBursts } from './warning-bursts.ts';
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
@@ -63,6 +64,7 @@ export class ServerLogEventBuilder {
   readonly #facts: RunFacts;
   readonly #to: EventSink;
   readonly #logging: ReadonlySet<NodeId>;
+  readonly #candidacies: ReadonlyMap<NodeId, readonly Candidacy[]>;
   readonly #nodes = new Map<NodeId, ServerNode>();
   readonly #complaints = new Map<NodeId, WarningBursts>();
   readonly #messages: VoteMessages;
@@ -75,6 +77,7 @@ export class ServerLogEventBuilder {
   constructor(facts: RunFacts, to: EventSink) {
     this.#facts = facts;
     this.#logging = new Set(facts.servers.map(({ node }) => node));
+    this.#candidacies = findCandidacies(facts);
     const disputed = new Set(facts.contradictions.map(({ term }) => term));
     this.#to = markUnprovenTerms(to, facts.areTermsCounted, disputed);
     const voters = facts.servers.filter(({ logs }) => logs.every(({ system }) => logsEveryVote(system)));
@@ -292,7 +295,11 @@ export class ServerLogEventBuilder {
     const id = this.#facts.members.nodeOf(leader);
     const known =
       term ?? this.#facts.leaderships.findLast((one) => one.leader === id && one.fromUs <= atUs)?.term;
-    if (isHearsay && (known === undefined || known < node.term)) return;
+    if (isHearsay) {
+      // A server that later starts an election in the leader's term, or an earlier one, never entered that term.
+      const nextTerm = this.#candidacies.get(node.id)?.find((one) => one.atUs > atUs)?.term ?? Infinity;
+      if (known === undefined || known < node.term || known >= nextTerm) return;
+    }
     this.#recordAll(node, node.follow(id, known, 'log', term === undefined));
   }
 

@@ -34,6 +34,28 @@ function nameTerm({ out }: ImportedLogs, term: number): string {
 }
 
 describe('the term of a leader', () => {
+  it('is not entered by a server that only heard of the leader and then stood in an earlier term', async () => {
+    const join = (host: number): string =>
+      hclog(
+        'agent.server.raft',
+        [0, configuration(['x1', '10.0.0.1'], ['x2', '10.0.0.2'], ['x3', '10.0.0.3'])],
+        [0, follower(host)],
+      ) +
+      hclog('agent.server.serf.lan', [1, `serf: EventMemberJoin: s${host} 10.0.0.${host}`]) +
+      hclog('agent.server', [1, `Adding LAN server: server="s${host} (Addr: tcp/10.0.0.${host}:8201)"`]);
+    const run = await imported({
+      one:
+        join(1) +
+        hclog('agent.server', [4, 'New leader elected: payload=s2']) +
+        hclog('agent.server.raft', [6, candidate(1, 3)]),
+      two: join(2) + hclog('agent.server.raft', [2, candidate(2, 4)], [3, leader(2)]),
+    });
+    expect(run.leaders).toEqual(['s2@4']);
+    const own = run.describe('term', 'role', 'leader').filter((text) => text.startsWith('s1 '));
+    expect(own.join()).toContain('term 3');
+    expect(own.join()).not.toContain('term 4');
+  });
+
   it('comes from the line that states it', async () => {
     const { leaders } = await imported({ ada: vault([0, candidate(1, 3)], [9, won(5)], [9, leader(1)]) });
     expect(leaders).toEqual(['ada@5']);
