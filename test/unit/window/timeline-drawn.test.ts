@@ -12,6 +12,7 @@ import {
   drawElections,
   drawQuorumLossPeriods,
 } from '../../../src-renderer/features/timeline/picture/draw-elections.ts';
+import { drawGutter } from '../../../src-renderer/features/timeline/picture/draw-gutter.ts';
 import { drawLaneBars, drawLaneLabels } from '../../../src-renderer/features/timeline/picture/draw-lanes.ts';
 import { drawArrows } from '../../../src-renderer/features/timeline/picture/draw-messages.ts';
 import { drawCursor } from '../../../src-renderer/features/timeline/picture/draw-overlay.ts';
@@ -51,6 +52,15 @@ function drawnLane(given: Partial<LaneSegment>): DrawnCall[] {
 }
 
 describe('the lane of a process', () => {
+  it('keeps both ends of a name that is too long for the gutter', () => {
+    const nodes = ['consul-consul-server-0', 'consul-consul-server-1', 'n3'];
+    const { context, drawn } = recordedCanvas();
+    const lanes = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes, faultRows: 1 });
+    drawGutter(context, lanes, { nodes: [], clients: '' }, palette);
+    const texts = drawn.filter(({ call }) => call === 'fillText').map(({ args }) => args[0]);
+    expect(texts).toEqual(expect.arrayContaining(['consul-c…server-0', 'consul-c…server-1', 'n3']));
+  });
+
   it('has a cross, a label and a dotted line instead of a bar if the process is down', () => {
     const drawn = drawnLane({ status: 'killed' });
     expect(drawn.some(({ call }) => call === 'fillRect' || call === 'fill')).toBe(false);

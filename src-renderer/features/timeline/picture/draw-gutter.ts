@@ -35,6 +35,14 @@ function roleOf(role: NodeState['role'], term: number, { roles, number, isLed }:
   return isLed ? `${roles[role]} ${number(term)}` : roles[role];
 }
 
+/** Shortens a name in the middle until it fits, because the names in a cluster usually differ only at one end. */
+function fitName(context: CanvasRenderingContext2D, name: string, widthPx: number): string {
+  let text = name;
+  for (let kept = name.length >> 1; kept > 0 && context.measureText(text).width > widthPx; kept--)
+    text = `${name.slice(0, kept)}…${name.slice(-kept)}`;
+  return text;
+}
+
 export function drawGutter(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
@@ -64,7 +72,13 @@ export function drawGutter(
   const known = new Map(words.nodes.map((node) => [node.id, node]));
   for (const lane of layout.lanes) {
     const node = known.get(lane.node);
-    write(lane.node, lane.centerPx - 8, palette.sans(14, 600), palette.t1);
+    context.font = palette.sans(14, 600);
+    write(
+      fitName(context, lane.node, layout.gutterPx - INSET_PX - 4),
+      lane.centerPx - 8,
+      palette.sans(14, 600),
+      palette.t1,
+    );
     if (node) write(node.words, lane.centerPx + 9, palette.mono(12), node.down ? palette.fault : palette.t3);
     if (lane.pitchPx < 62 || !layout.hasLogActivity) continue;
     context.textAlign = 'right';
