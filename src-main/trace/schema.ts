@@ -298,6 +298,11 @@ export function createDeferredIndexes(database: SqliteDatabase): void {
   for (const name of DEFERRED) database.exec(objects.get(name) ?? '');
 }
 
+/** True if a schema statement creates an index, and false if it creates a table. */
+export function isIndexStatement(statement: string): boolean {
+  return !statement.startsWith('CREATE TABLE');
+}
+
 /** Returns the names of all tables in a trace. */
 export function listTableNames(): string[] {
   return SCHEMA_STATEMENTS.flatMap((statement) => /^CREATE TABLE (\w+)/.exec(statement)?.[1] ?? []);

@@ -12,6 +12,8 @@ export interface ExportOptions {
   /** The table to export, for `csv`. */
   readonly table?: string;
   readonly redact: boolean;
+  /** Writes a compressed trace: a copy without indexes, in gzip format. Only for `qlab`. */
+  readonly compressed?: boolean;
   /** The output file, or `-` for standard output. */
   readonly out: string;
   /** A temporary path next to `out`, used until the file is complete. */

@@ -20,6 +20,11 @@ export function getRedactedEventsPath(part: string): string {
   return `${part}.ndjson`;
 }
 
+/** Returns the path at which a compressed trace is written until it is complete. */
+export function getCompressedPartPath(part: string): string {
+  return `${part}.gz`;
+}
+
 const SIDES = ['', ...SQLITE_SIDE_FILE_SUFFIXES, '.making', '.making-journal'];
 
 /**
@@ -34,5 +39,5 @@ export function removePartialOutput(part: string): void {
     for (const side of SIDES) rmSync(file + side, { force: true });
     rmSync(getImportSpoolFolder(file), { recursive: true, force: true });
   }
-  for (const file of [text, `${text}.part`]) rmSync(file, { force: true });
+  for (const file of [text, `${text}.part`, getCompressedPartPath(part)]) rmSync(file, { force: true });
 }

@@ -2,9 +2,12 @@
  * Exports a trace as a single `.qlab` file that another Quorum Lab can open, including its findings, notes
  * and bookmarks.
  */
-import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { createReadStream, createWriteStream, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { getAppVersion } from '../../runtime/version.ts';
+import { compactTrace } from '../compact.ts';
 import { TraceConnection } from '../reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { queryTraceInfo } from '../reader/queries/overview.ts';
@@ -16,12 +19,17 @@ import type { ExportOptions, ExportOutcome, ImportExportProgress } from './excha
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
 import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from './output-file.ts';
-import { getRedactedEventsPath, removePartialOutput, getImportSpoolFolder } from './partial-output.ts';
+import {
+  getCompressedPartPath,
+  getRedactedEventsPath,
+  removePartialOutput,
+  getImportSpoolFolder,
+} from './partial-output.ts';
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 
 /**
- * Writes a standalone copy of the trace, redacted if requested.
+ * Writes a standalone copy of the trace, redacted and compressed if requested.
  *
  * @throws ExchangeError or TraceOpenError with a message for the user. No partial output is left behind.
  */
@@ -29,7 +37,7 @@ export async function copyTrace(
   options: ExportOptions,
   progress: (at: ImportExportProgress) => void,
 ): Promise<ExportOutcome> {
-  const { traceFile, redact, out, part, force } = options;
+  const { traceFile, redact, compressed = false, out, part, force } = options;
   if (out === '-')
     throw new ExchangeError(
       'The qlab format cannot be written to standard output. Specify a file with --out.',
@@ -38,6 +46,7 @@ export async function copyTrace(
   rejectSourceAsOutput(out, traceFile);
   try {
     const events = redact ? await copyRedacted(options, progress) : await copyWhole(options);
+    if (compressed) await compressCopy(part);
     syncFile(part);
     const { size: bytes } = statSync(part);
     rejectExistingFile(out, force);
@@ -102,6 +111,14 @@ async function copyRedacted(
   const { events } = await importTrace({ ...made, freshId, labVersion: getAppVersion(), now }, progress);
   rmSync(text);
   return events;
+}
+
+/** Replaces the copy with its compressed form. */
+async function compressCopy(part: string): Promise<void> {
+  compactTrace(part);
+  const compressed = getCompressedPartPath(part);
+  await pipeline(createReadStream(part), createGzip(), createWriteStream(compressed, { flags: 'wx' }));
+  renameSync(compressed, part);
 }
 
 function refuseWindows(traceFile: string, foreign: boolean): void {

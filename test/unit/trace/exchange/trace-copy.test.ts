@@ -1,10 +1,13 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { exportTrace } from '../../../../src-main/trace/exchange/export.ts';
 import { copyTrace } from '../../../../src-main/trace/exchange/trace-copy.ts';
+import { expandTrace } from '../../../../src-main/trace/expand.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
+import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
 import { ExchangeFolder, FRESH_ID, withTrace, sampleStates } from './exchange-helpers.ts';
 
@@ -37,11 +40,11 @@ function recording(name: string): { file: string; recorder: TraceRecording } {
   return { file, recorder };
 }
 
-async function copied(traceFile: string, redact = false): Promise<string> {
+async function copied(traceFile: string, redact = false, compressed = false): Promise<string> {
   const out = join(folder.path, `${redact}-${Math.random()}`, 'copy.qlab');
   mkdirSync(join(out, '..'));
   const asked = { traceFile, title, redact, out, part: `${out}.part`, force: false, freshId: FRESH_ID };
-  await copyTrace({ ...asked, format: 'qlab' }, () => undefined);
+  await copyTrace({ ...asked, format: 'qlab', compressed }, () => undefined);
   expect(readdirSync(join(out, '..'))).toEqual(['copy.qlab']);
   return out;
 }
@@ -88,6 +91,17 @@ describe('a trace exported as a .qlab file', () => {
     const leaders = (of: string) =>
       sampleStates(of).map(({ nodes }) => nodes.map(({ role, term }) => [role, term]));
     expect(leaders(copy)).toEqual(leaders(file));
+  });
+
+  it('has the same contents after it is compressed, decompressed and expanded', async () => {
+    const { file, recorder } = recording('compressed');
+    await recorder.close('complete', 'over');
+    const copy = await copied(file, false, true);
+    writeFileSync(copy, gunzipSync(readFileSync(copy)));
+    const database = openDatabase(copy);
+    expandTrace((sql) => database.exec(sql));
+    database.close();
+    expect(sampleStates(copy)).toEqual(sampleStates(file));
   });
 
   it('never overwrites the original trace, in any format', async () => {
