@@ -4,6 +4,7 @@
     <comment>Consensus cluster trace</comment>
     <sub-class-of type="application/vnd.sqlite3" />
     <glob pattern="*.qlab" />
+    <glob pattern="*.qlab.gz" />
     <icon name="quorum-lab" />
   </mime-type>
 </mime-info>

@@ -5,6 +5,7 @@ set "first=%~1"
 if not defined first goto window
 if /i "%first:~0,11%"=="quorum-lab:" goto window
 if /i "%first:~-5%"==".qlab" goto window
+if /i "%first:~-8%"==".qlab.gz" goto window
 set ELECTRON_RUN_AS_NODE=1
 "%~dp0Quorum Lab.exe" "%~dp0resources\app.asar\out\main\cli.js" %*
 exit /b %ERRORLEVEL%

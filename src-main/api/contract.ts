@@ -355,10 +355,16 @@ export interface ApiMethods {
   openSample: { params: object; answer: { runId: RunId } };
   /**
    * Exports a trace to a location that the user chooses. Returns null if the user cancelled. `table` applies
-   * to CSV.
+   * to CSV, and `compressed` to `qlab`.
    */
   exportTrace: {
-    params: { runId: RunId; format: ExportFormat; table?: ExportTable; redact: boolean };
+    params: {
+      runId: RunId;
+      format: ExportFormat;
+      table?: ExportTable;
+      redact: boolean;
+      compressed?: boolean;
+    };
     answer: ExportResponse | null;
   };
   /** Reveals an exported file in its folder. Rejects if the file no longer exists. */

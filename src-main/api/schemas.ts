@@ -293,6 +293,7 @@ const methodSchemas = {
     runId,
     format: z.enum(EXPORT_FORMATS),
     table: z.enum(EXPORT_TABLES).optional(),
+    compressed: z.boolean().optional(),
     redact: z.boolean(),
   }),
   showExport: z.strictObject({ shownAs: z.string().max(64) }),

@@ -21,8 +21,10 @@ import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
+import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
 import { print, printJson, formatTextTable, UsageError, pluralize } from './output.ts';
+import { withTraceFile } from './trace-file.ts';
 
 export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
   program
@@ -41,12 +43,18 @@ interface CheckFlags extends ModelFlags {
 }
 
 async function check(file: string, { write, json, ...model }: CheckFlags): Promise<number> {
+  if (write && isCompressedTrace(file))
+    throw new UsageError(
+      `--write: ${file} is a compressed trace, which cannot be changed. Export it to a .qlab file and check that file, or omit --write.`,
+    );
   const reaper = new ChildProcessReaper();
   try {
     const options = { tell, foreign: true, asked: readModelFlags(model) };
-    const found = await checkTraceFile(file, reaper, options).catch((error: Error) => {
-      throw new UsageError(error.message);
-    });
+    const found = await withTraceFile(file, (traceFile) => checkTraceFile(traceFile, reaper, options)).catch(
+      (error: Error) => {
+        throw new UsageError(error.message);
+      },
+    );
     if (write) await saveFindings(file, found, reaper);
     if (json) printJson({ trace: file, ...found });
     else print(formatCheck(found));

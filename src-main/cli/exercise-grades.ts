@@ -20,9 +20,11 @@ import { readText } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import { addBomIfNeeded, toTerminalSafeCsv } from '../trace/model/csv.ts';
+import { isTraceName } from '../trace/model/exchange-formats.ts';
 import { readDeclaredFormat } from '../trace/model/file-formats.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
+import { withTraceFile } from './trace-file.ts';
 
 export interface GradeOutputOptions {
   /** The CSV output file, or `-` for standard output. */
@@ -108,8 +110,8 @@ function filesIn(given: string): string[] {
   const found = statSync(given, { throwIfNoEntry: false });
   if (found === undefined) throw new UsageError(`${given} does not exist.`);
   if (!found.isDirectory()) return [given];
-  const files = readdirSync(given, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    /\.(qlab|json)$/i.test(file),
+  const files = readdirSync(given, { recursive: true, encoding: 'utf8' }).filter(
+    (file) => isTraceName(file) || /\.json$/i.test(file),
   );
   if (files.length === 0)
     throw new UsageError(`${given} contains no traces (.qlab) or results files (.json).`);
@@ -124,15 +126,15 @@ async function readOne(
   file: string,
   known: readonly Exercise[],
 ): Promise<Found | StudentSubmission | string> {
-  if (!/\.json$/i.test(file)) return gradeFile(file, known);
+  if (!/\.json$/i.test(file)) return withTraceFile(file, (traceFile) => gradeFile(file, traceFile, known));
   const text = readText(file);
   return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
     ? parseStudentResults(file, text)
     : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
-function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | string> {
-  return withTraceReader(file, async (ask) => {
+function gradeFile(file: string, traceFile: string, known: readonly Exercise[]): Promise<Found | string> {
+  return withTraceReader(traceFile, async (ask) => {
     const id = await findExerciseId(ask);
     if (id === undefined) return `${file} is not an exercise attempt: no exercise was started in this run.`;
     const exercise = known.find((one) => one.id === id);

@@ -41,6 +41,7 @@ import { runInterruptibly } from './interruptible.ts';
 import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
+import { withTraceFile } from './trace-file.ts';
 import { assertPlatformSupportsScenario } from '../scenarios/cluster-setup.ts';
 
 interface ForkFlags {
@@ -105,12 +106,13 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
   const options = flags.option === undefined ? undefined : readOptionFlags(flags.option);
   const reaper = new ChildProcessReaper();
   try {
-    const moment = await momentOf(path.resolve(file), atNs, flags.trace, reaper);
-    const replay = engineOf(flags.engine, moment);
-    const asked = { flags, forNs, seed, options, reaper };
-    const report = await (replay === undefined
-      ? onProcesses(moment, asked)
-      : ofSimulated(moment, replay, asked));
+    checkPaths(path.resolve(file), flags.trace);
+    const report = await withTraceFile(file, async (traceFile) => {
+      const moment = await momentOf(traceFile, atNs, reaper);
+      const replay = engineOf(flags.engine, moment);
+      const asked = { flags, forNs, seed, options, reaper };
+      return replay === undefined ? onProcesses(moment, asked) : ofSimulated(moment, replay, asked);
+    });
     if (flags.json) printJson(report);
     else print(describe(report));
     return report.ok ? 0 : 1;
@@ -131,23 +133,18 @@ interface Asked {
   readonly reaper: ChildProcessReaper;
 }
 
-/**
- * Opens the original trace and reads the run at the time of the fork.
- *
- * @param to The path of the new trace.
- */
-async function momentOf(
-  traceFile: string,
-  atNs: number,
-  to: string | undefined,
-  reaper: ChildProcessReaper,
-): Promise<ForkPoint> {
+/** Checks that the original trace exists, and that the new trace, `to`, would not overwrite it. */
+function checkPaths(traceFile: string, to: string | undefined): void {
   if (!existsSync(traceFile))
     throw new UsageError(`${traceFile} does not exist. Specify a trace file (.qlab).`);
   if (to !== undefined && existsSync(to) && realpathSync.native(to) === realpathSync.native(traceFile))
     throw new UsageError(
       `--trace: ${to} is the run being forked and cannot be overwritten. Choose another file.`,
     );
+}
+
+/** Opens the original trace and reads the run at the time of the fork. */
+async function momentOf(traceFile: string, atNs: number, reaper: ChildProcessReaper): Promise<ForkPoint> {
   // If the run ended abruptly, first add the events that are still in its spools (per-process event files) to
   // the trace.
   await new RecordingRegistry(openDataRoot().recordings).finish(traceFile, reaper);

@@ -2,12 +2,13 @@
 import path from 'node:path';
 import type { Command } from 'commander';
 import { getAppVersion } from '../runtime/version.ts';
-import { ExchangeError } from '../trace/exchange/output-file.ts';
+import { ExchangeError, rejectSourceAsOutput } from '../trace/exchange/output-file.ts';
 import { startExport, startImport, type ImportExportTask } from '../cluster/exchange-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import {
   EXPORT_FORMATS,
   IMPORT_FORMATS,
+  isTraceName,
   type ExportFormat,
   type ImportFormat,
 } from '../trace/model/exchange-formats.ts';
@@ -16,6 +17,7 @@ import { describeSkippedFiles } from '../trace/model/import-summary.ts';
 import { formatImportSummary } from './format-import-summary.ts';
 import { onInterrupt } from './interruptible.ts';
 import { escapeToOneLine, print, printJson, printProgress, UsageError } from './output.ts';
+import { withTraceFile } from './trace-file.ts';
 
 const REPORT_MS = 1_000;
 
@@ -24,14 +26,24 @@ export function addExportCommand(trace: Command, finish: (code: number) => void)
     .command('export')
     .description('Export a trace to another format.')
     .argument('<file>')
-    .requiredOption('--format <format>', `the format to write: ${EXPORT_FORMATS.join(', ')}`)
-    .requiredOption('--out <file>', 'output file; - for standard output')
+    .option(
+      '--format <format>',
+      `the format to write: ${EXPORT_FORMATS.join(', ')} (default: qlab, if --out ends in .qlab or .qlab.gz)`,
+    )
+    .requiredOption(
+      '--out <file>',
+      'output file; - for standard output; a name that ends in .qlab.gz writes a compressed trace',
+    )
     .option('--table <table>', 'the table to export with --format csv', 'event')
     .option('--redact', 'replace keys, values, errors and machine identifiers with hashes')
     .option('--force', 'overwrite the output file if it exists')
     .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: ExportFlags) => {
-      const format = oneOf('--format', EXPORT_FORMATS, flags.format);
+      if (flags.format === undefined && !isTraceName(flags.out))
+        throw new UsageError(
+          `--format is required unless --out ends in .qlab or .qlab.gz. Choose one of ${EXPORT_FORMATS.join(', ')}.`,
+        );
+      const format = oneOf('--format', EXPORT_FORMATS, flags.format ?? 'qlab');
       if (flags.out === '-' && flags.json)
         throw new UsageError('--json and --out - both write to standard output. Use only one of them.');
       await runExport(path.resolve(file), format, flags);
@@ -67,7 +79,7 @@ export function addImportCommand(trace: Command, finish: (code: number) => void)
 }
 
 interface ExportFlags {
-  format: string;
+  format?: string;
   out: string;
   table: string;
   redact?: boolean;
@@ -89,18 +101,22 @@ async function newId(): Promise<string> {
   return v7();
 }
 
-async function runExport(traceFile: string, format: ExportFormat, flags: ExportFlags): Promise<void> {
+async function runExport(file: string, format: ExportFormat, flags: ExportFlags): Promise<void> {
   const { table, redact = false, force = false, json = false } = flags;
   const freshId = await newId();
   const out = flags.out === '-' ? '-' : path.resolve(flags.out);
-  const outcome = await runHelperProcess((reaper) =>
-    startExport(
-      { traceFile, foreign: true, format, table, redact, out, force, freshId },
-      reaper,
-      createProgressPrinter(),
-    ),
+  const outcome = await withTraceFile(file, (traceFile) =>
+    runHelperProcess((reaper) => {
+      // The export process sees only the unpacked copy of a compressed trace, so it cannot protect the original.
+      if (traceFile !== file) rejectSourceAsOutput(out, file);
+      return startExport(
+        { traceFile, foreign: true, format, table, redact, out, force, freshId },
+        reaper,
+        createProgressPrinter(),
+      );
+    }),
   );
-  if (json) printJson({ file: traceFile, out, format, redacted: redact, ...outcome });
+  if (json) printJson({ file, out, format, redacted: redact, ...outcome });
   else
     printProgress(
       `Exported ${outcome.events} events (${outcome.bytes} bytes) to ${out === '-' ? 'standard output' : out}`,
@@ -141,9 +157,10 @@ async function runImport(
 
 async function runHelperProcess<T>(begin: (reaper: ChildProcessReaper) => ImportExportTask<T>): Promise<T> {
   const reaper = new ChildProcessReaper();
-  const begun = begin(reaper);
-  const stopListening = onInterrupt(() => begun.cancel());
+  let begun: ImportExportTask<T> | undefined;
+  const stopListening = onInterrupt(() => begun?.cancel());
   try {
+    begun = begin(reaper);
     return await begun.outcome;
   } catch (error) {
     throw error instanceof ExchangeError ? new UsageError(error.message) : error;

@@ -23,6 +23,7 @@ import { readSourceLines } from '../trace/model/source-lines.ts';
 import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
 import { formatImportSummary } from './format-import-summary.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
+import { withTraceFile } from './trace-file.ts';
 import {
   escapeToOneLine,
   print,
@@ -68,8 +69,8 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
     .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: { verify?: boolean; json?: boolean }) => {
       let verified: Verified = null;
-      await withTraceReader(file, async (reader, reaper) => {
-        if (flags.verify) verified = await verify(file, reaper);
+      await withTraceReader(file, async (reader, reaper, traceFile) => {
+        if (flags.verify) verified = await verify(traceFile, reaper);
         await info(file, reader, verified, flags.json ?? false);
       });
       finish(isIntact(verified) ? 0 : 1);
@@ -147,20 +148,22 @@ function parseTimeFlag(flag: string, text: string): number {
 
 async function withTraceReader(
   file: string,
-  use: (reader: TraceReaderProcess, reaper: ChildProcessReaper) => Promise<void>,
+  use: (reader: TraceReaderProcess, reaper: ChildProcessReaper, traceFile: string) => Promise<void>,
 ): Promise<void> {
   const reaper = new ChildProcessReaper();
   try {
     await finishRecording(file, reaper);
-    const reader = await TraceReaderProcess.open(path.resolve(file), reaper, { foreign: true });
-    try {
-      await use(reader, reaper);
-    } catch (error) {
-      // A failed query is an input error: the file is damaged or too large to scan.
-      throw new UsageError(getErrorMessage(error));
-    } finally {
-      await reader.close();
-    }
+    await withTraceFile(file, async (traceFile) => {
+      const reader = await TraceReaderProcess.open(traceFile, reaper, { foreign: true });
+      try {
+        await use(reader, reaper, traceFile);
+      } catch (error) {
+        // A failed query is an input error: the file is damaged or too large to scan.
+        throw new UsageError(getErrorMessage(error));
+      } finally {
+        await reader.close();
+      }
+    });
   } finally {
     reaper.close();
   }
@@ -203,7 +206,7 @@ function isIntact(verified: Verified): boolean {
 
 async function verify(file: string, reaper: ChildProcessReaper): Promise<readonly string[]> {
   let reportedPercent = 0;
-  const verification = new TraceVerifier(path.resolve(file), reaper, ({ share }) => {
+  const verification = new TraceVerifier(file, reaper, ({ share }) => {
     const percent = Math.floor(share * 10) * 10;
     if (percent > reportedPercent) printProgress(`verifying ${(reportedPercent = percent)}%`);
   });

@@ -14,8 +14,10 @@ import type {
   ImportOutcome,
   ImportExportProgress,
   MessageToImportExport,
+  UnpackOptions,
 } from '../trace/exchange/exchange-messages.ts';
 import { removePartialOutput } from '../trace/exchange/partial-output.ts';
+import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import { SupervisedChildProcess, type ChildExit } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { ChildProcessReaper } from './reaper.ts';
@@ -88,6 +90,25 @@ export function startImport(
     (message) => (message.kind === 'imported' ? message.outcome : undefined),
     { name, limits },
   );
+}
+
+/** Turns a compressed trace into an ordinary one. Rejects with `TraceOpenError` if the file is unusable. */
+export async function unpackTraceFile(
+  options: Omit<UnpackOptions, 'part'>,
+  reaper: ChildProcessReaper,
+  onProgress: (progress: ImportExportProgress) => void = () => undefined,
+): Promise<void> {
+  const part = temporaryPathFor(options.out);
+  await start(
+    { kind: 'unpack', options: { ...options, part } },
+    part,
+    reaper,
+    onProgress,
+    (message) => (message.kind === 'unpacked' ? message : undefined),
+    { name: options.name, limits: IMPORT_LIMITS },
+  ).outcome.catch((error: unknown) => {
+    throw error instanceof ExchangeError ? new TraceOpenError(error.message) : error;
+  });
 }
 
 /**
@@ -179,6 +200,6 @@ function refusalOf(
   const how = exceeded ?? (ranOutOfHeap(exit) ? 'exceeded its memory limit' : undefined);
   if (how === undefined) return undefined;
   return new ExchangeError(
-    `${name} cannot be ${what}ed: the ${what} ${how} and was stopped. Nothing was written. The file may be damaged or malicious, so get a fresh copy from its source.`,
+    `${name} cannot be ${what}ed: the ${what === 'unpack' ? 'process' : what} ${how} and was stopped. Nothing was written. The file may be damaged or malicious, so get a fresh copy from its source.`,
   );
 }

@@ -32,7 +32,7 @@ export async function chooseTraces(
           'zip',
         ],
       },
-      { name: 'Quorum Lab traces', extensions: ['qlab'] },
+      { name: 'Quorum Lab traces', extensions: ['qlab', 'gz'] },
       { name: 'All files', extensions: ['*'] },
     ],
   });

@@ -4,6 +4,7 @@
  */
 import path from 'node:path';
 import { parseLink } from '../api/links.ts';
+import { isTraceName } from '../trace/model/exchange-formats.ts';
 
 export type TraceOrLinkToOpen =
   /**
@@ -21,7 +22,7 @@ export function parseTracesAndLinksToOpen(argv: readonly string[], cwd: string):
   const requests: TraceOrLinkToOpen[] = [];
   for (const argument of argv) {
     if (parseLink(argument)) requests.push({ kind: 'link', link: argument });
-    else if (!argument.startsWith('-') && argument.toLowerCase().endsWith('.qlab')) {
+    else if (!argument.startsWith('-') && isTraceName(argument)) {
       requests.push({ kind: 'trace', file: path.resolve(cwd, argument) });
     }
   }

@@ -1,6 +1,6 @@
 /** Tracks the progress of external traces that are being copied into the data folder. */
 import type { TraceCopyInProgress } from '../api/contract.ts';
-import type { CopyProgress, StagedTrace } from './external-traces.ts';
+import type { CopyProgress } from './external-traces.ts';
 
 export class TraceCopyProgressTracker {
   readonly #copies = new Set<TraceCopyInProgress>();
@@ -16,7 +16,7 @@ export class TraceCopyProgressTracker {
   }
 
   /** Runs a copy and publishes its progress. */
-  async show(name: string, bring: (progress: CopyProgress) => Promise<StagedTrace>): Promise<StagedTrace> {
+  async show<T>(name: string, bring: (progress: CopyProgress) => Promise<T>): Promise<T> {
     const copy: TraceCopyInProgress = { name, bytes: 0, ofBytes: 0 };
     try {
       return await bring((bytes, ofBytes) => {

@@ -17,6 +17,7 @@ import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { checkTraceHeader } from '../trace/reader/check-trace-file.ts';
+import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 import { saveUpload } from './upload.ts';
 
 /**
@@ -61,7 +62,7 @@ export class ExternalTraceStore {
    * @throws Error if the file is not a trace.
    */
   async take(original: string, progress: CopyProgress = () => undefined): Promise<StagedTrace> {
-    checkTraceHeader(original);
+    if (!isCompressedTrace(original)) checkTraceHeader(original);
     return this.#incoming(async (file) => {
       for (let attempt = 1; ; attempt++) {
         const before = await stateOf(original);
@@ -85,7 +86,7 @@ export class ExternalTraceStore {
   receive(chunks: AsyncIterable<Uint8Array>, bytesMax: number): Promise<StagedTrace> {
     return this.#incoming(async (file) => {
       await saveUpload(file, chunks, bytesMax, 'trace');
-      checkTraceHeader(file);
+      if (!isCompressedTrace(file)) checkTraceHeader(file);
     });
   }
 

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { TraceCopyInProgress, RunId, RunSummary, TraceVerificationStatus } from '../api/contract.ts';
+import { unpackTraceFile } from '../cluster/exchange-process.ts';
 import { migrateTrace } from '../cluster/migration.ts';
 import { writeBookmark } from '../cluster/trace-writer.ts';
 import { TraceReaderProcess } from '../cluster/reader-process.ts';
@@ -10,6 +11,7 @@ import { recoverInterruptedTrace } from '../cluster/recover-trace.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
+import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 import { RunCatalogue, readFileSizeAndMtime } from './catalogue.ts';
 import { TraceCopyProgressTracker, withCopyProgress } from './copy-tracker.ts';
 import type { DataRoot } from './data-root.ts';
@@ -279,6 +281,16 @@ export class SavedRuns {
     return reader;
   }
 
+  /** Replaces the private copy of a compressed trace with an ordinary trace. */
+  async #unpackIfNeeded(file: string, name: string): Promise<void> {
+    if (!isCompressedTrace(file)) return;
+    await this.#copies.show(path.basename(name), (progress) =>
+      unpackTraceFile({ file, name, out: file }, this.#reaper, ({ phase, done, total }) => {
+        if (phase === 'extracting') progress(done, total);
+      }),
+    );
+  }
+
   /**
    * Migrates the private copy of an external trace to the current format. If the copy is a hard link, it is
    * first replaced by a real copy, so that the original does not change.
@@ -298,6 +310,7 @@ export class SavedRuns {
     original: ReturnType<typeof readFileSizeAndMtime>,
   ): Promise<RunSummary> {
     try {
+      await this.#unpackIfNeeded(incoming.file, name);
       await this.#migrateIfNeeded(incoming.file, name);
       const reader = await TraceReaderProcess.open(incoming.file, this.#reaper, { foreign: true, name });
       let summary: RunSummary;

@@ -1,6 +1,6 @@
 /** Manages exports and imports. Each runs in its own process, and the UI can watch or cancel it. */
 import { randomBytes } from 'node:crypto';
-import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
@@ -12,13 +12,13 @@ import type { ChildProcessReaper } from '../cluster/reaper.ts';
 import type { ImportOutcome, ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
 import { ExchangeError } from '../trace/exchange/output-file.ts';
 import { buildExportFileName, type GroupChoice } from '../trace/model/exchange-formats.ts';
+import { findSqliteHeader, readFileHead } from '../trace/reader/compressed-header.ts';
 import type { DataRoot } from './data-root.ts';
 import type { HostEnvironment } from './host.ts';
 import type { CheckableTrace } from './trace-checks.ts';
 
 /** The maximum number of exports and imports at a time. More would only slow each other down. */
 const TRANSFERS_MAX = 4;
-const SQLITE_MAGIC = 'SQLite format 3\0';
 
 /** A file path, with the name that the user knows it by. */
 export interface FileWithDisplayName {
@@ -43,18 +43,10 @@ interface Download {
  * unreadable file, so that opening it reports the error.
  */
 export function needsImport(file: string, name = file): boolean {
-  const head = Buffer.alloc(SQLITE_MAGIC.length);
   try {
-    const stats = statSync(file);
-    if (stats.isDirectory()) return true;
-    // Reading from a pipe would block.
-    if (!stats.isFile()) return false;
-    const fd = openSync(file, 'r');
-    try {
-      return needsImportBasedOnHeader(head.subarray(0, readSync(fd, head)), name);
-    } finally {
-      closeSync(fd);
-    }
+    if (statSync(file).isDirectory()) return true;
+    const head = readFileHead(file);
+    return head !== undefined && needsImportBasedOnHeader(head, name);
   } catch {
     return false;
   }
@@ -62,7 +54,7 @@ export function needsImport(file: string, name = file): boolean {
 
 /** Like {@link needsImport}, given the file's first bytes. */
 export function needsImportBasedOnHeader(head: Buffer, name: string): boolean {
-  return !/\.qlab$/i.test(name) && head.length > 0 && head.toString('latin1') !== SQLITE_MAGIC;
+  return !/\.qlab$/i.test(name) && head.length > 0 && findSqliteHeader(head) === undefined;
 }
 
 export class ImportExportManager {
@@ -85,12 +77,13 @@ export class ImportExportManager {
    * dialog, the export is offered as a download. Returns null if the user cancelled.
    */
   async export(
-    { format, table, redact }: MethodParams<'exportTrace'>,
+    { format, table, redact, compressed = false }: MethodParams<'exportTrace'>,
     { file: traceFile, foreign }: Pick<CheckableTrace, 'file' | 'foreign'>,
     title: string,
     { saveDialog, showInFolder }: Pick<HostEnvironment, 'saveDialog' | 'showInFolder'>,
   ): Promise<ExportResponse | null> {
-    const name = buildExportFileName(redact ? 'redacted trace' : title, format, table);
+    const name =
+      buildExportFileName(redact ? 'redacted trace' : title, format, table) + (compressed ? '.gz' : '');
     const asked = {
       traceFile,
       foreign,
@@ -99,6 +92,7 @@ export class ImportExportManager {
       redact,
       freshId: uuid(),
       ...(table === undefined ? {} : { table }),
+      ...(compressed && { compressed }),
     };
     const begin = (out: string) =>
       this.#run('export', path.basename(out), (onProgress) =>

@@ -1,8 +1,6 @@
 /** Helpers for streamed uploads from the UI. */
 import { open } from 'node:fs/promises';
-
-/** The number of bytes needed to identify a file's type. */
-const HEAD_BYTES = 16;
+import { FILE_HEAD_BYTES } from '../trace/reader/compressed-header.ts';
 
 /** Thrown when an upload exceeds its size limit. */
 export class UploadTooLargeError extends Error {}
@@ -17,13 +15,13 @@ export async function peekUpload(chunks: AsyncIterable<Uint8Array>): Promise<Pee
   const rest = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   let bytes = 0;
-  while (bytes < HEAD_BYTES) {
+  while (bytes < FILE_HEAD_BYTES) {
     const next = await rest.next();
     if (next.done === true) break;
     first.push(next.value);
     bytes += next.value.length;
   }
-  return { head: Buffer.concat(first).subarray(0, HEAD_BYTES), chunks: whole(first, rest) };
+  return { head: Buffer.concat(first).subarray(0, FILE_HEAD_BYTES), chunks: whole(first, rest) };
 }
 
 async function* whole(

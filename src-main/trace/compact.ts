@@ -1,5 +1,5 @@
 /** Makes a compact trace: one without its indexes, which compress poorly. `expand.ts` rebuilds them. */
-import { getExpectedSchemaObjects, isIndexStatement } from './schema.ts';
+import { COMPACT_APPLICATION_ID, getExpectedSchemaObjects, isIndexStatement } from './schema.ts';
 import { openDatabase } from './sqlite.ts';
 
 /**
@@ -14,6 +14,7 @@ export function compactTrace(file: string): void {
     database.pragma('journal_mode = DELETE');
     for (const [name, statement] of getExpectedSchemaObjects())
       if (isIndexStatement(statement)) database.exec(`DROP INDEX ${name}`);
+    database.pragma(`application_id = ${COMPACT_APPLICATION_ID}`);
     database.exec('VACUUM');
   } finally {
     database.close();

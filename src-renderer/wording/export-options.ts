@@ -1,7 +1,7 @@
 import type { TextFormat, ImportExportInProgress } from '../../src-main/api/index.ts';
 
 /** The ways to export a run. `other` means one of the formats in `EXPORT_FORMAT_DESCRIPTIONS`. */
-export type RunExportMethod = 'qlab' | 'report' | 'link' | 'other';
+export type RunExportMethod = 'qlab' | 'compressed' | 'report' | 'link' | 'other';
 
 /**
  * The ways to export a run, each with the software that is needed to open the exported run. The first is the
@@ -13,6 +13,11 @@ export const EXPORT_METHODS: readonly { way: RunExportMethod; title: string; nee
     title: 'The full run (.qlab)',
     needs:
       'Everything that was recorded, with notes and bookmarks. To open it, drop the file on a Quorum Lab window.',
+  },
+  {
+    way: 'compressed',
+    title: 'Compressed trace (.qlab.gz)',
+    needs: 'The full run in a much smaller file. Quorum Lab opens it directly.',
   },
   {
     way: 'report',

@@ -93,19 +93,10 @@ export class ArchiveExtractor {
 
   async #gunzip(archive: InputFile, size: number): Promise<InputFile> {
     const file = this.#nextFile();
-    const packed = createReadStream(archive.file);
-    const count = (bytes: number): void => {
+    await gunzipFile(archive.file, file, (bytes, packedBytes) => {
       this.#addBytes(archive, bytes);
-      this.#progress(packed.bytesRead, size);
-    };
-    async function* counted(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-      for await (const chunk of chunks) {
-        count(chunk.length);
-        yield chunk;
-      }
-    }
-    const gunzip = createGunzip({ chunkSize: 2 ** 18 });
-    await pipeline(packed, gunzip, counted, createWriteStream(file, { flags: 'wx' }));
+      this.#progress(packedBytes, size);
+    });
     return { ...archive, file };
   }
 
@@ -202,12 +193,44 @@ export class ArchiveExtractor {
 
   #addBytes({ label }: InputFile, bytes: number): void {
     this.#extractedBytes += bytes;
-    const remedy = 'Extract it yourself, and import only the files that you need.';
-    if (this.#extractedBytes > BYTES_MAX)
+    const excess = describeExcessiveExpansion(this.#extractedBytes, this.#packedBytes);
+    if (excess !== undefined)
       throw new ExchangeError(
-        `${label} expands to more than the limit of ${BYTES_MAX / 2 ** 30} GiB. ${remedy}`,
+        `${label} ${excess}. Extract it yourself, and import only the files that you need.`,
       );
-    if (this.#extractedBytes > Math.max(SMALL_BYTES, EXPANSION_MAX * this.#packedBytes))
-      throw new ExchangeError(`${label} expands to more than ${EXPANSION_MAX} times its size. ${remedy}`);
   }
+}
+
+/** Says which limit an archive exceeds, in words that follow its name. Undefined if it exceeds none. */
+export function describeExcessiveExpansion(extractedBytes: number, packedBytes: number): string | undefined {
+  if (extractedBytes > BYTES_MAX) return `expands to more than the limit of ${BYTES_MAX / 2 ** 30} GiB`;
+  if (extractedBytes > Math.max(SMALL_BYTES, EXPANSION_MAX * packedBytes))
+    return `expands to more than ${EXPANSION_MAX} times its size`;
+  return undefined;
+}
+
+/**
+ * Decompresses a gzip file into a new file.
+ *
+ * @param count Receives the size of each chunk before it is written, and the compressed bytes read so far. It
+ *   throws to stop the decompression.
+ */
+export async function gunzipFile(
+  from: string,
+  to: string,
+  count: (chunkBytes: number, packedBytes: number) => void,
+): Promise<void> {
+  const packed = createReadStream(from);
+  async function* counted(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    for await (const chunk of chunks) {
+      count(chunk.length, packed.bytesRead);
+      yield chunk;
+    }
+  }
+  await pipeline(
+    packed,
+    createGunzip({ chunkSize: 2 ** 18 }),
+    counted,
+    createWriteStream(to, { flags: 'wx' }),
+  );
 }

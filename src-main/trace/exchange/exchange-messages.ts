@@ -12,7 +12,10 @@ export interface ExportOptions {
   /** The table to export, for `csv`. */
   readonly table?: string;
   readonly redact: boolean;
-  /** Writes a compressed trace: a copy without indexes, in gzip format. Only for `qlab`. */
+  /**
+   * Writes a compressed trace: a copy without indexes, in gzip format. Only for `qlab`. By default, it is
+   * true if `out` ends in `.qlab.gz`.
+   */
   readonly compressed?: boolean;
   /** The output file, or `-` for standard output. */
   readonly out: string;
@@ -46,6 +49,17 @@ export interface ImportOptions extends ImportedFile {
   readonly now: string;
 }
 
+export interface UnpackOptions {
+  /** The compressed trace. */
+  readonly file: string;
+  /** The file's name in messages. */
+  readonly name: string;
+  /** The trace file to create. It may be the same as `file`. */
+  readonly out: string;
+  /** A temporary path next to `out`, used until the file is complete. */
+  readonly part: string;
+}
+
 export interface ImportExportProgress {
   /** The `reading` phase counts bytes of the file, and the other phases count events. */
   readonly phase: 'extracting' | 'reading' | 'recording' | 'writing';
@@ -77,12 +91,14 @@ export interface ImportOutcome {
 
 export type MessageToImportExport =
   | { readonly kind: 'export'; readonly options: ExportOptions }
-  | { readonly kind: 'import'; readonly options: ImportOptions };
+  | { readonly kind: 'import'; readonly options: ImportOptions }
+  | { readonly kind: 'unpack'; readonly options: UnpackOptions };
 
 export type MessageFromImportExport =
   | { readonly kind: 'progress'; readonly progress: ImportExportProgress }
   | { readonly kind: 'exported'; readonly outcome: ExportOutcome }
   | { readonly kind: 'imported'; readonly outcome: ImportOutcome }
+  | { readonly kind: 'unpacked' }
   /**
    * Reports a failure. `usage` is true if it was caused by an invalid input file or request, and false if it
    * was caused by a system error.

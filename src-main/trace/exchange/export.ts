@@ -11,7 +11,7 @@ import { createCsvWriter, needsByteOrderMark } from './csv-format.ts';
 import { writeEtcdFormat } from './etcd-format.ts';
 import { createTraceSource } from './trace-source.ts';
 import type { ExportWriter } from './trace-source.ts';
-import { formatSupportsProtocol } from '../model/exchange-formats.ts';
+import { formatSupportsProtocol, isCompressedTraceName } from '../model/exchange-formats.ts';
 import type { TextFormat } from '../model/exchange-formats.ts';
 import { writeJepsenHistory, writeJepsenLog } from './history-format.ts';
 import {
@@ -58,6 +58,10 @@ export function exportTrace(
   progress: (at: ImportExportProgress) => void,
 ): ExportOutcome {
   const { traceFile, foreign = false, format, title, table, redact, out, part, force, freshId } = options;
+  if (isCompressedTraceName(out))
+    throw new ExchangeError(
+      `${out} is the name of a compressed trace, but the format is ${format}. Choose another name, or the qlab format.`,
+    );
   if (out !== '-') {
     rejectExistingFile(out, force);
     rejectSourceAsOutput(out, traceFile);

@@ -5,6 +5,7 @@ import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
 import { ExchangeError, UnrelatedFilesError } from './output-file.ts';
 import { copyTrace } from './trace-copy.ts';
+import { unpackTrace } from './unpack-trace.ts';
 import type {
   MessageFromImportExport,
   ImportExportProgress,
@@ -29,6 +30,10 @@ async function run(
     const outcome =
       format === 'qlab' ? await copyTrace(options, progress) : exportTrace({ ...options, format }, progress);
     return { kind: 'exported', outcome };
+  }
+  if (message.kind === 'unpack') {
+    await unpackTrace(message.options, progress);
+    return { kind: 'unpacked' };
   }
   return { kind: 'imported', outcome: await importTrace(message.options, progress) };
 }

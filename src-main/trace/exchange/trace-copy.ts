@@ -8,6 +8,7 @@ import { createGzip } from 'node:zlib';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { getAppVersion } from '../../runtime/version.ts';
 import { compactTrace } from '../compact.ts';
+import { isCompressedTraceName } from '../model/exchange-formats.ts';
 import { TraceConnection } from '../reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { queryTraceInfo } from '../reader/queries/overview.ts';
@@ -37,7 +38,7 @@ export async function copyTrace(
   options: ExportOptions,
   progress: (at: ImportExportProgress) => void,
 ): Promise<ExportOutcome> {
-  const { traceFile, redact, compressed = false, out, part, force } = options;
+  const { traceFile, redact, out, part, force, compressed = isCompressedTraceName(out) } = options;
   if (out === '-')
     throw new ExchangeError(
       'The qlab format cannot be written to standard output. Specify a file with --out.',

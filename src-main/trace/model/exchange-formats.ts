@@ -73,6 +73,16 @@ const FILE_EXTENSIONS: Readonly<Record<ExportFormat, string>> = {
   'jepsen-log': '.jepsen.log',
 };
 
+/** True if an export to a file with this name is a compressed trace. */
+export function isCompressedTraceName(name: string): boolean {
+  return /\.qlab\.gz$/i.test(name);
+}
+
+/** True if the name is that of a trace file, compressed or not. */
+export function isTraceName(name: string): boolean {
+  return /\.qlab$/i.test(name) || isCompressedTraceName(name);
+}
+
 /** Builds an export file name from the run's title. */
 export function buildExportFileName(title: string, format: ExportFormat, table?: string): string {
   const stem = title

@@ -1,6 +1,6 @@
 /** Checks that an open SQLite file has exactly the schema of a trace. */
 import { getSchemaForVersion } from '../migrate/migrate.ts';
-import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
+import { APPLICATION_ID, COMPACT_APPLICATION_ID, isIndexStatement, SCHEMA_VERSION } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { CHOOSE_TRACE_HINT, createDamagedTraceError } from './check-trace-file.ts';
 import { TraceOpenError } from './trace-open-error.ts';
@@ -17,12 +17,20 @@ const STATISTICS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Checks a trace's version, schema and run id.
+ * Checks a trace's version, schema and run id. With `compact`, the trace must be one without indexes.
  *
+ * @returns The full schema of the trace's version.
  * @throws TraceOpenError if the file is not a trace of a supported version.
  */
-export function checkTraceSchema(database: SqliteDatabase, file: string): void {
-  if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) {
+export function checkTraceSchema(
+  database: SqliteDatabase,
+  file: string,
+  { compact = false } = {},
+): ReadonlyMap<string, string> {
+  if (
+    database.pragma('application_id', { simple: true }) !==
+    (compact ? COMPACT_APPLICATION_ID : APPLICATION_ID)
+  ) {
     throw new TraceOpenError(`${file} is an SQLite file, but not a trace. ${CHOOSE_TRACE_HINT}.`);
   }
   const version = Number(database.pragma('user_version', { simple: true }));
@@ -32,7 +40,8 @@ export function checkTraceSchema(database: SqliteDatabase, file: string): void {
     );
   }
   const schema = getSchemaForVersion(version);
-  if (schema === undefined || !matchesSchema(schema, database))
+  const stored = [...(schema ?? [])].filter(([, sql]) => !compact || !isIndexStatement(sql));
+  if (schema === undefined || !matchesSchema(new Map(stored), database))
     throw createDamagedTraceError(file, 'its tables do not match the trace schema');
   const runs = database.prepare('SELECT count(*) FROM (SELECT 1 FROM run LIMIT 2)').pluck().get();
   if (runs !== 1) throw createDamagedTraceError(file, 'it does not describe exactly one run');
@@ -40,6 +49,7 @@ export function checkTraceSchema(database: SqliteDatabase, file: string): void {
   const runId: unknown = database.prepare('SELECT substr(run_id, 1, 40) FROM run').pluck().get();
   if (typeof runId !== 'string' || !RUN_ID.test(runId))
     throw createDamagedTraceError(file, 'its run id is invalid');
+  return schema;
 }
 
 /**
@@ -56,12 +66,9 @@ function matchesSchema(expected: ReadonlyMap<string, string>, database: SqliteDa
     // SQLite creates these indexes automatically for keys, so they have no statement.
     if (type === 'index' && sql === null && name === `sqlite_autoindex_${owner}_1` && expected.has(owner))
       continue;
-    if (sql === null || expected.get(name) !== sql || type !== typeOf(sql)) return false;
+    if (sql === null || expected.get(name) !== sql || type !== (isIndexStatement(sql) ? 'index' : 'table'))
+      return false;
     missing.delete(name);
   }
   return missing.size === 0;
-}
-
-function typeOf(statement: string): string {
-  return statement.startsWith('CREATE TABLE') ? 'table' : 'index';
 }

@@ -3,11 +3,11 @@
  * untrusted.
  */
 import { closeSync, fstatSync, openSync, readSync, statSync, type Stats } from 'node:fs';
+import { getDeclaredSizeBytes, isGzip, SQLITE_MAGIC } from './compressed-header.ts';
 import { TraceOpenError } from './trace-open-error.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 
-const MAGIC = 'SQLite format 3\0';
 /**
  * The magic number at the start of a rollback journal. It also appears at the end if the journal names a
  * super-journal (see `readSuperJournal` in SQLite's pager).
@@ -24,12 +24,14 @@ export function checkTraceHeader(file: string): void {
   const size = sizeOf(file);
   if (size === 0) throw new TraceOpenError(`${file} is empty. ${CHOOSE_TRACE_HINT}, or copy it again.`);
   const head = readHead(file);
-  if (head.toString('latin1', 0, MAGIC.length) !== MAGIC) {
+  if (isGzip(head))
+    throw new TraceOpenError(
+      `${file} is a gzip file that is damaged or does not contain a trace. ${CHOOSE_TRACE_HINT}, or copy it again.`,
+    );
+  if (head.toString('latin1', 0, SQLITE_MAGIC.length) !== SQLITE_MAGIC) {
     throw new TraceOpenError(`${file} is not a trace: it is not an SQLite file. ${CHOOSE_TRACE_HINT}.`);
   }
-  const pages = head.readUInt32BE(28);
-  const stored = head.readUInt16BE(16);
-  const pageBytes = stored === 1 ? 65_536 : stored;
+  const declaredBytes = getDeclaredSizeBytes(head);
   const isInterrupted = wasInterrupted(file);
   if (isInterrupted && namesOtherFiles(`${file}-journal`)) {
     throw new TraceOpenError(
@@ -39,9 +41,9 @@ export function checkTraceHeader(file: string): void {
   // The file may be shorter than its header says if the missing pages are in the write-ahead log, or if a
   // write was interrupted.
   const walBytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
-  if (walBytes === 0 && !isInterrupted && size < pages * pageBytes) {
+  if (walBytes === 0 && !isInterrupted && size < declaredBytes) {
     throw new TraceOpenError(
-      `${file} is incomplete: it has ${size} of ${pages * pageBytes} bytes. Copy it again from its source.`,
+      `${file} is incomplete: it has ${size} of ${declaredBytes} bytes. Copy it again from its source.`,
     );
   }
 }

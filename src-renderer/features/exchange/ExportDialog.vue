@@ -20,7 +20,7 @@ const place = useLocationStore();
 const run = useRunStore();
 const runs = useRunsStore();
 
-const isFile = computed(() => exchange.way === 'qlab' || exchange.way === 'other');
+const isFile = computed(() => ['qlab', 'compressed', 'other'].includes(exchange.way));
 const isLive = computed(() => runs.byId.get(exchange.target?.runId ?? '')?.status === 'live');
 const purpose = computed(() => exchange.formats.find(({ format }) => format === exchange.format)?.purpose);
 const action = computed(() => {

@@ -91,7 +91,12 @@ export const useImportExportStore = defineStore('exchange', () => {
     forget();
     try {
       const wanted: ExportFormat = way.value === 'other' ? format.value : 'qlab';
-      const asked = { runId: run.runId, format: wanted, redact: redact.value };
+      const asked = {
+        runId: run.runId,
+        format: wanted,
+        redact: redact.value,
+        ...(way.value === 'compressed' && { compressed: true }),
+      };
       const answer = await bridge.call(
         'exportTrace',
         wanted === 'csv' ? { ...asked, table: table.value } : asked,

@@ -1,5 +1,5 @@
 /** Matches the extensions of files that are known not to be server logs. */
-const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
+const NO_LOG = /\.(?:qlab|qlab\.gz|ya?ml|json|ndjson|edn)$/i;
 const HISTORY = /\.edn$|^history\.json$/i;
 /** Matches the EDN files that Jepsen writes next to a history. */
 const TEST_FILE = /^(?:test|results)\.edn$/i;
