@@ -5,12 +5,8 @@
 import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { createDamagedTraceError } from './check-trace-file.ts';
+import { buildOversizedValueCondition, VALUE_BYTES_MAX } from './value-size.ts';
 
-/**
- * The maximum size of a column value. The largest legitimate values are the stored states of large clusters
- * and batches of large commands.
- */
-const VALUE_BYTES_MAX = 4 * 2 ** 20;
 /**
  * The maximum size of a value in the `run` row, which is read on every open. The scenario text is its largest
  * value.
@@ -103,11 +99,6 @@ export function findOversizedValue(
       return `a value in ${name}.${column} is too large (${Math.round((length ?? 0) / 2 ** 20)} MiB)`;
   }
   return undefined;
-}
-
-/** Returns an SQL condition that is true if the column's value is too large. */
-export function buildOversizedValueCondition(column: string): string {
-  return `octet_length("${column}") > ${VALUE_BYTES_MAX}`;
 }
 
 /** Validates the `run` row, which every view displays. */

@@ -8,14 +8,12 @@ import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.t
 import { needsMigration, migrateTraceFile } from '../migrate/migrate-file.ts';
 import { migrateTraceDatabase } from '../migrate/migrate.ts';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
-import { readCoverageTable } from '../coverage-rows.ts';
-import type { Coverage } from '../model/coverage.ts';
-import { readRunProtocol } from '../run-row.ts';
 import { openDatabase } from '../sqlite.ts';
-import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
+import type { SqliteDatabase } from '../sqlite.ts';
 import { checkExternalTrace } from './check-external-trace.ts';
 import { checkTraceHeader, createInUseByOlderVersionError, toTraceOpenError } from './check-trace-file.ts';
 import { checkTraceSchema } from './check-schema.ts';
+import { QueryableTrace } from './queryable-trace.ts';
 
 export interface ConnectionOptions {
   /**
@@ -35,7 +33,7 @@ interface Opened {
   readonly temporary?: ScratchFolder;
 }
 
-export class TraceConnection {
+export class TraceConnection extends QueryableTrace {
   readonly file: string;
   readonly database: SqliteDatabase;
   /**
@@ -43,10 +41,7 @@ export class TraceConnection {
    * because a recorder cannot close a trace while other processes have it open.
    */
   readonly shared: boolean;
-  readonly #statements = new Map<string, SqliteStatement>();
   readonly #temporary: ScratchFolder | undefined;
-  #protocol: string | undefined;
-  #coverage: Coverage | undefined;
 
   /**
    * Opens the trace.
@@ -54,6 +49,7 @@ export class TraceConnection {
    * @throws TraceOpenError if the file is not a readable trace.
    */
   constructor(file: string, { foreign = false, anyVersion = false }: ConnectionOptions = {}) {
+    super();
     this.file = file;
     try {
       checkTraceHeader(file);
@@ -74,25 +70,15 @@ export class TraceConnection {
     }
   }
 
-  /** The consensus protocol of the run, which determines the wording of event descriptions. */
-  get protocol(): string {
-    this.#protocol ??= readRunProtocol(this.database);
-    return this.#protocol;
+  readFileBytes(): number {
+    let bytes = 0;
+    for (const name of [this.file, `${this.file}-wal`])
+      bytes += statSync(name, { throwIfNoEntry: false })?.size ?? 0;
+    return bytes;
   }
 
-  get coverage(): Coverage {
-    this.#coverage ??= readCoverageTable(this.database);
-    return this.#coverage;
-  }
-
-  /** Returns a prepared statement, cached for the lifetime of the connection. */
-  statement(sql: string): SqliteStatement {
-    let statement = this.#statements.get(sql);
-    if (statement === undefined) {
-      statement = this.database.prepare(sql);
-      this.#statements.set(sql, statement);
-    }
-    return statement;
+  isRecorderAlive(pid: number | null, token: string | null): boolean {
+    return isRecorderAlive(pid, token);
   }
 
   close(): void {

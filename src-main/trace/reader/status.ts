@@ -1,14 +1,13 @@
 /** Determines whether a trace is complete, still being recorded, or truncated. */
 import type { TraceStatus } from '../model/queries.ts';
-import { isRecorderAlive } from '../../runtime/liveness.ts';
-import type { TraceConnection } from './connection.ts';
+import type { QueryableTrace } from './queryable-trace.ts';
 
 export const RECORDER_EXITED_REASON = 'the recorder exited without closing the trace';
 
 /**
  * Returns a trace's status. If the file says `recording` but its recorder has exited, the trace is truncated.
  */
-export function readTraceStatus(connection: TraceConnection): { status: TraceStatus; reason: string | null } {
+export function readTraceStatus(connection: QueryableTrace): { status: TraceStatus; reason: string | null } {
   const row = connection
     .statement('SELECT status, status_reason, recorder_pid, recorder_token FROM run')
     .get() as {
@@ -19,6 +18,7 @@ export function readTraceStatus(connection: TraceConnection): { status: TraceSta
   };
   if (row.status !== 'recording')
     return { status: row.status, reason: row.status === 'complete' ? null : row.status_reason };
-  if (isRecorderAlive(row.recorder_pid, row.recorder_token)) return { status: 'recording', reason: null };
+  if (connection.isRecorderAlive(row.recorder_pid, row.recorder_token))
+    return { status: 'recording', reason: null };
   return { status: 'truncated', reason: RECORDER_EXITED_REASON };
 }

@@ -3,7 +3,8 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { VerificationScope } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { TraceConnection } from './connection.ts';
-import { buildOversizedValueCondition, findOversizedValue, listTables } from './check-external-trace.ts';
+import { findOversizedValue, listTables } from './check-external-trace.ts';
+import { buildOversizedValueCondition } from './value-size.ts';
 
 const PROBLEMS_MAX = 8;
 /** Each large table's share of the progress bar. The other tables take almost no time. */

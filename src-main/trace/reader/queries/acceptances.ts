@@ -5,7 +5,7 @@
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { EventHeader, Nanoseconds } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { findDiskWriteAfterEvent } from './durable.ts';
 
 /**
@@ -26,7 +26,7 @@ export interface AcceptedSlotRange extends Readonly<PaxosSlotRange> {
 
 /** Returns all values that a node has held in these slots up to `atNs`. */
 export function readAcceptedValues(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   node: NodeId,
   { first, last }: PaxosSlotRange,
   atNs: Nanoseconds,
@@ -46,7 +46,7 @@ export type AcceptEventRef = Pick<EventHeader, 'source' | 'incarnation' | 'seq' 
  * loaded it from disk.
  */
 export function findAcceptance(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { node, fromNs }: AcceptedSlotRange,
   slot: LogIndex,
 ): AcceptEventRef | undefined {
@@ -64,7 +64,7 @@ export function findAcceptance(
  * it, or its event has been discarded.
  */
 export function wasAcceptedValueDurable(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   held: AcceptedSlotRange,
   slot: LogIndex,
   atNs: Nanoseconds,

@@ -4,7 +4,7 @@ import { resolveQuorumSizes } from '../../../consensus/paxos/options.ts';
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { ClusterState } from '../../model/state.ts';
 import { readRunQuorums } from '../../run-row.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 export interface BallotQuorums extends QuorumSizes {
   readonly voters: readonly NodeId[];
@@ -15,7 +15,7 @@ export interface BallotQuorums extends QuorumSizes {
  * is fixed.
  */
 export function getBallotQuorums(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { nodes }: Pick<ClusterState, 'nodes'>,
 ): BallotQuorums {
   const recorded = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration

@@ -8,7 +8,7 @@ import type { QueryParams } from '../../model/queries.ts';
 import type { ClusterState } from '../../model/state.ts';
 import { MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { findAcceptance, readAcceptedValues } from './acceptances.ts';
 import type { AcceptEventRef } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
@@ -27,7 +27,7 @@ const ANSWERS_MAX = 2_000;
 
 /** Implements the `ballot` query. Returns null if no node started the ballot. */
 export function queryBallot(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { ballot: number, atNs, slot: wanted }: QueryParams<'ballot'>,
 ): BallotProgress | null {
   const proposer = getBallotProposer(number);
@@ -55,7 +55,7 @@ export function queryBallot(
   };
 }
 
-function slotsRecoveredBy(trace: TraceConnection, number: Term, atNs: Nanoseconds): RecoveredSlots | null {
+function slotsRecoveredBy(trace: QueryableTrace, number: Term, atNs: Nanoseconds): RecoveredSlots | null {
   const elected = trace
     .statement('SELECT event FROM election WHERE term = ? AND elected_ns <= ?')
     .pluck()
@@ -64,7 +64,7 @@ function slotsRecoveredBy(trace: TraceConnection, number: Term, atNs: Nanosecond
 }
 
 /** Returns when the proposer promised the ballot to itself, which is the ballot's first event. */
-function begunAt(trace: TraceConnection, number: Term, proposer: NodeId): Nanoseconds | undefined {
+function begunAt(trace: QueryableTrace, number: Term, proposer: NodeId): Nanoseconds | undefined {
   return trace
     .statement(
       `SELECT at_ns FROM event INDEXED BY event_by_kind WHERE kind = 'vote' AND term = ? AND source = ?
@@ -75,7 +75,7 @@ function begunAt(trace: TraceConnection, number: Term, proposer: NodeId): Nanose
 }
 
 /** Returns when the proposer was preempted or exited, or Infinity if it is still in this ballot. */
-function leftAt(trace: TraceConnection, proposer: NodeId, begunNs: Nanoseconds): Nanoseconds {
+function leftAt(trace: QueryableTrace, proposer: NodeId, begunNs: Nanoseconds): Nanoseconds {
   const left = trace
     .statement(
       `SELECT min(at_ns) FROM (
@@ -97,7 +97,7 @@ interface PromiseEvent {
 }
 
 function promisesOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   number: Term,
   atNs: Nanoseconds,
 ): Map<NodeId, AcceptorReplyStatus> {
@@ -146,7 +146,7 @@ interface Proposal {
  * ballot has the status `given` (sent), rather than `counted` (towards the quorum).
  */
 function acceptancesOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { nodes }: ClusterState,
   atNs: Nanoseconds,
   proposal: Proposal,
@@ -166,7 +166,7 @@ function acceptancesOf(
 
 /** Finds a node's acceptance of the slot in this ballot. Learning the value from a peer does not count. */
 function acceptedBy(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   node: NodeId,
   atNs: Nanoseconds,
   { number, slot }: Proposal,
@@ -179,7 +179,7 @@ function acceptedBy(
 
 /** Returns the nodes whose Accepted replies reached the proposer, in order of arrival. */
 function receivedAcceptances(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   proposedNs: Nanoseconds,
   { number, proposer, slot, untilNs }: Proposal,
 ): NodeId[] {

@@ -19,7 +19,7 @@ import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import {
@@ -42,7 +42,7 @@ const LOOKAHEAD_MAX = 5_000;
 const MARKS = BALLOT_OUTCOME_MARKERS.map((kind) => `'${kind}'`).join(', ');
 const OF_BALLOTS = `FROM event INDEXED BY event_by_kind WHERE kind = 'ballot' AND at_ns >= ? AND at_ns < ?`;
 
-export function queryBallots(trace: TraceConnection, params: QueryParams<'ballots'>): QueryResult<'ballots'> {
+export function queryBallots(trace: QueryableTrace, params: QueryParams<'ballots'>): QueryResult<'ballots'> {
   const { fromNs, toNs, limit, buckets } = params;
   if (!isLeaderlessProtocol(trace.protocol) || toNs <= fromNs) return { ballots: [], crowds: [], total: 0 };
   const isMany = !hasAtMostRows(trace, OF_BALLOTS, [fromNs, toNs], limit * EVENTS_PER_BALLOT);
@@ -59,7 +59,7 @@ export function queryBallots(trace: TraceConnection, params: QueryParams<'ballot
 }
 
 /** Counts each node's ballots over the whole run, using the precomputed counts in the `mark` table. */
-export function countBallots(trace: TraceConnection): BallotOutcomeCounts[] {
+export function countBallots(trace: QueryableTrace): BallotOutcomeCounts[] {
   const widestNs = Math.max(...COARSE_SLOT_WIDTHS_NS);
   const rows = trace
     .statement(
@@ -72,7 +72,7 @@ export function countBallots(trace: TraceConnection): BallotOutcomeCounts[] {
 
 /** Reconstructs one ballot from its events, starting at `begunNs`. Returns undefined if it is not found. */
 export function readBallot(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   proposer: NodeId,
   ballot: Term,
   begunNs: Nanoseconds,
@@ -85,7 +85,7 @@ export function readBallot(
   return fold.rows.find((row) => row.ballot === ballot);
 }
 
-function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: number): BallotRow[] {
+function ballotsIn(trace: QueryableTrace, { fromNs, toNs }: Window, limit: number): BallotRow[] {
   const fold = new BallotTracker((proposal) => valueOf(trace, proposal));
   for (const event of before(trace, fromNs)) fold.feed(event);
   let hasRoom = true;
@@ -113,7 +113,7 @@ type Window = Pick<BucketedRange, 'fromNs' | 'toNs'>;
  * Returns the events before `fromNs` of the ballots that are still in progress at that time, or whose
  * proposer is still backing off.
  */
-function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
+function before(trace: QueryableTrace, fromNs: Nanoseconds): TraceEvent[] {
   if (fromNs <= 0) return [];
   return getClusterStateAt(trace, fromNs - 1).nodes.flatMap(({ id, ownBallot }) => {
     if (ownBallot === undefined) return [];
@@ -125,7 +125,7 @@ function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
 
 /** Yields ballot and process events in order. At equal timestamps, process events come first. */
 function* eventsBetween(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
   node?: NodeId,
@@ -142,7 +142,7 @@ function* eventsBetween(
 }
 
 function rowsOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   kinds: string,
   { fromNs, toNs, node }: Window & { readonly node: NodeId | undefined },
 ): Iterable<EventRow> {
@@ -160,7 +160,7 @@ function rowsOf(
  * recorded in the same event loop iteration. The client command is stored with the value's original proposal.
  */
 function valueOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { source, incarnation, seq, slot }: BallotEvent,
 ): Pick<ProposedValue, 'from' | 'command'> {
   const term = trace
@@ -174,7 +174,7 @@ function valueOf(
   return { from: getBallotProposer(term), command: commandOf(trace, slot, term) };
 }
 
-function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string | null {
+function commandOf(trace: QueryableTrace, slot: LogIndex, term: Term): string | null {
   const commands = trace
     .statement(
       `SELECT commands FROM entry INDEXED BY entry_commands
@@ -190,7 +190,7 @@ function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string |
  * Counts the ballots in a time range. Uses the counts that the recorder precomputed for fixed intervals or,
  * if the range is too short for those, the individual events.
  */
-function countIn(trace: TraceConnection, { fromNs, toNs }: Window): number {
+function countIn(trace: QueryableTrace, { fromNs, toNs }: Window): number {
   const cut = { fromNs, toNs, buckets: 1 };
   const slots = selectTimeSlots(cut, COARSE_SLOT_WIDTHS_NS);
   return totalOf(slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots));
@@ -207,7 +207,7 @@ interface Counted {
 }
 
 function crowdsBySlots(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   cut: BucketedRange,
   { slotNs, first, end }: NonNullable<ReturnType<typeof selectTimeSlots>>,
 ): BallotOutcomeBucket[] {
@@ -227,7 +227,7 @@ function crowdsBySlots(
  * Counts the ballots in each chart bucket from the individual events. Used if the buckets are shorter than
  * the intervals for which counts are precomputed.
  */
-function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotOutcomeBucket[] {
+function crowdsExactly(trace: QueryableTrace, cut: BucketedRange): BallotOutcomeBucket[] {
   const { fromNs, toNs, buckets } = cut;
   const rows = trace
     .statement(

@@ -8,7 +8,7 @@ import type { BallotRow } from '../../model/ballots.ts';
 import type { EventHeader, Nanoseconds } from '../../model/events.ts';
 import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
 import { readBallot } from './ballots.ts';
 import { findDiskWriteAfterEvent } from './durable.ts';
@@ -20,7 +20,7 @@ const LATE_NS = 5e9;
 
 /** Returns the ballot's progress at `atNs`, or null if the node never started it. */
 export function getBasicPaxosBallotProgress(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   proposer: NodeId,
   ballot: Term,
   atNs: Nanoseconds,
@@ -61,7 +61,7 @@ type Head = Pick<EventHeader, 'source' | 'incarnation' | 'seq' | 'atNs'>;
  * once.
  */
 function beginning(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   proposer: NodeId,
   ballot: Term,
   atNs: Nanoseconds,
@@ -83,7 +83,7 @@ const ANSWERS = {
 } as const;
 
 function answersTo(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { ballot, proposer, begunNs, endedNs }: BallotRow,
   kind: keyof typeof ANSWERS,
   atNs: Nanoseconds,
@@ -118,13 +118,13 @@ interface Received {
   readonly toNs: Nanoseconds;
 }
 
-function refusedBy(trace: TraceConnection, received: Received): NodeId[] {
+function refusedBy(trace: QueryableTrace, received: Received): NodeId[] {
   return receivedFrom(trace, received, 'Reject', MESSAGE_PRIORITY_ELECTION);
 }
 
 /** Returns the nodes whose replies of the given type have reached the proposer. */
 function receivedFrom(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { ballot, proposer, begunNs, toNs }: Received,
   type: string,
   rank: number,

@@ -6,10 +6,10 @@
 import type { Nanoseconds } from '../../model/events.ts';
 import type { ConsensusCosts } from '../../model/run-metrics.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 export function computeBasicPaxosCosts(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   endNs: Nanoseconds,
 ): Pick<ConsensusCosts, 'downtimeMs' | 'slotsRecovered' | 'noOps'> {
   return { downtimeMs: downtime(trace, endNs), slotsRecovered: adopted(trace, endNs), noOps: 0 };
@@ -20,7 +20,7 @@ export function computeBasicPaxosCosts(
  * invoked after the fault is first acknowledged, and includes only the time during which some operation was
  * in flight.
  */
-function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
+function downtime(trace: QueryableTrace, endNs: Nanoseconds): number | null {
   const faultNs = trace
     .statement(
       `SELECT max(at_ns) FROM event INDEXED BY event_by_kind WHERE kind = 'fault-started' AND at_ns <= ?`,
@@ -52,7 +52,7 @@ function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
 }
 
 /** Counts the slots in which a node re-proposed another node's value. */
-function adopted(trace: TraceConnection, endNs: Nanoseconds): number {
+function adopted(trace: QueryableTrace, endNs: Nanoseconds): number {
   return trace
     .statement(
       `SELECT coalesce(sum((body ->> '$.last') - (body ->> '$.first') + 1), 0)

@@ -1,9 +1,9 @@
 import type { QueryResult } from '../../model/queries.ts';
 import type { BookmarkRow } from '../../model/rows.ts';
 import { BOOKMARKS_MAX } from '../../bookmarks.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
-export function queryBookmarks(trace: TraceConnection): QueryResult<'bookmarks'> {
+export function queryBookmarks(trace: QueryableTrace): QueryResult<'bookmarks'> {
   return {
     bookmarks: trace
       .statement(

@@ -1,7 +1,7 @@
 import type { EventId, MessageId } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { EventDetail, MessageRow } from '../../model/rows.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
@@ -13,14 +13,14 @@ const LENGTH_MAX = 1_000;
  * Implements the `chain` query. Returns the nearest `limit` causes and the first `limit` effects, found
  * breadth first.
  */
-export function queryCausalChain(trace: TraceConnection, params: QueryParams<'chain'>): QueryResult<'chain'> {
+export function queryCausalChain(trace: QueryableTrace, params: QueryParams<'chain'>): QueryResult<'chain'> {
   const limit = Math.min(params.limit, LENGTH_MAX);
   const causes = causesOf(trace, params.id, limit);
   const effects = effectsOf(trace, params.id, limit);
   return { causes, effects, messages: messagesOf(trace, [...causes, ...effects]) };
 }
 
-function messagesOf(trace: TraceConnection, events: readonly EventDetail[]): MessageRow[] {
+function messagesOf(trace: QueryableTrace, events: readonly EventDetail[]): MessageRow[] {
   const ids = new Set<MessageId>();
   for (const { id, event } of events) {
     if (event.kind === 'send') ids.add(id);
@@ -32,7 +32,7 @@ function messagesOf(trace: TraceConnection, events: readonly EventDetail[]): Mes
 /**
  * Follows an event's causes backwards. An untrusted trace may contain a cycle, so no event is visited twice.
  */
-function causesOf(trace: TraceConnection, id: EventId, limit: number): EventDetail[] {
+function causesOf(trace: QueryableTrace, id: EventId, limit: number): EventDetail[] {
   const causes: EventDetail[] = [];
   const seen = new Set<EventId>();
   let next: EventId | undefined = id;
@@ -46,7 +46,7 @@ function causesOf(trace: TraceConnection, id: EventId, limit: number): EventDeta
   return causes.reverse();
 }
 
-function effectsOf(trace: TraceConnection, id: EventId, limit: number): EventDetail[] {
+function effectsOf(trace: QueryableTrace, id: EventId, limit: number): EventDetail[] {
   const caused = trace.statement(
     `SELECT ${EVENT_COLUMNS} FROM event WHERE cause = ? ${ORDER_BY_TIME} LIMIT ?`,
   );

@@ -2,7 +2,7 @@
 import { EVENT_KINDS, formatEventId } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { isStateChange } from '../../model/reducer.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, ORDER_BY_TIME, type EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
 
@@ -12,7 +12,7 @@ const KINDS = EVENT_KINDS.filter(isStateChange)
 const BEFORE_ALL = { source: '', incarnation: 0, seq: 0 };
 
 export function queryStateChanges(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'changes'>,
 ): QueryResult<'changes'> {
   const { after, toNs, limit } = params;

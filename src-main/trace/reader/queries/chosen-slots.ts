@@ -3,7 +3,7 @@ import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { LogTermRange, NodeState } from '../../model/state.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { readAcceptedValues, wasAcceptedValueDurable } from './acceptances.ts';
 import type { AcceptedSlotRange } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
@@ -19,7 +19,7 @@ const LEARNED_MAX = 5_000;
  * up to its commit index, and for later slots that it learned about individually.
  */
 export function findSlotsKnownAsChosen(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   node: NodeState,
   atNs: Nanoseconds,
   positions: readonly LogIndex[],
@@ -31,7 +31,7 @@ export function findSlotsKnownAsChosen(
 }
 
 function learnedAfterGap(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { id, incarnation, commit, lastIndex }: NodeState,
   atNs: Nanoseconds,
   upTo: LogIndex,
@@ -70,7 +70,7 @@ interface KnownSlots {
  * no node knows that yet. It stays chosen when a later ballot re-proposes it.
  */
 export function findChosenValues(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   rows: readonly KnownSlots[],
   atNs: Nanoseconds,
   positions: readonly LogIndex[],
@@ -94,7 +94,7 @@ export function findChosenValues(
 }
 
 function heldBySlot(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   voters: readonly NodeId[],
   slots: readonly LogIndex[],
   atNs: Nanoseconds,
@@ -124,7 +124,7 @@ function compactedValue(values: readonly AcceptedSlotRange[], accept: number): T
 const NOTHING: Pick<AcceptedSlotRange, 'term' | 'ballot'> = { term: 0, ballot: 0 };
 
 function valueOfQuorum(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   values: readonly AcceptedSlotRange[],
   accept: number,
   slot: LogIndex,

@@ -2,7 +2,7 @@
  * Reads thousands of small rows as one JSON array per column. This is much faster than having SQLite return
  * the rows one at a time.
  */
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 /** Returns an SQL expression that aggregates a column of numbers or strings into one JSON array. */
 export function buildValueArraySql(expression: string): string {
@@ -29,7 +29,7 @@ export function buildKeyValueArraySql(column: string): string {
  * @param selection The rest of the query, starting with `FROM`.
  */
 export function readColumns(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   columns: readonly string[],
   selection: string,
   values: readonly (string | number)[],

@@ -2,7 +2,7 @@
  * Counts the commands in a run. The count is the denominator of cost metrics such as messages per command.
  */
 import type { Nanoseconds } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 /**
  * The number of `commit` events to read when looking for the lowest commit index (from the start of the run)
@@ -20,7 +20,7 @@ export type CommandCounter = (fromNs: Nanoseconds, toNs: Nanoseconds) => number;
  * @param noOps The number of no-op entries, each of which costs as much as a command.
  */
 export function countCommands(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   endNs: Nanoseconds,
   noOps: number,
 ): { readonly commands: number; readonly done: CommandCounter } {
@@ -32,7 +32,7 @@ export function countCommands(
   return { commands: hasClients === undefined || all === 0 ? all : all + noOps, done };
 }
 
-function acknowledged(trace: TraceConnection): CommandCounter {
+function acknowledged(trace: QueryableTrace): CommandCounter {
   // Search the JSON text instead of parsing it, because a long run has too many operations. User text cannot
   // cause a false match, because its quotes are escaped.
   const counted = trace
@@ -44,7 +44,7 @@ function acknowledged(trace: TraceConnection): CommandCounter {
   return (fromNs, toNs) => counted.get(fromNs, toNs) as number;
 }
 
-function entriesOf(trace: TraceConnection): CommandCounter {
+function entriesOf(trace: QueryableTrace): CommandCounter {
   const inheritedTo = inherited(trace);
   const committedBefore = (ns: Nanoseconds): number => Math.max(inheritedTo, committed(trace, ns));
   return (fromNs, toNs) => committedBefore(toNs) - committedBefore(fromNs);
@@ -55,7 +55,7 @@ function entriesOf(trace: TraceConnection): CommandCounter {
  * imported run. Those entries are not counted as commands of this run, even if a lagging node commits them
  * later.
  */
-function inherited(trace: TraceConnection): number {
+function inherited(trace: QueryableTrace): number {
   const applied = trace
     .statement(
       `SELECT max(body ->> '$.applied') FROM event INDEXED BY event_by_kind WHERE kind = 'node-started' AND incarnation = 1`,
@@ -73,7 +73,7 @@ function inherited(trace: TraceConnection): number {
   return Math.max(applied ?? 0, lowest ?? 0);
 }
 
-function committed(trace: TraceConnection, beforeNs: Nanoseconds): number {
+function committed(trace: QueryableTrace, beforeNs: Nanoseconds): number {
   const highest = trace
     .statement(
       `SELECT max(body ->> '$.to') FROM (

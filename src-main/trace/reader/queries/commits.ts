@@ -1,7 +1,7 @@
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import { DENSITY_SLOT_WIDTHS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildJsonArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
   getBucketForTimeSlot,
@@ -30,7 +30,7 @@ const WHERE = 'FROM event INDEXED BY event_by_kind WHERE kind = ? AND at_ns >= ?
  * Implements the `commits` query. Returns each node's commit index per time bucket, and the buckets in which
  * the node appended entries.
  */
-export function queryCommits(trace: TraceConnection, params: QueryParams<'commits'>): QueryResult<'commits'> {
+export function queryCommits(trace: QueryableTrace, params: QueryParams<'commits'>): QueryResult<'commits'> {
   const { fromNs, toNs } = params;
   const progress = new LogProgressBuckets(params.buckets);
   if (toNs > fromNs) {
@@ -107,7 +107,7 @@ function encodeRuns(flags: Uint8Array): number[] {
   return runs;
 }
 
-function exactly(trace: TraceConnection, params: QueryParams<'commits'>, progress: LogProgressBuckets): void {
+function exactly(trace: QueryableTrace, params: QueryParams<'commits'>, progress: LogProgressBuckets): void {
   const { fromNs, toNs, buckets } = params;
   const bucketAt = (atNs = 0): number =>
     Math.min(buckets - 1, Math.floor(((atNs - fromNs) / (toNs - fromNs)) * buckets));
@@ -133,7 +133,7 @@ function exactly(trace: TraceConnection, params: QueryParams<'commits'>, progres
 }
 
 function bySlots(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'commits'>,
   { slotNs, first, end }: TimeSlotRange,
   progress: LogProgressBuckets,

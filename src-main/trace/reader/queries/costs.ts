@@ -10,7 +10,7 @@ import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ElectionRow } from '../../model/rows.ts';
 import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
 import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
@@ -22,14 +22,14 @@ const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_DELAY_THRESHOLDS_NS, Infinity].map((_, span) => span).join(', ');
 
 /** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
-export function queryConsensusCosts(trace: TraceConnection): ConsensusCosts {
+export function queryConsensusCosts(trace: QueryableTrace): ConsensusCosts {
   const found = recordedCosts(trace);
   for (const [cost, measure] of Object.entries(COST_MEASURES))
     if (getMeasureCertainty(measure, trace.coverage) !== 'exact') found[cost as keyof ConsensusCosts] = null;
   return found;
 }
 
-function recordedCosts(trace: TraceConnection): ConsensusCosts {
+function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   const endNs = trace
     .statement(
       `SELECT coalesce(min(at_ns), (SELECT duration_ns FROM run)) FROM event INDEXED BY event_by_kind
@@ -70,12 +70,12 @@ const UNKNOWN: Omit<ConsensusCosts, 'downtimeMs'> = {
  * Returns true if no time range has been discarded from the trace. In a discarded range, most events and
  * messages are gone and only the elections remain.
  */
-function isWhole(trace: TraceConnection): boolean {
+function isWhole(trace: QueryableTrace): boolean {
   return trace.statement("SELECT 1 FROM event WHERE kind = 'forgotten' LIMIT 1").get() === undefined;
 }
 
 function perCommandCosts(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   endNs: Nanoseconds,
   isLed: boolean,
   noOps: number,
@@ -107,7 +107,7 @@ function perCommandCosts(
  * run's first leaderless period.
  */
 function findFailover(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   endNs: Nanoseconds,
   elections: readonly ElectionRow[],
 ): ElectionRow | undefined {
@@ -127,7 +127,7 @@ function findFailover(
  * messages that bring the new leader up to date. Late votes for the old leader are excluded.
  */
 function leaderChangeCosts(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   endNs: Nanoseconds,
   { number, leader, term, lostNs, electedNs }: ElectionRow,
 ): Pick<ConsensusCosts, 'changeMessages' | 'changeBytes'> {
@@ -151,7 +151,7 @@ function leaderChangeCosts(
 
 /** Counts the slots that new leaders re-proposed or filled with no-ops. */
 function recovered(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   elections: readonly ElectionRow[],
 ): { slotsRecovered: number; noOps: number } {
   const taken = elections.map(({ event }) => findSlotsRecoveredByNewLeader(trace, event));

@@ -1,12 +1,12 @@
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { EventDensityBucket } from '../../model/timeline-rows.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { getBucketForTimeSlot, selectTimeSlots } from './time-slots.ts';
 import type { TimeSlotRange } from './time-slots.ts';
 import { getTraceEndNs } from './state-at.ts';
 
 export function queryEventDensity(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'density'>,
 ): QueryResult<'density'> {
   const { fromNs, toNs } = params;
@@ -26,7 +26,7 @@ export function queryEventDensity(
 }
 
 function addSlots(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'density'>,
   { slotNs, first, end }: TimeSlotRange,
   buckets: EventDensityBucket[],
@@ -47,7 +47,7 @@ function addSlots(
 }
 
 function countEvents(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs }: QueryParams<'density'>,
   widthNs: number,
   buckets: EventDensityBucket[],

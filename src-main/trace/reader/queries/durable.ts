@@ -1,7 +1,7 @@
 /** Finds the disk write that made a node's log entry durable. */
 import type { LogIndex } from '../../../consensus/replica.ts';
 import type { EventHeader, TraceEvent } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 
@@ -14,7 +14,7 @@ import type { EventRow } from '../rows.ts';
  * checked.
  */
 export function findDiskWriteAfterEvent(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { source, incarnation, seq }: Pick<EventHeader, 'source' | 'incarnation' | 'seq'>,
   index: LogIndex,
 ): TraceEvent | undefined {

@@ -5,7 +5,7 @@ import type { MessageRow } from '../../model/rows.ts';
 import type { LifecycleStep } from '../../model/lifecycles.ts';
 import { MESSAGE_PRIORITY_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { readAllNodes, getTraceEndNs } from './state-at.ts';
 import { ENTRY_OBTAINED_STAGES } from './entry-missing.ts';
 import { readMessageBody, findMessageById } from './messages.ts';
@@ -28,7 +28,7 @@ interface RecordedEntries {
  * run ended.
  */
 export function findMessagesCarryingEntry(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   term: Term,
   moments: readonly LifecycleStep[],
@@ -46,7 +46,7 @@ export function findMessagesCarryingEntry(
   return carriers;
 }
 
-function untilNs(trace: TraceConnection, moments: readonly LifecycleStep[]): Nanoseconds {
+function untilNs(trace: QueryableTrace, moments: readonly LifecycleStep[]): Nanoseconds {
   const got = new Map<string, Nanoseconds>();
   let sentNs = 0;
   for (const { where, stage, atNs } of moments) {
@@ -62,7 +62,7 @@ function untilNs(trace: TraceConnection, moments: readonly LifecycleStep[]): Nan
 /**
  * Yields the ids of the messages that carry log entries and were sent between `fromNs` and `toNs`, inclusive.
  */
-function* candidates(trace: TraceConnection, fromNs: Nanoseconds, toNs: Nanoseconds): Generator<string> {
+function* candidates(trace: QueryableTrace, fromNs: Nanoseconds, toNs: Nanoseconds): Generator<string> {
   const spans = [...MESSAGE_DELAY_THRESHOLDS_NS.keys(), MESSAGE_DELAY_THRESHOLDS_NS.length].join(', ');
   yield* trace.database
     .prepare(

@@ -7,7 +7,7 @@ import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../../model/
 import { describeConfigurationEntry } from '../../model/members.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../model/lifecycles.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { findDiskWriteAfterEvent } from './durable.ts';
@@ -39,7 +39,7 @@ interface StoredRange {
  * given, the query selects the committed entry at that index or, if none was committed, the latest one.
  */
 export function queryEntryLifecycle(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { index, term: wanted }: QueryParams<'entryStory'>,
 ): EntryLifecycle | null {
   const ranges = rangesAt(trace, index);
@@ -72,7 +72,7 @@ export function queryEntryLifecycle(
   };
 }
 
-function rangesAt(trace: TraceConnection, index: LogIndex): StoredRange[] {
+function rangesAt(trace: QueryableTrace, index: LogIndex): StoredRange[] {
   const statement = trace.statement(
     `SELECT node, first, term, from_ns, to_ns, commands FROM entry INDEXED BY entry_by_end
     WHERE node = ? AND last >= ? AND first <= ? ORDER BY from_ns`,
@@ -85,7 +85,7 @@ function heldOf({ node, term, from_ns: fromNs, to_ns: toNs }: StoredRange): Entr
 }
 
 function wasCommitted(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   term: Term,
   ranges: readonly StoredRange[],
@@ -99,14 +99,14 @@ function wasCommitted(
  * Finds the commit event that covers the entry. Returns undefined if the node's commit index had passed the
  * entry before the node held it.
  */
-function commitOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
+function commitOf(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
   const event = firstEvent(trace, held, 'commit', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'commit' && event.from < index ? event : undefined;
 }
 
 /** Finds when a Paxos node learned that the slot was chosen while an earlier slot was still missing. */
 function chosenBefore(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   held: EntryHoldingPeriod,
   commit: TraceEvent | undefined,
@@ -115,7 +115,7 @@ function chosenBefore(
   return firstEvent(trace, { ...held, toNs: commit?.atNs ?? held.toNs }, 'choose', where, [index, index]);
 }
 
-function applyOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
+function applyOf(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
   const event = firstEvent(trace, held, 'apply', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'apply' && event.from <= index ? event : undefined;
 }
@@ -123,7 +123,7 @@ function applyOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeri
 /**
  * Lists the lifecycle stages that the log entry went through on one node, starting when the node obtained it.
  */
-function momentsOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPeriod): LifecycleStep[] {
+function momentsOf(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPeriod): LifecycleStep[] {
   const moments: LifecycleStep[] = [];
   const add = (stage: LifecycleStage, event: TraceEvent | undefined, message?: MessageId | null): void => {
     if (event !== undefined) moments.push(toLifecycleStep(trace, stage, event, message ?? null));
@@ -153,7 +153,7 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: EntryHoldingPe
 }
 
 export function toLifecycleStep(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   stage: LifecycleStage,
   event: TraceEvent,
   message: MessageId | null,
@@ -171,11 +171,7 @@ export function toLifecycleStep(
  * Finds the event in which the node obtained the log entry: either an append, or the node's startup if it
  * loaded the entry from disk.
  */
-function beginning(
-  trace: TraceConnection,
-  index: LogIndex,
-  held: EntryHoldingPeriod,
-): TraceEvent | undefined {
+function beginning(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
   const at = momentAt(held.node, held.fromNs);
   return (
     writtenAt(trace, at, index) ??
@@ -186,7 +182,7 @@ function beginning(
 type Written = Extract<TraceEvent, { kind: 'append' | 'accept' | 'choose' }>;
 
 /** Finds the event that wrote to this log index on the given node and in the given time range. */
-function writtenAt(trace: TraceConnection, span: Span, index: LogIndex): TraceEvent | undefined {
+function writtenAt(trace: QueryableTrace, span: Span, index: LogIndex): TraceEvent | undefined {
   for (const kind of ['append', 'accept', 'choose'] as const) {
     const where = "body ->> '$.first' <= ? AND body ->> '$.last' >= ?";
     const event = firstEvent(trace, span, kind, where, [index, index]);
@@ -207,13 +203,13 @@ function stageOf(begun: TraceEvent | undefined): LifecycleStage {
 }
 
 /** Returns the message that the node was processing when it recorded the event. */
-function triggeringMessage(trace: TraceConnection, event: TraceEvent): MessageId | null {
+function triggeringMessage(trace: QueryableTrace, event: TraceEvent): MessageId | null {
   const cause = event.cause === undefined ? undefined : findEvent(trace, event.cause)?.event;
   return cause?.kind === 'deliver' ? cause.message : null;
 }
 
 function acknowledgedAt(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   held: EntryHoldingPeriod,
 ): TraceEvent | undefined {
@@ -231,7 +227,7 @@ function acknowledgedAt(
 
 /** Finds the event that removed the entry from a node's log. */
 function endOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   { node, term }: EntryHoldingPeriod,
   atNs: Nanoseconds,
@@ -259,7 +255,7 @@ function endOf(
  * the entry.
  */
 function restoredMoment(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   node: NodeId,
   index: LogIndex,
   held: readonly EntryHoldingPeriod[],
@@ -274,7 +270,7 @@ function restoredMoment(
 
 /** Returns the client operation that the entry carries, as recorded by the node that created it. */
 function operationOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   moments: readonly LifecycleStep[],
 ): OperationId | null {
@@ -296,7 +292,7 @@ function momentAt(node: NodeId, atNs: Nanoseconds): Span {
 }
 
 function firstEvent(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   span: Span,
   kind: EventKind,
   where: string,
@@ -311,7 +307,7 @@ function firstEvent(
  * of the SQL index, because sorting them would make SQLite scan ahead for another match, which may not exist.
  */
 function* eventsOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { node, fromNs, toNs }: Span,
   kind: EventKind,
   where: string,
@@ -327,7 +323,7 @@ function* eventsOf(
 }
 
 /** Returns the time of a node's last event, which bounds searches. */
-function lastOf(trace: TraceConnection, node: NodeId): Nanoseconds {
+function lastOf(trace: QueryableTrace, node: NodeId): Nanoseconds {
   const last = trace
     .statement(
       'SELECT at_ns FROM event INDEXED BY event_by_id WHERE source = ? ORDER BY incarnation DESC, seq DESC LIMIT 1',

@@ -4,7 +4,7 @@ import type { MessageRow } from '../../model/rows.ts';
 import type { MissingLifecycleStep, LifecycleStep, LifecycleStage } from '../../model/lifecycles.ts';
 import type { NodeState } from '../../model/state.ts';
 import { getVocabulary } from '../../model/protocols.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { getTraceEndNs, getClusterStateAt } from './state-at.ts';
 
 /** The lifecycle stages in which a node obtains a log entry, either directly or as part of a snapshot. */
@@ -23,7 +23,7 @@ const GONE: readonly LifecycleStage[] = ['truncated', 'lost'];
  * was created. Compaction is optional, so it is never reported as missing.
  */
 export function findMissingLifecycleSteps(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   index: LogIndex,
   moments: readonly LifecycleStep[],
   messages: readonly MessageRow[],
@@ -56,7 +56,7 @@ export function findMissingLifecycleSteps(
   return missing;
 }
 
-function membersAt(trace: TraceConnection, atNs: number): NodeId[] {
+function membersAt(trace: QueryableTrace, atNs: number): NodeId[] {
   const { nodes } = getClusterStateAt(trace, atNs);
   const leader = nodes.find(({ role, status }) => role === 'leader' && status === 'running');
   const configuration = (leader ?? nodes[0])?.configuration?.configuration;

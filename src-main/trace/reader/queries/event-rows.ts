@@ -3,15 +3,15 @@ import { describeEvent } from '../../model/describe.ts';
 import { formatEventId } from '../../model/events.ts';
 import type { EventId, TraceEvent } from '../../model/events.ts';
 import type { EventDetail } from '../../model/rows.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow, TracePosition } from '../rows.ts';
 
-export function toEventDetail({ protocol }: TraceConnection, event: TraceEvent): EventDetail {
+export function toEventDetail({ protocol }: QueryableTrace, event: TraceEvent): EventDetail {
   return { id: formatEventId(event), event, text: describeEvent(event, protocol) };
 }
 
-export function findEvent(trace: TraceConnection, id: EventId): EventDetail | null {
+export function findEvent(trace: QueryableTrace, id: EventId): EventDetail | null {
   const parts = parseEventId(id);
   if (parts === undefined) return null;
   const row = trace

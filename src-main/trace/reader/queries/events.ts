@@ -2,7 +2,7 @@ import type { EventKind, Nanoseconds, SourceId } from '../../model/events.ts';
 import { OPERATOR_REQUEST_KINDS, NOTABLE_SNAPSHOT_STAGES } from '../../model/notable.ts';
 import type { EventFilter, QueryResult, QueryParams } from '../../model/queries.ts';
 import type { EventDetail } from '../../model/rows.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
@@ -32,11 +32,11 @@ export interface IndexedEventQuery {
   values: (string | number)[];
 }
 
-export function queryEvent(trace: TraceConnection, { id }: QueryParams<'event'>): EventDetail | null {
+export function queryEvent(trace: QueryableTrace, { id }: QueryParams<'event'>): EventDetail | null {
   return findEvent(trace, id);
 }
 
-export function queryEvents(trace: TraceConnection, params: QueryParams<'events'>): QueryResult<'events'> {
+export function queryEvents(trace: QueryableTrace, params: QueryParams<'events'>): QueryResult<'events'> {
   const { fromNs, toNs, filter = {}, newestFirst = false } = params;
   const window = { fromNs, toNs, newestFirst };
   const limit = Math.min(params.limit, ROWS_MAX);
@@ -135,7 +135,7 @@ function isQuiet(source: SourceId): boolean {
 }
 
 function countOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { index, where, values }: IndexedEventQuery,
   { fromNs, toNs }: Window,
 ): number {
@@ -146,7 +146,7 @@ function countOf(
 }
 
 export function readEventRows(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { index, where, values }: IndexedEventQuery,
   { fromNs, toNs, newestFirst }: Window,
   limit: number,
@@ -164,7 +164,7 @@ export function readEventRows(
  * descriptions are not stored.
  */
 function searchText(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   selections: readonly IndexedEventQuery[],
   window: Window,
   limit: number,
@@ -190,7 +190,7 @@ function searchText(
 }
 
 /** True if the event's body or description contains `text`, which must be lower case. */
-export function eventContainsText(trace: TraceConnection, row: EventRow, text: string): boolean {
+export function eventContainsText(trace: QueryableTrace, row: EventRow, text: string): boolean {
   return (
     row.body.toLowerCase().includes(text) ||
     toEventDetail(trace, parseEventRow(row)).text.toLowerCase().includes(text)

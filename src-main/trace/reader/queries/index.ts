@@ -1,6 +1,6 @@
 /** Maps each query name to its implementation. */
 import type { QueryResult, QueryName, QueryParams } from '../../model/queries.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { queryBallot } from './ballot.ts';
 import { queryBallots } from './ballots.ts';
 import { queryBookmarks } from './bookmarks.ts';
@@ -34,7 +34,7 @@ import { queryAdjacentTimelineItem } from './step.ts';
 import { queryTraffic } from './traffic.ts';
 
 export const queryHandlers: {
-  [Q in QueryName]: (trace: TraceConnection, params: QueryParams<Q>) => QueryResult<Q>;
+  [Q in QueryName]: (trace: QueryableTrace, params: QueryParams<Q>) => QueryResult<Q>;
 } = {
   info: queryTraceInfo,
   totals: queryTotals,

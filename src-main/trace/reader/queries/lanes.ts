@@ -2,7 +2,7 @@ import type { Nanoseconds } from '../../model/events.ts';
 import type { QueryResult } from '../../model/queries.ts';
 import type { LaneSegment, LeasePeriod } from '../../model/timeline-rows.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { getTraceEndNs } from './state-at.ts';
 
 interface Window {
@@ -17,7 +17,7 @@ type StoredLane = LaneSegment & { lease: number };
  * role and term were constant, and the periods in which the node held a lease. Periods are clipped to the
  * time range. A node that never started has no periods.
  */
-export function queryTimelineLanes(trace: TraceConnection, window: Window): QueryResult<'lanes'> {
+export function queryTimelineLanes(trace: QueryableTrace, window: Window): QueryResult<'lanes'> {
   const isOpen = window.toNs > getTraceEndNs(trace);
   const segments: LaneSegment[] = [];
   const leases: LeasePeriod[] = [];
@@ -39,7 +39,7 @@ export function queryTimelineLanes(trace: TraceConnection, window: Window): Quer
 }
 
 /** Lists the distinct nodes by skipping through the index from one to the next. */
-function nodesWithLanes(trace: TraceConnection): string[] {
+function nodesWithLanes(trace: QueryableTrace): string[] {
   return trace
     .statement(
       `WITH RECURSIVE node(id) AS (
@@ -52,7 +52,7 @@ function nodesWithLanes(trace: TraceConnection): string[] {
 }
 
 function clippedRows(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   node: string,
   { fromNs, toNs }: Window,
   isOpen: boolean,

@@ -3,7 +3,7 @@ import { getLatencyBucketEndMs, getLatencyBucketIndex } from '../../model/latenc
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { OPERATION_COLUMNS } from './operations.ts';
 import { hasAtMostRows, overlapsDiscardedRange } from './time-slots.ts';
 
@@ -13,7 +13,7 @@ import { hasAtMostRows, overlapsDiscardedRange } from './time-slots.ts';
 const LOOKED_AT_MAX = 4_000;
 const ACKNOWLEDGED = `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= 0 AND outcome = 'ok'`;
 
-export function queryLatencies(trace: TraceConnection): QueryResult<'latencies'> {
+export function queryLatencies(trace: QueryableTrace): QueryResult<'latencies'> {
   const isExact =
     hasAtMostRows(trace, ACKNOWLEDGED, [], LOOKED_AT_MAX) &&
     !overlapsDiscardedRange(trace, { fromNs: 0, toNs: Infinity }, Infinity);
@@ -25,7 +25,7 @@ export function queryLatencies(trace: TraceConnection): QueryResult<'latencies'>
   };
 }
 
-function oneByOne(trace: TraceConnection): Map<number, number> {
+function oneByOne(trace: QueryableTrace): Map<number, number> {
   const counts = new Map<number, number>();
   const took = trace.statement(`SELECT completed_ns - coalesce(invoked_ns, completed_ns) ${ACKNOWLEDGED}`);
   for (const ns of took.pluck().iterate() as Iterable<number>) {
@@ -35,7 +35,7 @@ function oneByOne(trace: TraceConnection): Map<number, number> {
   return counts;
 }
 
-function bySlots(trace: TraceConnection): Map<number, number> {
+function bySlots(trace: QueryableTrace): Map<number, number> {
   const counts = new Map<number, number>();
   const rows = trace.statement('SELECT latencies FROM operation_density WHERE slot_ns = ?').pluck();
   for (const text of rows.iterate(COARSE_SLOT_WIDTHS_NS.at(-1)) as Iterable<string>)
@@ -45,7 +45,7 @@ function bySlots(trace: TraceConnection): Map<number, number> {
 }
 
 export function queryOperationByLatency(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs }: QueryParams<'operationTaking'>,
 ): QueryResult<'operationTaking'> {
   const row = trace

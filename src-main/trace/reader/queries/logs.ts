@@ -7,7 +7,7 @@ import { hasBallots } from '../../model/protocols.ts';
 import type { NodeLogsSlice, RemovedEntry } from '../../model/log-window.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { NodeState } from '../../model/state.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { findChosenValues, findSlotsKnownAsChosen, findLogRangeAtIndex } from './chosen-slots.ts';
 import { getClusterStateAt } from './state-at.ts';
 
@@ -18,7 +18,7 @@ const COUNT_MAX = 1_000;
  */
 const RUN_MAX = 1_000;
 
-export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): NodeLogsSlice {
+export function queryLogs(trace: QueryableTrace, params: QueryParams<'logs'>): NodeLogsSlice {
   const { nodes } = getClusterStateAt(trace, params.atNs);
   const count = Math.min(params.count, COUNT_MAX);
   const newest = Math.max(0, ...nodes.map((node) => node.lastIndex));
@@ -70,7 +70,7 @@ export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): 
  * regained are left out.
  */
 function removedFrom(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   node: NodeState,
   atNs: Nanoseconds,
   first: LogIndex,
@@ -107,7 +107,7 @@ function termAt(node: NodeState, index: LogIndex): Term | null {
  * from the node with the highest commit index among those that have an entry there.
  */
 function commandsOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   nodes: readonly NodeState[],
   positions: readonly LogIndex[],
   chosen: readonly (Term | null)[] = [],

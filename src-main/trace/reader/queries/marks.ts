@@ -9,7 +9,7 @@ import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { TimelineMarker } from '../../model/timeline-rows.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { toEventDetail } from './event-rows.ts';
@@ -35,7 +35,7 @@ const WHERE = `FROM event INDEXED BY event_by_kind WHERE kind IN (${MARK_KIND_LI
  * bucket are merged into one.
  */
 export function queryTimelineMarkers(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'marks'>,
 ): QueryResult<'marks'> {
   const { fromNs, toNs } = params;
@@ -50,7 +50,7 @@ export function queryTimelineMarkers(
 }
 
 function exactly(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs, buckets }: QueryParams<'marks'>,
   gathered: Map<string, TimelineMarker>,
 ): void {
@@ -66,7 +66,7 @@ function exactly(
 }
 
 function bySlots(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'marks'>,
   { slotNs, first, end }: TimeSlotRange,
   gathered: Map<string, TimelineMarker>,

@@ -7,7 +7,7 @@ import {
   MESSAGE_PRIORITY_HEARTBEAT,
 } from '../../recorder/message-facts.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { parseEventId } from './event-rows.ts';
 import { isFilterActive, buildMessageConditions } from './filter.ts';
 import { splitIntoSearchSlices } from './slices.ts';
@@ -40,18 +40,18 @@ export interface StoredMessage {
   granted: number | null;
 }
 
-export function queryMessage(trace: TraceConnection, { id }: QueryParams<'message'>): MessageDetail | null {
+export function queryMessage(trace: QueryableTrace, { id }: QueryParams<'message'>): MessageDetail | null {
   const row = findMessageById(trace, id);
   return row === null ? null : { ...row, body: readMessageBody(trace, id) };
 }
 
-export function findMessageById(trace: TraceConnection, id: MessageId): MessageRow | null {
+export function findMessageById(trace: QueryableTrace, id: MessageId): MessageRow | null {
   const row = trace.statement(`SELECT ${COLUMNS} FROM message WHERE id = ? AND sent_ns IS NOT NULL`).get(id);
   return row === undefined ? null : toMessageRow(row as StoredMessage);
 }
 
 /** Returns a message's body from its `send` event, or an empty object if that event is not in the trace. */
-export function readMessageBody(trace: TraceConnection, id: MessageId): object {
+export function readMessageBody(trace: QueryableTrace, id: MessageId): object {
   const parts = parseEventId(id);
   if (parts === undefined) return {};
   const body = trace
@@ -67,7 +67,7 @@ export function readMessageBody(trace: TraceConnection, id: MessageId): object {
  * range, so that a zoomed-out timeline is thinned evenly instead of stopping halfway.
  */
 export function queryMessages(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'messages'>,
 ): QueryResult<'messages'> {
   const { fromNs, toNs, filter } = params;
@@ -98,7 +98,7 @@ function ranksOf(heartbeats: boolean): number[] {
  * matches, every Nth message is returned.
  */
 function searchMessages(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs, heartbeats, limit }: QueryParams<'messages'>,
   filter: TimelineFilter,
 ): QueryResult<'messages'> {
@@ -170,7 +170,7 @@ const SLOTS_MIN = 20;
  * Counts the messages that were in flight during a time range. Above a few thousand messages, the count is
  * estimated from the precomputed intervals whose midpoints are in the range.
  */
-function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
+function countTouching(trace: QueryableTrace, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
   for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
     const counted = trace
@@ -191,7 +191,7 @@ function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds
  * range is too short for an estimate.
  */
 function countSent(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   rank: number,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
@@ -209,7 +209,7 @@ function countSent(
   return count;
 }
 
-function countAll(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
+function countAll(trace: QueryableTrace, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
   for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
     count += trace
@@ -221,7 +221,7 @@ function countAll(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toN
 }
 
 export function readOverlappingMessages(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   rank: number,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
@@ -240,7 +240,7 @@ export function readOverlappingMessages(
 }
 
 function sampleMessages(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   rank: number,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,

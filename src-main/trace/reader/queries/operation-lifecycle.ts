@@ -9,7 +9,7 @@ import type {
   LifecycleStep,
   LifecycleStage,
 } from '../../model/lifecycles.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { queryEntryLifecycle, toLifecycleStep } from './entry-lifecycle.ts';
@@ -31,7 +31,7 @@ const STAGES: Partial<Record<EventKind, LifecycleStage>> = {
 
 /** Implements the `operationStory` query. Returns null if the operation is not in the trace. */
 export function queryOperationLifecycle(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { id }: QueryParams<'operationStory'>,
 ): OperationLifecycle | null {
   const operation = trace
@@ -57,7 +57,7 @@ export function queryOperationLifecycle(
 
 /** Returns the events that refer to the operation, in order. */
 function eventsAbout(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   id: OperationId,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
@@ -83,7 +83,7 @@ function eventsAbout(
  * Returns the log entries that contain the operation. There can be several, because another leader may append
  * a retried operation again. Client sessions ensure that only one of them takes effect.
  */
-function entriesOf(trace: TraceConnection, id: OperationId, events: readonly TraceEvent[]): EntryLifecycle[] {
+function entriesOf(trace: QueryableTrace, id: OperationId, events: readonly TraceEvent[]): EntryLifecycle[] {
   const stories: EntryLifecycle[] = [];
   for (const event of events) {
     if ((event.kind !== 'append' && event.kind !== 'accept') || event.entries === undefined) continue;

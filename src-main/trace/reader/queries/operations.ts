@@ -4,7 +4,7 @@ import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { OperationBucket } from '../../model/timeline-rows.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildKeyValueArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
   getBucketForTimeSlot,
@@ -22,7 +22,7 @@ const ROWS_MAX = 50_000;
  */
 const LASTS_NS_MAX = 120_000_000_000;
 /** Caches the duration of the longest operation for each finished trace. */
-const longestNs = new WeakMap<TraceConnection, Nanoseconds>();
+const longestNs = new WeakMap<QueryableTrace, Nanoseconds>();
 
 /**
  * The SQL index contains both the invocation and the completion time, so only operations that overlap the
@@ -37,7 +37,7 @@ export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, invoke
 
 /** Implements the `operations` query: the operations that overlap the time range, in invocation order. */
 export function queryOperations(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'operations'>,
 ): QueryResult<'operations'> {
   const { fromNs: from, toNs: to } = params;
@@ -64,7 +64,7 @@ export function queryOperations(
  * Returns the longest duration of any operation, which limits how far past a range to search. It is cached,
  * because it scans every operation.
  */
-function maxOperationNs(trace: TraceConnection): Nanoseconds {
+function maxOperationNs(trace: QueryableTrace): Nanoseconds {
   if (trace.shared) return LASTS_NS_MAX;
   let longest = longestNs.get(trace);
   if (longest === undefined) {
@@ -88,7 +88,7 @@ const LOOKED_AT_MAX = 4_000;
 const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
 
 export function queryOperationBuckets(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'operationBuckets'>,
 ): { buckets: OperationBucket[] } {
   const { fromNs, toNs } = params;
@@ -102,7 +102,7 @@ export function queryOperationBuckets(
 }
 
 function bySlots(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'operationBuckets'>,
   { slotNs, first, end }: TimeSlotRange,
 ): { buckets: OperationBucket[] } {
@@ -139,7 +139,7 @@ function bySlots(
 }
 
 function exactly(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs, buckets }: QueryParams<'operationBuckets'>,
 ): { buckets: OperationBucket[] } {
   const widthNs = (toNs - fromNs) / buckets;

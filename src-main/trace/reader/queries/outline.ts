@@ -9,7 +9,7 @@ import { describeEvent } from '../../model/describe.ts';
 import { formatEventId } from '../../model/events.ts';
 import type { EventId } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
@@ -19,7 +19,7 @@ import { parseEventId } from './event-rows.ts';
  * of one process in sequence order, so memory use does not depend on the length of the time range.
  */
 export function querySignificantEvents(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'course'>,
 ): QueryResult<'course'> {
   const { source, scope, fromNs, limit } = params;

@@ -1,14 +1,13 @@
 /** Implements the queries about a run as a whole. */
 import { parseForkPoint } from '../../model/parse-recorded-command.ts';
-import { statSync } from 'node:fs';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ForkSourceRun, TraceInfo, TraceTotals } from '../../model/queries.ts';
 import type { ElectionRow, FaultRow, FindingRow, LeaderlessPeriodRow } from '../../model/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
-import { buildOversizedValueCondition } from '../check-external-trace.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
+import { buildOversizedValueCondition } from '../value-size.ts';
 import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { countBallots } from './ballots.ts';
@@ -37,7 +36,7 @@ interface RunRow {
   gaps: number;
 }
 
-export function queryTraceInfo(trace: TraceConnection): TraceInfo {
+export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const row = trace.statement('SELECT * FROM run').get() as RunRow;
   const { status, reason } = readTraceStatus(trace);
   return {
@@ -59,7 +58,7 @@ export function queryTraceInfo(trace: TraceConnection): TraceInfo {
     faults: count(trace, 'SELECT count(*) FROM fault'),
     gaps: row.gaps,
     findings: count(trace, 'SELECT count(*) FROM finding'),
-    fileBytes: fileBytes(trace.file),
+    fileBytes: trace.readFileBytes(),
     options: JSON.parse(row.options) as object,
     scenario: row.scenario,
     versions: JSON.parse(row.versions) as Record<string, string>,
@@ -71,7 +70,7 @@ export function queryTraceInfo(trace: TraceConnection): TraceInfo {
   };
 }
 
-function forgotten(trace: TraceConnection): TimeInterval[] {
+function forgotten(trace: QueryableTrace): TimeInterval[] {
   return trace
     .statement(
       `SELECT body ->> '$.fromNs' AS fromNs, body ->> '$.toNs' AS toNs FROM event INDEXED BY event_by_kind
@@ -80,7 +79,7 @@ function forgotten(trace: TraceConnection): TimeInterval[] {
     .all(DISCARDED_RANGES_MAX) as TimeInterval[];
 }
 
-function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
+function simulated(trace: QueryableTrace): Pick<TraceInfo, 'simulated'> {
   const row = trace
     .statement(
       `SELECT body -> '$.simulated' AS simulated, body ->> '$.simulated.forMs' AS forMs FROM event INDEXED BY event_by_kind
@@ -95,7 +94,7 @@ function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
  * Returns the run from which this run was forked, and the time of the fork. For a fork of a fork, it returns
  * the direct parent.
  */
-function forkedFrom(trace: TraceConnection): ForkSourceRun | null {
+function forkedFrom(trace: QueryableTrace): ForkSourceRun | null {
   const row = trace
     .statement(
       `SELECT body -> '$.command.from' FROM event INDEXED BY event_by_kind
@@ -112,7 +111,7 @@ function forkedFrom(trace: TraceConnection): ForkSourceRun | null {
  * Implements the `totals` query. It uses precomputed counts, because reading every message of a long run
  * takes seconds.
  */
-export function queryTotals(trace: TraceConnection): TraceTotals {
+export function queryTotals(trace: QueryableTrace): TraceTotals {
   const sent = trace.statement('SELECT messages FROM run').pluck().get() as number;
   const delivered = sent - lostMessages(trace) - openMessages(trace);
   const operations = trace
@@ -134,7 +133,7 @@ export function queryTotals(trace: TraceConnection): TraceTotals {
 
 const WIDEST_NS = Math.max(...COARSE_SLOT_WIDTHS_NS);
 
-function lostMessages(trace: TraceConnection): number {
+function lostMessages(trace: QueryableTrace): number {
   return trace
     .statement(
       `SELECT coalesce(sum(link.value ->> '$[3]'), 0) FROM link_density, json_each(links) AS link WHERE slot_ns = ?`,
@@ -144,7 +143,7 @@ function lostMessages(trace: TraceConnection): number {
 }
 
 /** Counts the messages that are still in flight or waiting at their receiver. */
-function openMessages(trace: TraceConnection): number {
+function openMessages(trace: QueryableTrace): number {
   return trace
     .statement(
       `SELECT count(*) FROM message INDEXED BY message_by_rank
@@ -154,15 +153,15 @@ function openMessages(trace: TraceConnection): number {
     .get(MESSAGE_DELAY_THRESHOLDS_NS.length) as number;
 }
 
-export function queryElections({ database }: TraceConnection): { elections: ElectionRow[] } {
+export function queryElections({ database }: QueryableTrace): { elections: ElectionRow[] } {
   return { elections: readElections(database, ELECTIONS_MAX) };
 }
 
-export function queryLeaderlessPeriods({ database }: TraceConnection): { leaderless: LeaderlessPeriodRow[] } {
+export function queryLeaderlessPeriods({ database }: QueryableTrace): { leaderless: LeaderlessPeriodRow[] } {
   return { leaderless: readLeaderlessPeriods(database, ELECTIONS_MAX) };
 }
 
-export function queryFaults(trace: TraceConnection): { faults: FaultRow[] } {
+export function queryFaults(trace: QueryableTrace): { faults: FaultRow[] } {
   const rows = trace
     .statement(
       `SELECT id, type, targets, parameters, from_ns AS fromNs, to_ns AS toNs, event,
@@ -182,7 +181,7 @@ export function queryFaults(trace: TraceConnection): { faults: FaultRow[] } {
   };
 }
 
-export function queryFindings(trace: TraceConnection): { findings: FindingRow[] } {
+export function queryFindings(trace: QueryableTrace): { findings: FindingRow[] } {
   const rows = trace
     .statement('SELECT rule, at_ns AS atNs, event, text, detail FROM finding ORDER BY at_ns, key LIMIT ?')
     .all(FINDINGS_MAX) as (Omit<FindingRow, 'events'> & { detail: string | null })[];
@@ -199,13 +198,6 @@ function eventsIn(detail: string | null, event: EventId | null): EventId[] {
   return ids.length > 0 ? ids : event === null ? [] : [event];
 }
 
-function count(trace: TraceConnection, sql: string): number {
+function count(trace: QueryableTrace, sql: string): number {
   return trace.statement(sql).pluck().get() as number;
-}
-
-/** Returns the size of the trace, including its write-ahead log. */
-function fileBytes(file: string): number {
-  let bytes = 0;
-  for (const name of [file, `${file}-wal`]) bytes += statSync(name, { throwIfNoEntry: false })?.size ?? 0;
-  return bytes;
 }

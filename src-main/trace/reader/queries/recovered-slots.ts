@@ -1,7 +1,7 @@
 /** Finds the slots that a new leader fills before it serves any client request. */
 import type { PaxosSlotRange, RecoveredSlots } from '../../model/ballot-progress.ts';
 import { splitEventId, type EventId } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 interface Proposed extends PaxosSlotRange {
   readonly step: number;
@@ -17,7 +17,7 @@ interface Proposed extends PaxosSlotRange {
  * @param elected The event in which the node became leader. The leader fills all these slots in the same
  *   event loop iteration.
  */
-export function findSlotsRecoveredByNewLeader(trace: TraceConnection, elected: EventId): RecoveredSlots {
+export function findSlotsRecoveredByNewLeader(trace: QueryableTrace, elected: EventId): RecoveredSlots {
   const turn = trace.statement(
     `SELECT step, body ->> '$.first' AS first, body ->> '$.last' AS last,
       kind = 'accept' AND body ->> '$.ballot' > body ->> '$.term' AS again,

@@ -4,7 +4,7 @@
  */
 import { splitEventId } from '../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 /**
  * Writes are sampled from this many intervals across the run. A sample is enough, because a stable leader
@@ -31,7 +31,7 @@ interface Cause {
  * Returns the median number of round trips between servers per write. Reads that go through the log count as
  * writes. Returns null if no client got a reply.
  */
-export function computeMedianRoundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
+export function computeMedianRoundTrips(trace: QueryableTrace, endNs: Nanoseconds): number | null {
   const messages = [...answeredWrites(trace, endNs).values()]
     .map((cause) => messagesBefore(trace, cause))
     .sort((a, b) => a - b);
@@ -43,7 +43,7 @@ export function computeMedianRoundTrips(trace: TraceConnection, endNs: Nanosecon
  * Samples acknowledged writes. Returns a map from the row key of each `answer` event (the reply to the
  * client) to the event that caused it.
  */
-function answeredWrites(trace: TraceConnection, endNs: Nanoseconds): Map<number, EventId | null> {
+function answeredWrites(trace: QueryableTrace, endNs: Nanoseconds): Map<number, EventId | null> {
   const answers = trace.statement(
     `SELECT key, cause FROM (
       SELECT key, cause, body FROM event INDEXED BY event_by_kind
@@ -59,7 +59,7 @@ function answeredWrites(trace: TraceConnection, endNs: Nanoseconds): Map<number,
   return found;
 }
 
-function messagesBefore(trace: TraceConnection, cause: EventId | null): number {
+function messagesBefore(trace: QueryableTrace, cause: EventId | null): number {
   const event = trace.statement(
     'SELECT kind, cause FROM event WHERE source = ? AND incarnation = ? AND seq = ?',
   );

@@ -2,10 +2,10 @@
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunHighlights } from '../../model/queries.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { readColumns, buildValueArraySql } from './columns.ts';
 
-export function queryRunHighlights(trace: TraceConnection): RunHighlights {
+export function queryRunHighlights(trace: QueryableTrace): RunHighlights {
   const firstFinding = trace
     .statement('SELECT rule, at_ns AS atNs, event, text FROM finding ORDER BY at_ns, key LIMIT 1')
     .get() as RunHighlights['firstFinding'] | undefined;
@@ -17,7 +17,7 @@ export function queryRunHighlights(trace: TraceConnection): RunHighlights {
   };
 }
 
-function firstLoss(trace: TraceConnection): Pick<RunHighlights, 'leaderLost' | 'recovered'> {
+function firstLoss(trace: QueryableTrace): Pick<RunHighlights, 'leaderLost' | 'recovered'> {
   const row = trace
     .statement(
       `SELECT from_ns AS fromNs, to_ns AS toNs, leader, ended_by AS endedBy, election,
@@ -46,7 +46,7 @@ function firstLoss(trace: TraceConnection): Pick<RunHighlights, 'leaderLost' | '
  * Finds the longest period in which clients were waiting and got no reply. Operations are scanned from last
  * to first, so that at each reply the invocation times of the operations still pending are already known.
  */
-function longestUnanswered(trace: TraceConnection): RunHighlights['unanswered'] {
+function longestUnanswered(trace: QueryableTrace): RunHighlights['unanswered'] {
   const [completed = [], invoked = [], answered = []] = readColumns(
     trace,
     [
@@ -74,7 +74,7 @@ function longestUnanswered(trace: TraceConnection): RunHighlights['unanswered'] 
   return period && { ...period, operation: answeredAt(trace, period.toNs) };
 }
 
-function answeredAt(trace: TraceConnection, ns: Nanoseconds): OperationId | null {
+function answeredAt(trace: QueryableTrace, ns: Nanoseconds): OperationId | null {
   const id = trace
     .statement(
       "SELECT id FROM operation INDEXED BY operation_by_completion WHERE completed_ns = ? AND outcome = 'ok' LIMIT 1",
@@ -84,7 +84,7 @@ function answeredAt(trace: TraceConnection, ns: Nanoseconds): OperationId | null
   return id ?? null;
 }
 
-function whenUp(trace: TraceConnection): Nanoseconds {
+function whenUp(trace: QueryableTrace): Nanoseconds {
   const electedNs = trace.statement('SELECT elected_ns FROM election ORDER BY number LIMIT 1').pluck().get();
   if (typeof electedNs === 'number') return electedNs;
   const startedNs = trace

@@ -4,13 +4,13 @@ import { getPercentileMs } from '../../model/latency.ts';
 import type { MessageMetrics, OperationMetrics, RunMetrics } from '../../model/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { OperationRow } from '../../model/rows.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
-export function queryRunMetrics(trace: TraceConnection): RunMetrics {
+export function queryRunMetrics(trace: QueryableTrace): RunMetrics {
   return { termMax: termMax(trace), messages: messages(trace), operations: operations(trace) };
 }
 
-function termMax(trace: TraceConnection): Term {
+function termMax(trace: QueryableTrace): Term {
   const [kind, field] = isLeaderlessProtocol(trace.protocol) ? ['ballot', 'ballot'] : ['term', 'to'];
   const max = trace
     .statement(`SELECT max(body ->> '$.${field}') FROM event INDEXED BY event_by_kind WHERE kind = '${kind}'`)
@@ -20,7 +20,7 @@ function termMax(trace: TraceConnection): Term {
 }
 
 /** Counts messages by type, most frequent first. Messages whose `send` event is missing are excluded. */
-function messages(trace: TraceConnection): MessageMetrics[] {
+function messages(trace: QueryableTrace): MessageMetrics[] {
   return trace
     .statement(
       `SELECT type, count(*) AS sent, count(delivered_ns) AS delivered, coalesce(sum(bytes), 0) AS bytes
@@ -31,7 +31,7 @@ function messages(trace: TraceConnection): MessageMetrics[] {
 
 const OUTCOMES = ['ok', 'fail', 'unknown', 'open'] as const satisfies readonly OperationRow['outcome'][];
 
-function operations(trace: TraceConnection): OperationMetrics[] {
+function operations(trace: QueryableTrace): OperationMetrics[] {
   const counts = new Map(
     trace.statement('SELECT outcome, count(*) FROM operation GROUP BY outcome').raw().all() as [
       string,

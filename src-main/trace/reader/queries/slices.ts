@@ -3,7 +3,7 @@
  * stops at a time limit and tells the caller where to continue.
  */
 import type { Nanoseconds } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 
 /**
  * The time limit of one search. It is short because a search blocks other queries, and because the reader
@@ -31,7 +31,7 @@ export interface SearchSlice {
  * reached. Always yields at least one slice.
  */
 export function* splitIntoSearchSlices(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs }: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds },
   newestFirst = false,
 ): Generator<SearchSlice> {

@@ -7,11 +7,11 @@ import { isNode } from '../../model/events.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import { compareNodeIds, createInitialClusterState, reduceClusterState } from '../../model/reducer.ts';
 import type { ClusterState } from '../../model/state.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { readKeyframe, readStateChangingEvents } from '../rows.ts';
 
 /** Returns the cluster state after all events up to and including `atNs`. */
-export function getClusterStateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState {
+export function getClusterStateAt(trace: QueryableTrace, atNs: Nanoseconds): ClusterState {
   const keyframe = readKeyframe(trace.database, atNs);
   const state = keyframe?.state ?? createInitialClusterState(readInitialNodes(trace));
   const from = keyframe ?? { atNs: 0, source: '', incarnation: 0, seq: 0 };
@@ -21,12 +21,12 @@ export function getClusterStateAt(trace: TraceConnection, atNs: Nanoseconds): Cl
 }
 
 /** Returns the run's initial nodes. */
-export function readInitialNodes(trace: TraceConnection): NodeId[] {
+export function readInitialNodes(trace: QueryableTrace): NodeId[] {
   return JSON.parse(trace.statement('SELECT nodes FROM run').pluck().get() as string) as NodeId[];
 }
 
 /** Returns all nodes of the run, including those that joined later. */
-export function readAllNodes(trace: TraceConnection): NodeId[] {
+export function readAllNodes(trace: QueryableTrace): NodeId[] {
   const nodes = new Set(readInitialNodes(trace));
   const started = trace
     .statement("SELECT DISTINCT source FROM event INDEXED BY event_by_kind WHERE kind = 'node-started'")
@@ -43,6 +43,6 @@ export function readAllNodes(trace: TraceConnection): NodeId[] {
 }
 
 /** Returns the time of the latest event. */
-export function getTraceEndNs(trace: TraceConnection): Nanoseconds {
+export function getTraceEndNs(trace: QueryableTrace): Nanoseconds {
   return trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
 }

@@ -5,7 +5,7 @@
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { EventFilter, TimelineStepResult, QueryResult, QueryParams } from '../../model/queries.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
 import type { EventRow, TracePosition } from '../rows.ts';
 import { toEventDetail, findEvent, parseEventId } from './event-rows.ts';
@@ -15,7 +15,7 @@ import { isFilterActive, filtersOnlyByKind } from './filter.ts';
 import { splitIntoSearchSlices } from './slices.ts';
 
 export function queryAdjacentTimelineItem(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'step'>,
 ): QueryResult<'step'> {
   switch (params.kind) {
@@ -35,7 +35,7 @@ export function queryAdjacentTimelineItem(
 }
 
 function stepEvents(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   params: QueryParams<'step'>,
   kinds?: EventKind[],
 ): QueryResult<'step'> {
@@ -74,7 +74,7 @@ const RESTARTS: IndexedEventQuery = {
  * In a trace that may lack faults, "next fault" and "previous fault" also go to restarts. In one that records no
  * faults at all, process exits take their place.
  */
-function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
+function stepFaults(trace: QueryableTrace, params: QueryParams<'step'>): QueryResult<'step'> {
   const { faults } = trace.coverage;
   if (faults === 'full') return stepEvents(trace, { ...params, filter: {} }, ['fault-started']);
   const found = [faults === 'none' ? EXITS : FAULTS, RESTARTS].map((selection) =>
@@ -93,7 +93,7 @@ function nearestOf(found: readonly (EventRow | undefined)[], forward: boolean): 
 }
 
 function neighbourOf(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { atNs, id, direction }: QueryParams<'step'>,
   { index, where, values }: IndexedEventQuery,
 ): EventRow | undefined {
@@ -119,7 +119,7 @@ function neighbourOf(
  * matches every event.
  */
 function search(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { atNs, id, direction }: QueryParams<'step'>,
   selections: readonly IndexedEventQuery[],
   text: string,
@@ -149,7 +149,7 @@ function search(
   return goOnNs === undefined ? null : { goOnNs: forward ? goOnNs - 1 : goOnNs };
 }
 
-function toStepResult(trace: TraceConnection, row: EventRow): TimelineStepResult {
+function toStepResult(trace: QueryableTrace, row: EventRow): TimelineStepResult {
   const { id, event, text } = toEventDetail(trace, parseEventRow(row));
   return { atNs: event.atNs, id, text };
 }
@@ -169,7 +169,7 @@ function compare(a: string, b: string): number {
 
 /** Finds the next or previous election. It uses the `election` table, which is small even in a long trace. */
 function stepElections(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { atNs, direction }: QueryParams<'step'>,
 ): TimelineStepResult | null {
   const forward = direction === 'next';
@@ -190,7 +190,7 @@ const ENDS_OF_BALLOTS: IndexedEventQuery = {
 };
 
 /** Finds the next or previous event that ends a basic Paxos ballot. */
-function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): TimelineStepResult | null {
+function stepBallots(trace: QueryableTrace, params: QueryParams<'step'>): TimelineStepResult | null {
   const row = neighbourOf(trace, params, ENDS_OF_BALLOTS);
   const event = row && parseEventRow(row);
   if (row === undefined || event?.kind !== 'ballot') return null;
@@ -202,7 +202,7 @@ function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): Timel
  * term changes are read, starting at the cursor.
  */
 function stepTerms(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { atNs, direction }: QueryParams<'step'>,
 ): TimelineStepResult | null {
   const forward = direction === 'next';
@@ -225,13 +225,13 @@ function stepTerms(
   return null;
 }
 
-function stepTo(trace: TraceConnection, id: EventId): TimelineStepResult | null {
+function stepTo(trace: QueryableTrace, id: EventId): TimelineStepResult | null {
   const detail = findEvent(trace, id);
   return detail === null ? null : { atNs: detail.event.atNs, id, text: detail.text };
 }
 
 function stepFindings(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { atNs, direction }: QueryParams<'step'>,
 ): TimelineStepResult | null {
   const forward = direction === 'next';

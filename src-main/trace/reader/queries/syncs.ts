@@ -3,7 +3,7 @@
  * run length.
  */
 import type { Nanoseconds } from '../../model/events.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import type { CommandCounter } from './command-count.ts';
 
 const SAMPLE_INTERVALS = 20;
@@ -23,7 +23,7 @@ interface Interval {
  * promise are excluded. In basic Paxos they are included, because every command needs its own promises.
  */
 export function estimateFsyncsPerCommand(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   endNs: Nanoseconds,
   commandsDone: CommandCounter,
   isLed: boolean,
@@ -51,7 +51,7 @@ export function estimateFsyncsPerCommand(
  * Returns the time intervals to sample. Adjacent intervals are merged, because a boundary could separate a
  * disk write from the event that it stores.
  */
-function sampleIntervals(trace: TraceConnection, endNs: Nanoseconds): Interval[] {
+function sampleIntervals(trace: QueryableTrace, endNs: Nanoseconds): Interval[] {
   const beyond = trace
     .statement(
       `SELECT at_ns FROM event INDEXED BY event_by_kind WHERE kind = 'persist-begun' AND at_ns >= ? AND at_ns < ?

@@ -4,7 +4,7 @@
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import { DENSITY_SLOT_WIDTHS_NS, getRetainedSlotWidthNs } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { getTraceEndNs } from './state-at.ts';
 
 export interface BucketedRange {
@@ -60,7 +60,7 @@ export function getBucketForTimeSlot(
  * of width `slotNs` are still available there.
  */
 export function overlapsDiscardedRange(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   { fromNs, toNs }: Pick<BucketedRange, 'fromNs' | 'toNs'>,
   slotNs: Nanoseconds,
 ): boolean {
@@ -73,7 +73,7 @@ export function overlapsDiscardedRange(
 
 /** True if a selection returns at most `max` rows. It stops counting beyond that. */
 export function hasAtMostRows(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   selection: string,
   values: readonly (string | number)[],
   max: number,

@@ -12,7 +12,7 @@ import {
   MESSAGE_PRIORITY_HEARTBEAT,
 } from '../../recorder/message-facts.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS } from '../../schema.ts';
-import type { TraceConnection } from '../connection.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildJsonArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
   MESSAGE_OVERLAPS_SQL,
@@ -50,7 +50,7 @@ const PASSAGE = [
 const SENT =
   'FROM message INDEXED BY message_by_rank WHERE rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ?';
 
-export function queryTraffic(trace: TraceConnection, params: QueryParams<'traffic'>): QueryResult<'traffic'> {
+export function queryTraffic(trace: QueryableTrace, params: QueryParams<'traffic'>): QueryResult<'traffic'> {
   const { fromNs, toNs, buckets, heartbeats, limit } = params;
   const rows: StoredMessage[] = [];
   const crowded: MessageClass[] = [];
@@ -91,7 +91,7 @@ const COUNTED_LOST = 3;
  * per message class, so they are all reported under the first requested class.
  */
 function countedLinks(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   classes: readonly MessageClass[],
   { fromNs, toNs, buckets }: QueryParams<'traffic'>,
 ): LinkTrafficCounts[] {
@@ -126,7 +126,7 @@ function countedLinks(
  * Counts the messages of one priority (`rank`) that overlap the time range, stopping at the limit (`most`).
  */
 function countUpTo(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   rank: number,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
@@ -145,7 +145,7 @@ function countUpTo(
 }
 
 function sampleLinkCounts(
-  trace: TraceConnection,
+  trace: QueryableTrace,
   rank: number,
   of: MessageClass,
   { fromNs, toNs, buckets }: QueryParams<'traffic'>,
