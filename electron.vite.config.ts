@@ -3,7 +3,7 @@ import path from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
-import { build, type Plugin } from 'vite';
+import { build, type InlineConfig, type Plugin } from 'vite';
 
 const root = import.meta.dirname;
 const source = (file: string) => path.join(root, file);
@@ -98,6 +98,74 @@ function fontLicences(): Plugin {
   };
 }
 
+/** Builds one script of the replay page into `out/replay`, with everything that it imports inlined. */
+async function buildReplayScript(name: string, entry: string, config: InlineConfig = {}): Promise<void> {
+  await build({
+    configFile: false,
+    logLevel: 'warn',
+    publicDir: false,
+    ...config,
+    // A classic script has no `import.meta`. SQLite uses its URL only to find files that the page embeds.
+    define: { 'process.env.NODE_ENV': '"production"', 'import.meta.url': '"about:blank"' },
+    build: {
+      target: CHROMIUM,
+      outDir: source('out/replay'),
+      emptyOutDir: false,
+      lib: { entry: source(entry), name, formats: ['iife'], fileName: () => `${name}.js`, cssFileName: name },
+      ...config.build,
+    },
+  });
+}
+
+/** Emits SQLite's WebAssembly module and the licence notice at the top of its JavaScript. */
+function sqliteModule(): Plugin {
+  const NOTICE = /\/\* @preserve\n(\*\*\n\*\* LICENSE[^]*?)\*\//;
+  const wasm = source('node_modules/@sqlite.org/sqlite-wasm/dist/sqlite3.wasm');
+  return {
+    name: 'sqlite-module',
+    enforce: 'pre',
+    transform(code) {
+      const notice = NOTICE.exec(code)?.[1]?.replaceAll(/^\*\* ?/gm, '');
+      if (notice === undefined) return undefined;
+      this.emitFile({ type: 'asset', fileName: 'sqlite3.wasm', source: readFileSync(wasm) });
+      this.emitFile({ type: 'asset', fileName: 'sqlite-licences.md', source: `## SQLite\n${notice}` });
+      // Otherwise the bundler would inline every file that SQLite can load by URL, including the module.
+      return code.replaceAll('import.meta.url', '"about:blank"');
+    },
+  };
+}
+
+/** Removes the fonts of scripts other than Latin. A replay page uses the system's fonts for those. */
+const latinFontsOnly = {
+  postcssPlugin: 'latin-fonts-only',
+  Once(sheet: { walkAtRules(name: string, visit: (rule: { remove(): void }) => void): void }): void {
+    sheet.walkAtRules('font-face', (rule) => {
+      if (!String(rule).includes('-latin-wght-')) rule.remove();
+    });
+  },
+};
+
+/** Builds the viewer that `src-main/report/replay-page.ts` embeds in every replay page. */
+function replayViewer(): Plugin {
+  return {
+    name: 'replay-viewer',
+    apply: 'build',
+    async writeBundle() {
+      await buildReplayScript('loader', 'src-main/replay/loader.ts', { build: { emptyOutDir: true } });
+      await buildReplayScript('worker', 'src-main/replay/worker.ts', {
+        plugins: [sqliteModule()],
+        build: { license: { fileName: 'worker-licences.md' } },
+      });
+      await buildReplayScript('window', 'src-renderer/main.ts', {
+        root: source('src-renderer'),
+        plugins: [vue(), tailwindcss(), fontLicences()],
+        css: { postcss: { plugins: [latinFontsOnly] } },
+        build: { license: { fileName: 'window-licences.md' } },
+      });
+    },
+  };
+}
+
 export default defineConfig({
   main: {
     plugins: [withoutSharedChunks(STARTED_OFTEN)],
@@ -131,7 +199,7 @@ export default defineConfig({
     root: source('src-renderer'),
     // A placeholder that the host replaces each time it serves the page. See src-main/lab/ui-files.ts.
     html: { cspNonce: 'NONCE-OF-THIS-LOAD' },
-    plugins: [vue(), tailwindcss(), fontLicences()],
+    plugins: [vue(), tailwindcss(), fontLicences(), replayViewer()],
     build: {
       target: CHROMIUM,
       license: { fileName: 'licences.md' },

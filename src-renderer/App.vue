@@ -2,6 +2,7 @@
 import { useTitle } from '@vueuse/core';
 import { ConfigProvider } from 'reka-ui';
 import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
+import { HAS_LAB } from './bridge/replay.ts';
 import { defineCommands, listenForShortcuts } from './commands/registry.ts';
 import { createBookmarkCommands } from './features/bookmarks/bookmark-commands.ts';
 import BookmarkDialog from './features/bookmarks/BookmarkDialog.vue';
@@ -63,7 +64,8 @@ const view = useViewStore();
 const connection = useConnectionStore();
 const sample = useSampleRunStore();
 const exercises = useExercisesStore();
-useTitle(() => (exercises.isStuck ? 'STUCK · Quorum Lab' : 'Quorum Lab'));
+// A replay page keeps the title of its run.
+if (HAS_LAB) useTitle(() => (exercises.isStuck ? 'STUCK · Quorum Lab' : 'Quorum Lab'));
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[property=csp-nonce]')?.nonce;
 /**
@@ -111,7 +113,7 @@ onUnmounted(() => {
         <ImportBars />
         <RunNotices />
         <AlignmentBar v-if="view.needsRun" />
-        <SampleGuide v-if="view.needsRun" />
+        <SampleGuide v-if="HAS_LAB && view.needsRun" />
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
         <!-- The run summary is hidden while the guided tour of the sample run shows captions, and in the
              Compare view, which shows two runs. -->
@@ -133,7 +135,7 @@ onUnmounted(() => {
     <FollowPrompt />
     <BookmarkDialog />
     <LinkPrompt />
-    <DropArea />
+    <DropArea v-if="HAS_LAB" />
     <ExportDialog />
     <GroupDialog />
   </ConfigProvider>

@@ -29,7 +29,7 @@ export interface GeneratedReport {
 
 /** The UI's connection to the backend, over the desktop's preload script or a WebSocket. */
 export interface BackendBridge {
-  readonly host: 'desktop' | 'browser';
+  readonly host: 'desktop' | 'browser' | 'replay';
   /** Calls an API method. Rejects with an Error that has a user-facing message. */
   call<M extends MethodName>(method: M, params: MethodParams<M>): Promise<MethodResult<M>>;
   /** Subscribes to a stream. Returns a function that unsubscribes. */

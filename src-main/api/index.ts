@@ -4,6 +4,7 @@ export type * from '../trace/model/commands.ts';
 export * from './contract.ts';
 export * from './exercise-types.ts';
 export * from './limits.ts';
+export type * from './replay-page.ts';
 export * from './utc-time.ts';
 export type * from '../trace/model/live-snapshot.ts';
 export type * from '../trace/model/ballot-progress.ts';
@@ -19,6 +20,7 @@ export { getAppliedIndex, formatEntryTerm, getLogIndexIfRecorded } from '../trac
 export { parseRecordedCommand } from '../trace/model/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/columns.ts';
 export type { ColumnarRows } from '../trace/model/columns.ts';
+export { escapeMarkup } from '../trace/model/escape-markup.ts';
 export { getImportFormat } from '../trace/model/imported.ts';
 export * from '../trace/model/import-summary.ts';
 export { readSourceLines } from '../trace/model/source-lines.ts';

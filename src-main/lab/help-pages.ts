@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { HelpPageSummary } from '../api/contract.ts';
+import { getManualFolder, MANUAL_PICTURE, readLicenceList, readManualPage } from '../runtime/manual.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { adaptCliCommandsToInstallation } from '../runtime/command-text.ts';
 import { CHROMIUM_LICENCES_URL_PATH, readElectronLicence } from './electron-licences.ts';
@@ -13,7 +14,7 @@ interface HelpPage extends HelpPageSummary {
 /** The help pages by group, in reading order. The README uses the same order. */
 const TASKS: Readonly<Record<string, readonly string[]>> = {
   Start: ['getting-started', 'primer', 'reading-the-views'],
-  'Watch and replay': ['investigating', 'compare', 'fork', 'report'],
+  'Watch and replay': ['investigating', 'compare', 'fork', 'report', 'replay-page'],
   'Inject faults': ['faults', 'scenarios', 'planted-bugs', 'simulation'],
   Check: ['checks'],
   Measure: ['experiments', 'measures', 'performance'],
@@ -24,29 +25,28 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
 };
 /** The group for pages that are not listed in `TASKS`. */
 const LAST = 'Development';
-/** Matches the comments that mark generated sections. */
-const MARKS = /^<!-- .* -->\n/gm;
-const PICTURE = /!\[([^\]]*)\]\((images\/[\w-]+)\.png\)/g;
 /** The licence lists that the build generates for bundled software and fonts. */
-const LICENCES = ['main/licences.md', 'renderer/licences.md', 'renderer/font-licences.md'];
+const LICENCES = [
+  'main/licences.md',
+  'renderer/licences.md',
+  'renderer/font-licences.md',
+  'replay/worker-licences.md',
+  'replay/sqlite-licences.md',
+];
 
 /**
  * Returns the help pages, with the introductory ones first and the licences last. A page's title is its first
  * heading.
  */
 export function loadHelpPages(): HelpPage[] {
-  const folder = path.join(getResourceFolder(), 'docs');
+  const folder = getManualFolder();
   const pages = readdirSync(folder)
     .filter((file) => file.endsWith('.md'))
     .map((file) => {
-      const text = adaptCliCommandsToInstallation(readFileSync(path.join(folder, file), 'utf8')).replaceAll(
-        MARKS,
-        '',
-      );
-      const markdown = withPictures(text, folder);
       const name = file.slice(0, -'.md'.length);
-      const title = /^#\s+(.+)$/m.exec(markdown)?.[1] ?? name;
-      return { name, title, group: taskOf(name), markdown };
+      const { title, markdown } = readManualPage(name);
+      const text = withPictures(adaptCliCommandsToInstallation(markdown), folder);
+      return { name, title, group: taskOf(name), markdown: text };
     })
     .sort((one, other) => placeOf(one.name) - placeOf(other.name));
   const licences = licencesPage();
@@ -67,7 +67,7 @@ function placeOf(page: string): number {
  * are included, and the UI shows one.
  */
 function withPictures(markdown: string, folder: string): string {
-  return markdown.replaceAll(PICTURE, (_all, words: string, name: string) => {
+  return markdown.replaceAll(MANUAL_PICTURE, (_all, words: string, name: string) => {
     const pictured = (file: string, theme: string): string =>
       `![${words}](data:image/png;base64,${readFileSync(path.join(folder, file), 'base64')}#${theme})`;
     return `${pictured(`${name}.png`, 'light')}${pictured(`${name}-dark.png`, 'dark')}`;
@@ -83,7 +83,7 @@ function licencesPage(): HelpPage | undefined {
   const built = LICENCES.map((file) => path.join(folder, 'out', file)).filter((file) => existsSync(file));
   if (built.length === 0) return undefined;
   const own = readFileSync(path.join(folder, 'LICENSE'), 'utf8');
-  const parts = built.map((file) => readFileSync(file, 'utf8').replace(/^# .*\n+[^#]*/, ''));
+  const parts = built.map(readLicenceList);
   const electron = readElectronLicence();
   const runtime =
     electron === undefined

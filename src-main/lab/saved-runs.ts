@@ -17,7 +17,7 @@ import { TraceCopyProgressTracker, withCopyProgress } from './copy-tracker.ts';
 import type { DataRoot } from './data-root.ts';
 import { ExternalTraceStore, type StagedTrace } from './external-traces.ts';
 import { RecordingRegistry } from './recording-registry.ts';
-import { createUnreadableRunSummary, summarizeRun } from './run-summary.ts';
+import { createUnreadableRunSummary, summarizeRun } from '../api/run-summary.ts';
 import type { CheckableTrace } from './trace-checks.ts';
 import { TraceReaderPool, type TraceOpenMode } from './trace-readers.ts';
 import { readScenarioVerdict } from './scenario-verdict.ts';

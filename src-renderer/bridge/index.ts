@@ -2,6 +2,7 @@ import type { BrowserFile } from '../../src-main/api/index.ts';
 import type { BackendConnection } from './connection.ts';
 import { createDesktopBridge } from './desktop.ts';
 import { downloadFile } from './download.ts';
+import { createReplayBridge, replayContents, replayHost } from './replay.ts';
 import { SocketBridge } from './socket.ts';
 import type { WebSocketLike } from './socket.ts';
 
@@ -10,10 +11,11 @@ export type { ConnectionState, BackendConnection } from './connection.ts';
 const HIDDEN_ACK_MS = 1_000;
 
 /**
- * Connects the UI to the backend: through the preload API in the desktop app, or else through a WebSocket to
- * the server that served the page.
+ * Connects the UI to the backend: through the loader in a replay page, through the preload API in the desktop
+ * app, or else through a WebSocket to the server that served the page.
  */
 export function openBackendConnection(): BackendConnection {
+  if (replayHost && replayContents) return createReplayBridge(replayHost, replayContents);
   return window.quorumLab ? createDesktopBridge(window.quorumLab) : socketBridge(window.location);
 }
 

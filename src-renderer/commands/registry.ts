@@ -1,4 +1,5 @@
 import { computed, shallowReactive } from 'vue';
+import { HAS_LAB } from '../bridge/replay.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { isHandledByFocusedElement, toShortcutName } from './keys.ts';
@@ -16,6 +17,8 @@ export const COMMAND_GROUPS = [
 ] as const;
 /** Groups whose commands ignore key auto-repeat, so that holding a key runs the command only once. */
 const NO_REPEAT_GROUPS: ReadonlySet<string> = new Set<CommandGroup>(['Cluster', 'Faults']);
+/** Groups whose commands start, change or export runs. A replay page does not register them. */
+const LAB_GROUPS: ReadonlySet<string> = new Set<CommandGroup>(['Run', 'Cluster', 'Faults']);
 export type CommandGroup = (typeof COMMAND_GROUPS)[number];
 
 export interface CommandDefinition {
@@ -30,6 +33,8 @@ export interface CommandDefinition {
    * or a string that explains why it is disabled.
    */
   when?: () => boolean | string;
+  /** Whether a replay page leaves the command out. By default, this depends on the command's group. */
+  needsLab?: boolean;
   run: () => unknown;
 }
 
@@ -45,7 +50,8 @@ const commands = shallowReactive(new Map<string, CommandDefinition>());
 
 /** Registers a command, replacing any command with the same id. Returns a function that unregisters it. */
 export function defineCommand(definition: CommandDefinition): () => void {
-  commands.set(definition.id, definition);
+  const needsLab = definition.needsLab ?? LAB_GROUPS.has(definition.group);
+  if (HAS_LAB || !needsLab) commands.set(definition.id, definition);
   return () => {
     if (commands.get(definition.id) === definition) commands.delete(definition.id);
   };

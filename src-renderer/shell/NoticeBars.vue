@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { HAS_LAB } from '../bridge/replay.ts';
 import { runCommand } from '../commands/registry.ts';
 import { useLocationStore } from '../features/places/location-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
@@ -31,7 +32,7 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line px-3 
   <div v-if="run.error" :class="BAR" class="bg-s2 text-fault" role="alert">
     <span class="min-w-0 flex-1"
       >Cannot open this run: {{ run.error }}
-      <span v-if="place.awaited && !canChoose" class="text-t1">
+      <span v-if="HAS_LAB && place.awaited && !canChoose" class="text-t1">
         Drop its trace file on this window to follow the link.</span
       ></span
     >
@@ -43,7 +44,9 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line px-3 
     >
       Open its trace file…
     </button>
-    <button type="button" class="button !min-h-6" @click="runCommand('run.close')">Back to Home</button>
+    <button v-if="HAS_LAB" type="button" class="button !min-h-6" @click="runCommand('run.close')">
+      Back to Home
+    </button>
   </div>
   <div v-if="control.error" :class="BAR" class="bg-s2 text-fault" role="alert">
     <span class="min-w-0 flex-1">{{ control.error }}</span>

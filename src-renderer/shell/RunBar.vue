@@ -3,6 +3,7 @@ import { FileOutput } from '@lucide/vue';
 import { useElementSize } from '@vueuse/core';
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, ref, useTemplateRef, watch } from 'vue';
+import { HAS_LAB } from '../bridge/replay.ts';
 import { getCommandAvailability, runCommand } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
 import PastBanner from '../features/playback/PastBanner.vue';
@@ -72,7 +73,7 @@ const MORE = [
     <template v-else-if="run.runId">
       <RunTitle />
       <RunMenu
-        v-if="run.summary"
+        v-if="HAS_LAB && run.summary"
         :summary="run.summary"
         align="start"
         label="More actions for this run"
@@ -97,7 +98,7 @@ const MORE = [
       <VerificationBadge />
       <span class="min-w-0 flex-1"></span>
       <FaultChips />
-      <FittingRow>
+      <FittingRow v-if="HAS_LAB">
         <CommandButton command="run.report" hide-key>Report…</CommandButton>
         <CommandButton command="run.compare" hide-key>Compare…</CommandButton>
         <button

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { HAS_LAB } from '../bridge/replay.ts';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
@@ -46,8 +47,8 @@ async function save(): Promise<void> {
   <h1
     v-else
     class="min-w-16 shrink truncate font-semibold"
-    :title="`${title} (press F2 to rename)`"
-    @dblclick="view.renaming = true"
+    :title="HAS_LAB ? `${title} (press F2 to rename)` : title"
+    @dblclick="view.renaming = HAS_LAB"
   >
     {{ title }}
   </h1>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Settings } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
+import { HAS_LAB } from '../bridge/replay.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import { TRACE_SIZE_LIMIT_CHOICES_GB, useSettingsStore } from '../stores/settings.ts';
 import { useViewStore } from '../stores/view.ts';
@@ -44,7 +45,7 @@ const view = useViewStore();
               { value: 'reduced', label: 'Reduced' },
             ]"
           />
-          <label class="flex items-center justify-between gap-2 text-t2">
+          <label v-if="HAS_LAB" class="flex items-center justify-between gap-2 text-t2">
             Maximum trace size
             <select
               v-model="settings.traceGbMax"

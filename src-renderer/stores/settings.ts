@@ -1,4 +1,4 @@
-import { toRefs, useLocalStorage } from '@vueuse/core';
+import { toRefs, useStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, watch, type Ref } from 'vue';
 import type { RecordingLimitOptions } from '../../src-main/api/index.ts';
@@ -86,7 +86,11 @@ export const useSettingsStore = makeStoreAppWide(
   defineStore('settings', () => {
     const bridge = useBridge();
     const serializer = { read: parseSettings, write: serializeSettings };
-    const kept = useLocalStorage(KEY, createDefaultSettings(), { serializer });
+    // In a sandboxed frame, reading `localStorage` throws. The settings then last until the page is closed.
+    const kept = useStorage(KEY, createDefaultSettings(), undefined, {
+      serializer,
+      onError: () => undefined,
+    });
     const { theme, density, motion, traceGbMax, sizes, keys } = toRefs(kept as Ref<Settings>);
 
     function keep(): void {

@@ -1,13 +1,18 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
+import { HAS_LAB } from '../bridge/replay.ts';
 
 export const RUN_VIEWS = ['cluster', 'timeline', 'latency', 'checks', 'compare'] as const;
 export type ViewName = 'home' | 'exercises' | 'experiments' | 'help' | (typeof RUN_VIEWS)[number];
 
 const NAMES: readonly string[] = ['home', 'exercises', 'experiments', 'help', ...RUN_VIEWS];
 
+/** The views that a replay page does not have. */
+const LAB_VIEWS: readonly string[] = ['home', 'exercises', 'experiments', 'compare'];
+
+/** Returns true if this window has a view with the given name. */
 export function isViewName(text: string): text is ViewName {
-  return NAMES.includes(text);
+  return NAMES.includes(text) && (HAS_LAB || !LAB_VIEWS.includes(text));
 }
 
 /** A Help page and, optionally, a heading on it. */
@@ -46,7 +51,7 @@ export const useViewStore = defineStore('view', () => {
   }
   /** Returns from Help to the previous view. */
   function back(): void {
-    show(before.value);
+    show(isViewName(before.value) ? before.value : RUN_VIEWS[0]);
   }
   return {
     name,

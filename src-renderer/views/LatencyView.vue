@@ -9,6 +9,7 @@ import {
   getLeaderlessTimeMs,
   formatWithCertainty,
 } from '../../src-main/api/index.ts';
+import { HAS_LAB } from '../bridge/replay.ts';
 import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
@@ -192,6 +193,7 @@ const dispose = defineCommands([
     title: 'Latency: overlay other runs or published curves…',
     group: 'View',
     keys: ['Shift+Y'],
+    needsLab: true,
     run: overlay.open,
   },
 ]);
@@ -211,7 +213,7 @@ onUnmounted(dispose);
         ]"
       />
       <div class="ml-auto flex items-center gap-2">
-        <CommandButton command="latency.overlay">Overlay…</CommandButton>
+        <CommandButton v-if="HAS_LAB" command="latency.overlay">Overlay…</CommandButton>
       </div>
     </template>
 

@@ -1,6 +1,6 @@
 import { defineAsyncComponent } from 'vue';
 import type { Component } from 'vue';
-import type { ViewName } from '../stores/view.ts';
+import { isViewName, type ViewName } from '../stores/view.ts';
 
 const found = import.meta.glob<{ default: Component }>('./*View.vue');
 
@@ -25,6 +25,6 @@ const FILES: [ViewName, string][] = [
 export const availableViews: ReadonlyMap<ViewName, Component> = new Map(
   FILES.flatMap(([name, file]): [ViewName, Component][] => {
     const component = load(file);
-    return component ? [[name, component]] : [];
+    return component && isViewName(name) ? [[name, component]] : [];
   }),
 );

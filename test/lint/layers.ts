@@ -31,6 +31,8 @@ const groups: readonly (readonly string[])[] = [
   ['cli'],
   ['desktop', 'browser'],
   ['lab'],
+  // `report` writes replay pages, and `replay` is the code that runs inside one.
+  ['report', 'replay'],
   ['exercises'],
   ['experiments', 'bench'],
   ['scenarios'],
@@ -52,7 +54,7 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   consensus: ['consensus/members.ts'],
 };
 
-const speaksApi = new Set(['desktop', 'browser', 'cli', 'lab']);
+const speaksApi = new Set(['desktop', 'browser', 'cli', 'lab', 'report', 'replay']);
 
 function chainLayer(folder: string, behind: readonly string[]): Layer {
   if (folder === 'consensus')
@@ -161,6 +163,7 @@ export const layers: readonly Layer[] = [
 
 /** The layers of `src-main` that the window loads. They must not import Node's built-in modules. */
 const loadedByWindow = new Set([
+  main('replay'),
   main('api'),
   main('trace/model'),
   main('checks/model'),

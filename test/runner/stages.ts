@@ -38,6 +38,7 @@ const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
   types: () => [
     [TSC, '-p', 'src-main'],
     [TSC, '-p', 'src-main/desktop/preload'],
+    [TSC, '-p', 'src-main/replay'],
     [
       'node_modules/vue-tsc/bin/vue-tsc.js',
       ...['-p', 'src-renderer', '--incremental', '--tsBuildInfoFile', `${CACHE}/renderer.tsbuildinfo`],

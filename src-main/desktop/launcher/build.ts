@@ -20,7 +20,12 @@ const INPUTS = [
  * The files that a complete build must contain. If one is missing, the app is rebuilt even if no source has
  * changed.
  */
-const PRODUCTS = ['out/main/main.js', 'out/preload/preload.cjs', 'out/renderer/index.html'];
+const PRODUCTS = [
+  'out/main/main.js',
+  'out/preload/preload.cjs',
+  'out/renderer/index.html',
+  'out/replay/window.js',
+];
 
 async function filesOf(root: string, name: string): Promise<string[]> {
   const entries = await readdir(path.join(root, name), { recursive: true, withFileTypes: true }).catch(

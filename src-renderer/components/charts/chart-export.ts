@@ -1,5 +1,5 @@
 /** Exports a chart as a PNG or SVG image with its title and legend on a white background. */
-import { escapeMarkup } from '../../wording/escape-markup.ts';
+import { escapeMarkup } from '../../../src-main/api/index.ts';
 import type { RenderedChart } from './chart.ts';
 
 export interface LegendEntry {

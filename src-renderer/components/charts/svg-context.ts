@@ -2,7 +2,7 @@
  * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same chart code
  * can draw on screen and export a vector image. It implements only what the charts use.
  */
-import { escapeMarkup } from '../../wording/escape-markup.ts';
+import { escapeMarkup } from '../../../src-main/api/index.ts';
 
 /** A 2D transform (a, b, c, d, e, f), as in the canvas API. */
 type Matrix = readonly [number, number, number, number, number, number];

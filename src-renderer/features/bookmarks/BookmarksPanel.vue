@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Pencil, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
@@ -17,7 +18,7 @@ const addKey = computed(() => getCommandShortcut('bookmark.add'));
 </script>
 
 <template>
-  <InspectorSection title="Bookmarks">
+  <InspectorSection v-if="HAS_LAB || bookmarks.bookmarks.length > 0" title="Bookmarks">
     <p v-if="bookmarks.error && bookmarks.draft === null" class="mb-1.5 text-fault">{{ bookmarks.error }}</p>
     <ul class="-mx-3.5" aria-label="Bookmarks">
       <li
@@ -40,6 +41,7 @@ const addKey = computed(() => getCommandShortcut('bookmark.add'));
           </span>
         </button>
         <button
+          v-if="HAS_LAB"
           type="button"
           class="button button-bare shrink-0 text-t2"
           :aria-label="`Edit “${bookmark.title}”`"
@@ -49,6 +51,7 @@ const addKey = computed(() => getCommandShortcut('bookmark.add'));
           <Pencil class="size-3.5" aria-hidden="true" />
         </button>
         <button
+          v-if="HAS_LAB"
           type="button"
           class="button button-bare shrink-0 text-t2"
           :aria-label="`Remove “${bookmark.title}”`"
@@ -62,7 +65,7 @@ const addKey = computed(() => getCommandShortcut('bookmark.add'));
     <p v-if="bookmarks.bookmarks.length === 0" class="mb-1.5 text-t3">
       No bookmarks yet. A bookmark saves a point in time and your note in the trace file.
     </p>
-    <button type="button" class="button mt-1" @click="runCommand('bookmark.add')">
+    <button v-if="HAS_LAB" type="button" class="button mt-1" @click="runCommand('bookmark.add')">
       Add bookmark <kbd v-if="addKey" class="key" aria-hidden="true">{{ formatShortcut(addKey) }}</kbd>
     </button>
   </InspectorSection>

@@ -1,3 +1,4 @@
+import { HAS_LAB } from '../../bridge/replay.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
@@ -8,7 +9,8 @@ export function createBookmarkCommands(): CommandDefinition[] {
   const bookmarks = useBookmarksStore();
   const open = (): boolean => run.runId !== null && run.info !== null;
   const some = (): boolean | string =>
-    open() && (bookmarks.bookmarks.length > 0 || 'this trace has no bookmarks yet. Press N to add one.');
+    open() &&
+    (bookmarks.bookmarks.length > 0 || (HAS_LAB && 'this trace has no bookmarks yet. Press N to add one.'));
 
   return [
     {
@@ -16,6 +18,7 @@ export function createBookmarkCommands(): CommandDefinition[] {
       title: 'Add bookmark',
       group: 'Follow',
       keys: ['N'],
+      needsLab: true,
       when: open,
       run: () => bookmarks.begin(),
     },

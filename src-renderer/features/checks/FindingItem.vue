@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { LINEARIZABILITY_CHECK_ID } from '../../../src-main/api/index.ts';
 import type { ViolationExplanation } from '../../../src-main/api/index.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
@@ -51,7 +52,7 @@ const isExplained = computed(
         {{ sentence }}
       </p>
       <button
-        v-if="explanation.missingInitial !== undefined"
+        v-if="HAS_LAB && explanation.missingInitial !== undefined"
         type="button"
         class="button my-1"
         @click="checks.begin(explanation.missingInitial)"

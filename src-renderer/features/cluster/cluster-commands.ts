@@ -30,6 +30,7 @@ export function createClusterCommands(): CommandDefinition[] {
       title: `Select ${id}`,
       group: 'Cluster',
       keys: [String(at + 1)],
+      needsLab: false,
       when: () => run.nodes.includes(id),
       run: () => selection.select('node', id),
     };
@@ -48,6 +49,7 @@ export function createClusterCommands(): CommandDefinition[] {
       title: 'Clear selection',
       group: 'Cluster',
       keys: ['Escape'],
+      needsLab: false,
       when: () => selection.item !== null,
       run: () => selection.clear(),
     },

@@ -7,6 +7,7 @@ import {
   formsQuorum,
   listVoters,
 } from '../../../src-main/api/index.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
@@ -118,7 +119,7 @@ const operations = computed(() => displayed.state?.operations ?? null);
       </template>
     </dl>
     <div class="mt-2 flex flex-wrap items-center gap-x-3 gap-y-1">
-      <CommandButton command="run.fork">Fork from here…</CommandButton>
+      <CommandButton v-if="HAS_LAB" command="run.fork">Fork from here…</CommandButton>
       <ForkOrigin v-if="run.info?.forkedFrom" :from="run.info.forkedFrom" />
     </div>
     <p v-if="control.ready === true" class="mt-2 text-t2">

@@ -31,6 +31,7 @@ export function createDeepLinkCommands(): CommandDefinition[] {
       title: 'Open a link…',
       group: 'Go to',
       keys: ['Shift+U'],
+      needsLab: true,
       run: () => (view.linkOpen = true),
     },
   ];

@@ -1,8 +1,21 @@
 import { watch } from 'vue';
+import { replayContents } from '../../bridge/replay.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { parseLocationQuery, useLocationStore, formatLocationQuery } from './location-store.ts';
+import {
+  type AppLocation,
+  parseLocationQuery,
+  useLocationStore,
+  formatLocationQuery,
+} from './location-store.ts';
 
 const URL_UPDATE_MS = 400;
+
+/** Returns the location in the page URL. A replay page always shows its own run, by default the summary. */
+function readUrl(): AppLocation {
+  const location = parseLocationQuery(window.location.search);
+  if (replayContents === undefined) return location;
+  return { ...location, runId: replayContents.run.runId, view: location.view ?? 'summary' };
+}
 
 /**
  * Keeps the page URL in sync with what the UI shows, navigates on page load and on Back and Forward, and
@@ -39,9 +52,9 @@ export function syncUrl(): () => void {
     watch(() => place.here, scheduleUpdate),
     useBridge().onOpenLink((text) => void place.goToLink(text)),
   ];
-  const onPop = (): void => void place.go(parseLocationQuery(window.location.search));
+  const onPop = (): void => void place.go(readUrl());
   window.addEventListener('popstate', onPop);
-  if (window.location.search) void place.go(parseLocationQuery(window.location.search));
+  if (window.location.search || replayContents) void place.go(readUrl());
 
   return () => {
     clearTimeout(timer);

@@ -4,6 +4,7 @@
  */
 import type { ComputedRef } from 'vue';
 import { computed } from 'vue';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import { rankMatches } from '../../commands/match.ts';
 import {
   COMMAND_GROUPS,
@@ -37,7 +38,12 @@ export interface CommandPaletteItem {
 
 const ROWS_MAX = 60;
 const HELP_MAX = 8;
-const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Maximum trace size'];
+const SETTINGS = [
+  'Theme: dark or light',
+  'Density: projector',
+  'Motion: reduced',
+  ...(HAS_LAB ? ['Maximum trace size'] : []),
+];
 
 /** Returns the items that match the query, best match first. Unavailable items come last. */
 export function useCommandPaletteItems(typed: () => string): ComputedRef<CommandPaletteItem[]> {

@@ -164,8 +164,8 @@ describe('the current sources', () => {
     ]);
   });
 
-  it('reach no Node module from the API, even indirectly', async () => {
-    const entries = await sourcesUnder(root, 'src-main/api');
+  it.each(['api', 'replay'])('reach no Node module from %s, even indirectly', async (folder) => {
+    const entries = await sourcesUnder(root, `src-main/${folder}`);
     const reached = await reachableFrom(root, entries);
     expect(reached.packages.filter((name) => name.startsWith('node:'))).toEqual([]);
   });

@@ -3,7 +3,7 @@ import type { BookmarkRow, EventDetail, QueryName, RunMetrics } from '../../../s
 import { parseReport } from '../../../src-main/api/schemas.ts';
 import type { DesignTokens } from '../../../src-renderer/drawing/tokens.ts';
 import { html } from '../../../src-renderer/features/report/markup.ts';
-import { escapeMarkup } from '../../../src-renderer/wording/escape-markup.ts';
+import { escapeMarkup } from '../../../src-main/api/index.ts';
 import { gatherReportData, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
 import type {
   ReportTraceQueryFunction,

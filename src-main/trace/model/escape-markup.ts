@@ -1,4 +1,4 @@
-import { replaceUnprintable } from '../../src-main/api/index.ts';
+import { replaceUnprintable } from './text-decoding.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',

@@ -1,5 +1,5 @@
 /** Builds the summaries of saved runs for the list of runs. */
-import type { RunId, RunSummary } from '../api/contract.ts';
+import type { RunId, RunSummary } from './contract.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 
 export function summarizeRun(info: TraceInfo): RunSummary {

@@ -1,0 +1,44 @@
+/** Selects the Help pages that a replay page contains. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { ReplayContents } from '../api/replay-page.ts';
+import { MANUAL_PICTURE, readLicenceList, readManualPage } from '../runtime/manual.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
+
+/** The pages that help to read a run. They include every page that a view links to. */
+const PAGES: Readonly<Record<string, readonly string[]>> = {
+  Start: ['replay-page', 'reading-the-views', 'investigating', 'primer'],
+  Reference: ['checks', 'faults', 'log-inference', 'glossary'],
+};
+const LICENCE_LISTS = ['window-licences.md', 'font-licences.md', 'worker-licences.md', 'sqlite-licences.md'];
+const LINK_TO_PAGE = /\[([^\]]+)\]\((?:\.\/)?([a-z0-9-]+)\.md(?:#[^)]*)?\)/g;
+
+/**
+ * Returns the Help pages and the licences of the embedded software. Pictures are left out to keep the page
+ * small, and links to other pages of the manual become plain text.
+ */
+export function loadReplayHelp(viewerFolder: string): ReplayContents['help'] {
+  const included = Object.values(PAGES).flat();
+  const pages = Object.entries(PAGES).flatMap(([group, names]) =>
+    names.map((name) => {
+      const { title, markdown } = readManualPage(name);
+      const text = markdown
+        .replaceAll(MANUAL_PICTURE, '')
+        .replaceAll(LINK_TO_PAGE, (link, words: string, page: string) =>
+          included.includes(page) ? link : words,
+        );
+      return { name, title, group, markdown: text };
+    }),
+  );
+  const licences = [
+    '# Licences',
+    'Quorum Lab:',
+    readFileSync(path.join(getResourceFolder(), '..', 'LICENSE'), 'utf8'),
+    'This page includes the following software and fonts:',
+    ...LICENCE_LISTS.map((file) => readLicenceList(path.join(viewerFolder, file))),
+  ];
+  return [
+    ...pages,
+    { name: 'licences', title: 'Licences', group: 'Reference', markdown: licences.join('\n\n') },
+  ];
+}
