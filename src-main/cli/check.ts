@@ -145,7 +145,7 @@ function formatCheck({
   return [
     formatTextTable(rows),
     isToldLive
-      ? `${events} events and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} were checked during the run. The check cannot be repeated, because the trace keeps detailed events only around findings.`
+      ? `The trace keeps detailed events only in some time ranges, so it cannot be checked again.${rules.some(({ checked }) => checked > 0) ? ` ${events} events and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} were checked during the run.` : ''}`
       : `Checked ${pluralize(events, 'event')} and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} in ${formatDuration(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${describeStaleness(staleness, getVocabulary(protocol))}`]),

@@ -249,7 +249,7 @@ async function info(
           : `${pluralize(found.nodes.length, 'node')}, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
       ...describeMissingCoverage(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
-      ...(found.forgotten.length > 0 ? [['kept', 'detailed events only around findings']] : []),
+      ...(found.forgotten.length > 0 ? [['kept', 'detailed events only in some time ranges']] : []),
       ['events', `${found.events} (${found.gaps === 0 ? 'no gaps' : pluralize(found.gaps, 'gap')})`],
       ['messages', shown('messages', found.messages)],
       ['operations', shown('operations', found.operations)],

@@ -64,7 +64,7 @@ const ending = computed(() => {
     return late === null ? '' : `timers up to ${formatMilliseconds(late)} late`;
   }
   if (run.info?.status === 'complete')
-    return run.info.forgotten.length > 0 ? 'only time ranges around findings were kept' : 'complete trace';
+    return run.info.forgotten.length > 0 ? 'only some time ranges were kept in detail' : 'complete trace';
   if (run.info?.status === 'recording') return 'being recorded by another process';
   return run.info ? (run.info.statusReason ?? 'truncated') : '';
 });

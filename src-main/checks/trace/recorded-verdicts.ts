@@ -13,7 +13,8 @@ import type { EvidenceEvent, LinearizabilityVerdict, RuleVerdict } from '../mode
 type Verdict = Omit<Extract<TraceEvent, { kind: 'verdict' }>, keyof TraceEvent>;
 type RecordedRuleStatus = Verdict['rules'][number];
 
-const NO_VERDICT_REASON = 'only time windows of the run were kept, and the live check did not finish';
+const NO_VERDICT_REASON =
+  'only time windows of the run were kept, and the trace has no verdict for the whole run';
 
 export interface RecordedVerdicts {
   readonly rules: readonly RuleVerdict[];

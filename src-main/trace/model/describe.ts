@@ -249,7 +249,7 @@ function describeEnvironment(event: TraceEvent, words: ProtocolVocabulary): stri
       return `The trace is missing ${range('event', 'events', event.fromSeq, event.toSeq)} of ${whose}`;
     }
     case 'forgotten':
-      return `Detailed events from here to ${formatTimestamp(event.toNs)} were discarded, because there was no finding nearby`;
+      return `Detailed events from here to ${formatTimestamp(event.toNs)} were discarded`;
     case 'verdict':
       return describeVerdict(event);
     default:

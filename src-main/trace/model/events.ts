@@ -361,7 +361,7 @@ type RunEvent =
     }
   /**
    * Marks a time range whose individual events were discarded. This happens in long runs that keep only the
-   * events around findings (rule violations).
+   * events around findings (rule violations), and in copies that keep only a time range.
    */
   | { readonly kind: 'forgotten'; readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds }
   /**

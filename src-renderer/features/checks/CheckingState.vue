@@ -22,7 +22,7 @@ const summary = computed(() => {
   if (live !== null) return `checking live, ${formatDuration(live.behindMs * 1e6)} behind`;
   if (check === null) return run.live ? 'This run is in progress. Click Check now to check it.' : '';
   const { events, linearizability, ms, isToldLive } = check;
-  if (isToldLive) return 'checked during the run; the trace keeps details only around findings';
+  if (isToldLive) return 'verdicts recorded during the run; the trace keeps only some time ranges in detail';
   const until = run.live ? `up to ${formatDuration(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
   // Mention which data model the history was checked against. Omit the key-value model (`kv`), because all of
