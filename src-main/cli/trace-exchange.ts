@@ -35,7 +35,7 @@ export function addExportCommand(trace: Command, finish: (code: number) => void)
       'output file; - for standard output; a name that ends in .qlab.gz writes a compressed trace',
     )
     .option('--table <table>', 'the table to export with --format csv', 'event')
-    .option('--redact', 'replace keys, values, errors and machine identifiers with hashes')
+    .option('--redact', 'remove or hash keys, values, errors, notes, log lines and host names')
     .option('--force', 'overwrite the output file if it exists')
     .option('--json', 'print the result as one JSON object')
     .action(async (file: string, flags: ExportFlags) => {

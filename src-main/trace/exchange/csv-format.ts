@@ -162,6 +162,7 @@ const JSON_COLUMNS: ReadonlySet<string> = new Set([
 
 /** Redacts a cell. Any text that is not known to be safe is hashed. */
 function redactCell(table: string, column: string, cell: Value, redaction: TraceRedactor): Value {
+  if (column === 'hash' && typeof cell === 'number') return redaction.chainHash(cell);
   if (cell instanceof Uint8Array) return redaction.hash(Buffer.from(cell).toString('hex'));
   if (typeof cell !== 'string') return cell;
   const place = `${table}.${column}`;

@@ -1,6 +1,7 @@
 /** The IPC messages between the supervisor and the import/export process (`serialization: 'advanced'`). */
 import type { ExportFormat, GroupChoice, ImportFormat } from '../model/exchange-formats.ts';
 import type { ImportSummary } from '../model/import-summary.ts';
+import type { TimeInterval } from '../model/time-intervals.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
@@ -17,6 +18,8 @@ export interface ExportOptions {
    * true if `out` ends in `.qlab.gz`.
    */
   readonly compressed?: boolean;
+  /** Discards the detailed events outside this time range. Only for `qlab`. */
+  readonly range?: TimeInterval;
   /** The output file, or `-` for standard output. */
   readonly out: string;
   /** A temporary path next to `out`, used until the file is complete. */

@@ -6,7 +6,6 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { TraceConnection } from '../reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { queryTraceInfo } from '../reader/queries/overview.ts';
-import { readInitialNodes } from '../reader/queries/state-at.ts';
 import { createCsvWriter, needsByteOrderMark } from './csv-format.ts';
 import { writeEtcdFormat } from './etcd-format.ts';
 import { createTraceSource } from './trace-source.ts';
@@ -23,6 +22,7 @@ import {
 } from './output-file.ts';
 import type { ExportOutput } from './output-file.ts';
 import { writeNativeFormat } from './native-format.ts';
+import { NodeAliases } from './node-aliases.ts';
 import { writePerfetto } from './perfetto-format.ts';
 import type { ExportOptions, ExportOutcome, ImportExportProgress } from './exchange-messages.ts';
 import { TraceRedactor } from './redaction.ts';
@@ -51,11 +51,14 @@ const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
 /**
  * Exports a trace to a text format.
  *
+ * @param aliasPrefix The start of the names that redaction gives to the nodes of other systems. The etcd-io/raft
+ *   format needs the default.
  * @throws ExchangeError or TraceOpenError with a message for the user. No partial output file is left behind.
  */
 export function exportTrace(
   options: ExportOptions & { readonly format: TextFormat },
   progress: (at: ImportExportProgress) => void,
+  aliasPrefix = 'n',
 ): ExportOutcome {
   const { traceFile, foreign = false, format, title, table, redact, out, part, force, freshId } = options;
   if (isCompressedTraceName(out))
@@ -80,7 +83,9 @@ export function exportTrace(
           `${traceFile} is a ${getProtocolName(protocol)} run, but ${format} supports only Raft. Export it as ndjson, csv, perfetto or shiviz.`,
         );
       const writer = format === 'csv' ? createCsvWriter(table) : WRITERS[format];
-      const redaction = redact ? new TraceRedactor(readInitialNodes(trace)) : undefined;
+      const redaction = redact
+        ? new TraceRedactor(new NodeAliases(trace, aliasPrefix), trace.coverage)
+        : undefined;
       const from = createTraceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
         progress({ phase: 'writing', done, total }),
       );

@@ -41,6 +41,10 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (val
 const isText = (value: unknown): boolean => typeof value === 'string' && value.length <= TEXT_LENGTH_MAX;
 
 export const countField = form('a non-negative integer', isCount);
+/** The hash of a log prefix. */
+export const chainHashField = form('a non-negative integer', isCount, (value, redaction) =>
+  redaction.chainHash(value as number),
+);
 export const numberField = form('a number', (value) => typeof value === 'number' && Number.isFinite(value));
 export const booleanField = form('true or false', (value) => typeof value === 'boolean');
 /** The source of an event: a node name, `lab` (the supervisor), `load` (the load generator) or `recorder`. */
@@ -73,6 +77,12 @@ export const sensitiveField = form('a string', isText, (value, redaction) => red
 export const errorField = form('a string', isText, (value, redaction) =>
   value === CAS_MISMATCH_ERROR ? value : redaction.hash(value as string),
 );
+/** The reason why a run, process or connection ended. It may quote the operating system or a server's log. */
+export const diagnosticField = form('a string', isText, (value, redaction) =>
+  redaction.diagnostic(value as string),
+);
+/** The target of a fault: a node, or a link such as `n1>n2`. */
+export const targetField = form('a string', isText, (value, redaction) => redaction.target(value as string));
 /** The contents of a log entry. */
 export const commandField = form('a string', isText, (value, redaction) =>
   redaction.command(value as string),

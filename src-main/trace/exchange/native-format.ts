@@ -9,7 +9,7 @@ import { formatEventId } from '../model/events.ts';
 import { isSourceName } from './field-schema.ts';
 import type { TraceSource } from './trace-source.ts';
 import type { ExportOutput } from './output-file.ts';
-import type { TraceRedactor } from './redaction.ts';
+import { redactBookmark, redactFinding } from './redact-annotations.ts';
 
 export const NATIVE_FORMAT = 'quorum-lab/trace';
 /**
@@ -83,38 +83,14 @@ function eventLine({ source, incarnation, seq, atNs, step, cause, ...payload }: 
 }
 
 function* annotationRows(
-  { trace, redaction }: TraceSource,
+  { trace, info, redaction }: TraceSource,
   table: AnnotationTable,
 ): Generator<AnnotationRow> {
   const rows = trace.statement(`SELECT * FROM ${table} ORDER BY key`).iterate();
   for (const row of rows as Iterable<AnnotationRow>) {
     const { key: _key, ...columns } = row;
-    yield redaction === undefined ? columns : redactedRow(columns, redaction);
-  }
-}
-
-/**
- * The columns of findings and bookmarks whose values Quorum Lab generates, and which need no redaction. All
- * other columns may contain run-specific or user-written text.
- */
-const KEPT_COLUMNS: ReadonlySet<string> = new Set(['rule', 'id', 'created_at']);
-
-function redactedRow(row: AnnotationRow, redaction: TraceRedactor): AnnotationRow {
-  return Object.fromEntries(
-    Object.entries(row).map(([column, value]) => {
-      if (typeof value !== 'string' || KEPT_COLUMNS.has(column)) return [column, value];
-      if (column === 'event') return [column, redaction.eventId(value)];
-      if (column === 'detail') return [column, redactedDetail(value, redaction)];
-      return [column, redaction.hash(value)];
-    }),
-  );
-}
-
-/** Redacts a finding's detail, keeping the references to its events. */
-function redactedDetail(detail: string, redaction: TraceRedactor): string {
-  try {
-    return JSON.stringify(redaction.tree(JSON.parse(detail)));
-  } catch {
-    return redaction.hash(detail);
+    if (redaction === undefined) yield columns;
+    else if (table === 'finding') yield redactFinding(columns, redaction);
+    else yield redactBookmark(columns, info.options, redaction);
   }
 }

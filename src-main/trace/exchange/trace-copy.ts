@@ -19,6 +19,7 @@ import { openDatabase } from '../sqlite.ts';
 import type { ExportOptions, ExportOutcome, ImportExportProgress } from './exchange-messages.ts';
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
+import { keepOnlyRange } from './keep-range.ts';
 import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from './output-file.ts';
 import {
   getCompressedPartPath,
@@ -30,7 +31,7 @@ import {
 const STILL_RECORDED = 'exported while it was still being recorded';
 
 /**
- * Writes a standalone copy of the trace, redacted and compressed if requested.
+ * Writes a standalone copy of the trace, redacted, reduced to a time range and compressed if requested.
  *
  * @throws ExchangeError or TraceOpenError with a message for the user. No partial output is left behind.
  */
@@ -38,7 +39,7 @@ export async function copyTrace(
   options: ExportOptions,
   progress: (at: ImportExportProgress) => void,
 ): Promise<ExportOutcome> {
-  const { traceFile, redact, out, part, force, compressed = isCompressedTraceName(out) } = options;
+  const { traceFile, redact, range, out, part, force, compressed = isCompressedTraceName(out) } = options;
   if (out === '-')
     throw new ExchangeError(
       'The qlab format cannot be written to standard output. Specify a file with --out.',
@@ -47,6 +48,7 @@ export async function copyTrace(
   rejectSourceAsOutput(out, traceFile);
   try {
     const events = redact ? await copyRedacted(options, progress) : await copyWhole(options);
+    if (range !== undefined) keepOnlyRange(part, range);
     if (compressed) await compressCopy(part);
     syncFile(part);
     const { size: bytes } = statSync(part);
@@ -106,7 +108,7 @@ async function copyRedacted(
   const { traceFile, foreign = false, part, freshId } = options;
   refuseWindows(traceFile, foreign);
   const text = getRedactedEventsPath(part);
-  exportTrace({ ...options, format: 'ndjson', out: text, part: `${text}.part` }, progress);
+  exportTrace({ ...options, format: 'ndjson', out: text, part: `${text}.part` }, progress, 'server-');
   const made = { file: text, format: 'ndjson', out: part, part: `${part}.made`, force: false } as const;
   const now = new Date().toISOString();
   const { events } = await importTrace({ ...made, freshId, labVersion: getAppVersion(), now }, progress);
@@ -127,7 +129,7 @@ function refuseWindows(traceFile: string, foreign: boolean): void {
   try {
     if (getDiscardedRangeEndNs(trace.database) > 0)
       throw new ExchangeError(
-        `${traceFile} contains only time windows of its run, but a redacted qlab export needs the whole run. Export it without redaction, or redacted as csv, perfetto or shiviz.`,
+        `${traceFile} contains only time windows of its run, but redacting the trace itself needs the whole run. Omit redaction, or export the run redacted as csv, perfetto or shiviz.`,
       );
   } finally {
     trace.close();

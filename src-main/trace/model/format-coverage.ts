@@ -72,7 +72,7 @@ export function inferCoverageFromRunHeader({
 }): Coverage {
   const inOptions = getImportFormat(options);
   if (inOptions === undefined) return FULL_COVERAGE;
-  // Redaction hashes the format name in `options`, so fall back to the copy in `versions`, which is not
+  // Older redacted traces have a hash as the format name in `options`, so fall back to the copy in `versions`, which is not
   // redacted.
   const format = [inOptions, (versions as Record<string, unknown>)['imported from']].find(isExternalFormat);
   if (format === undefined) return createPartialCoverage({});
@@ -80,7 +80,7 @@ export function inferCoverageFromRunHeader({
   const current = getImportFormatCoverage(format, !String(times).startsWith('none'));
   // Imports of server logs recorded no faults before trace version 6.
   const coverage: Coverage = format === 'server-logs' ? { ...current, faults: 'none' } : current;
-  // In a redacted trace, the import note that says whether the source had timestamps is hashed too, so the
+  // In such a trace, the import note that says whether the source had timestamps is hashed too, so the
   // timestamps cannot be assumed to be exact.
   return format === inOptions ? coverage : { ...coverage, times: 'approximate' };
 }

@@ -123,8 +123,8 @@ async function goToReport(): Promise<void> {
         <span>
           Redact
           <span id="export-redact" class="block text-small text-t2">
-            Replace keys, values, errors, notes and machine details with hashes. Equal values stay equal
-            within the file, but the originals cannot be recovered.
+            Remove notes, log lines, host names and machine details, and replace keys and values with hashes.
+            Equal values stay equal within the file, but the originals cannot be recovered.
           </span>
         </span>
       </label>

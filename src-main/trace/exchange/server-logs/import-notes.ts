@@ -27,6 +27,7 @@ const COUNTED_TERMS: ImportNote = {
   text: 'These servers do not log their terms, so the lab counts them: the first leader has term 1, the next term 2, and so on. The real terms are unknown.',
 };
 
+const TITLE_LENGTH_MAX = 120;
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
 /** The smallest clock offset worth reporting. Clocks synchronised by NTP differ by less. */
@@ -58,6 +59,14 @@ export function buildImportNotes({
     ...holes.map(remarkOnHole),
     ...remarksOnEnds(servers, clocks, holes),
   ];
+}
+
+/** Splits a note into the title and the note of its bookmark. */
+export function splitImportNote(text: string): { title: string; note: string } {
+  const [title = text, ...rest] = text.split(/(?<=\.) /);
+  return title.length > TITLE_LENGTH_MAX
+    ? { title: `${title.slice(0, TITLE_LENGTH_MAX - 1)}…`, note: text }
+    : { title, note: rest.join(' ') };
 }
 
 function remarkOnName({ node }: ServerWithLogs): ImportNote {

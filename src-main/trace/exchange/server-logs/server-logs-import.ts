@@ -15,7 +15,7 @@ import { EventEvidence } from './event-evidence.ts';
 import { LineStore } from './reading/line-store.ts';
 import { readServerLogs } from './reading/read-logs.ts';
 import { mergeLogs, type MergedLine } from './merged-logs.ts';
-import { buildImportNotes, type ImportNote } from './import-notes.ts';
+import { buildImportNotes, splitImportNote, type ImportNote } from './import-notes.ts';
 import { ServerLogEventBuilder, type EventSink } from './server-run.ts';
 import { findSilentLeaders } from './silent-leaders.ts';
 import { SourceTexts } from './source-texts.ts';
@@ -25,7 +25,6 @@ import { findUnloggedTransfers } from './unlogged-transfers.ts';
 const DAY_US = 86_400 * 1_000_000;
 /** The longest time range that a trace can represent. */
 const LASTS_MAX_US = 50 * DAY_US;
-const TITLE_LENGTH_MAX = 120;
 
 /** Events from another source, such as a client history, that are recorded between the servers' events. */
 export interface InterleavedEvents {
@@ -215,14 +214,11 @@ class RunClock implements EventSink {
   bookmark({ text, fromUs, toUs }: ImportNote, now: string): Record<string, string | number | null> {
     const fromNs = fromUs === undefined ? null : this.#ns(fromUs);
     const toNs = toUs === undefined ? null : this.#ns(toUs);
-    const [title = text, ...rest] = text.split(/(?<=\.) /);
-    const isCut = title.length > TITLE_LENGTH_MAX;
     return {
       id: uuid(),
       at_ns: fromNs ?? toNs ?? 0,
       event: null,
-      title: isCut ? `${title.slice(0, TITLE_LENGTH_MAX - 1)}…` : title,
-      note: isCut ? text : rest.join(' '),
+      ...splitImportNote(text),
       from_ns: fromNs === toNs ? null : fromNs,
       to_ns: fromNs === toNs ? null : toNs,
       created_at: now,

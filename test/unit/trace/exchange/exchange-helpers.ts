@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { exportTrace } from '../../../../src-main/trace/exchange/export.ts';
 import type { ImportFormat, TextFormat } from '../../../../src-main/trace/model/exchange-formats.ts';
 import { importTrace } from '../../../../src-main/trace/exchange/import.ts';
-import type { ImportOutcome } from '../../../../src-main/trace/exchange/exchange-messages.ts';
+import { copyTrace } from '../../../../src-main/trace/exchange/trace-copy.ts';
+import { unpackTrace } from '../../../../src-main/trace/exchange/unpack-trace.ts';
+import type { ExportOptions, ImportOutcome } from '../../../../src-main/trace/exchange/exchange-messages.ts';
 import type { ClusterState } from '../../../../src-main/trace/model/state.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import type { TraceHandle } from '../../../../src-main/trace/reader/open.ts';
@@ -39,6 +41,24 @@ export class ExchangeFolder {
     const out = this.file(format);
     const asked = { traceFile, format, redact, out, part: `${out}.part`, force: false, freshId: FRESH_ID };
     exportTrace(table === undefined ? asked : { ...asked, table }, () => undefined);
+    return out;
+  }
+
+  /** Exports a trace in the `qlab` format and returns the new file. */
+  async copied(
+    traceFile: string,
+    more: Partial<Pick<ExportOptions, 'redact' | 'compressed' | 'range'>> = {},
+  ): Promise<string> {
+    const out = this.file('qlab');
+    const asked = { traceFile, redact: false, out, part: `${out}.part`, force: false, freshId: FRESH_ID };
+    await copyTrace({ ...asked, ...more, format: 'qlab' }, () => undefined);
+    return out;
+  }
+
+  /** Unpacks a compressed trace and returns the new file. */
+  async unpacked(file: string): Promise<string> {
+    const out = this.file('qlab');
+    await unpackTrace({ file, name: 'sent.qlab.gz', out, part: `${out}.part` }, () => undefined);
     return out;
   }
 

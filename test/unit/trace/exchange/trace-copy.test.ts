@@ -80,13 +80,13 @@ describe('a trace exported as a .qlab file', () => {
     expect(sampleStates(copy)).toEqual(sampleStates(file));
   });
 
-  it('has a new id, and hashes instead of user text, if it is redacted', async () => {
+  it('has a new id, and no user text, if it is redacted', async () => {
     const { file, recorder } = recording('redacted');
     await recorder.close('complete', 'over');
     const copy = await copied(file, true);
     const known = withTrace(copy, (trace) => trace.query('info', {}));
     expect(known).toMatchObject({ runId: FRESH_ID, title: 'Redacted trace' });
-    expect(notesIn(copy)).toEqual([expect.stringMatching(/^#[0-9a-f]{16}$/)]);
+    expect(notesIn(copy)).toEqual(['']);
     for (const text of [NOTE, title, 'A sample']) expect(readFileSync(copy, 'latin1')).not.toContain(text);
     const leaders = (of: string) =>
       sampleStates(of).map(({ nodes }) => nodes.map(({ role, term }) => [role, term]));
