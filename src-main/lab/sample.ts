@@ -29,6 +29,12 @@ function packedSample(folder: string): { file: string; runId: RunId } {
   throw new Error(`The sample is missing from ${folder}. Reinstall Quorum Lab.`);
 }
 
+/** Returns the content of the sample's trace file. */
+export async function readSampleTrace(folder = getSamplesFolder()): Promise<Buffer> {
+  // Read the whole file instead of streaming it, because it may be inside the app archive.
+  return unpack(readFileSync(packedSample(folder).file), { maxOutputLength: BYTES_MAX });
+}
+
 /** Compresses a sample trace at the highest setting, which is slow. */
 export function compressSampleTrace(trace: Uint8Array): Buffer {
   return brotliCompressSync(trace, {
@@ -59,10 +65,9 @@ export class BundledSampleRun {
   }
 
   async #open(): Promise<RunId> {
-    const { file, runId } = packedSample(this.#folder);
+    const { runId } = packedSample(this.#folder);
     if (this.#saved.has(runId) && (await this.#saved.summary(runId)).status !== 'refused') return runId;
-    // Read the whole file instead of streaming it, because it may be inside the app archive.
-    const trace = await unpack(readFileSync(file), { maxOutputLength: BYTES_MAX });
+    const trace = await readSampleTrace(this.#folder);
     return (await this.#saved.receive(CALLED, once(trace), BYTES_MAX, trace.length)).runId;
   }
 }

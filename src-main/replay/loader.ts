@@ -67,4 +67,7 @@ async function start(): Promise<void> {
   document.head.append(style, script);
 }
 
-start().catch((error: unknown) => showFailure(getErrorMessage(error)));
+// This script comes before the embedded files, so that it also runs if the download was cut short.
+addEventListener('DOMContentLoaded', () => {
+  start().catch((error: unknown) => showFailure(getErrorMessage(error)));
+});

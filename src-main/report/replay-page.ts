@@ -39,12 +39,13 @@ export function renderReplayPage({ compactTrace, info, check }: ReplayPageInput)
   const windowScript = read('window.js');
   const contents: ReplayContents = { run: summarizeRun(info), check, help: loadReplayHelp(folder) };
   const parts: Record<ReplayPart, Uint8Array> = {
-    contents: gzipSync(JSON.stringify(contents)),
     style: gzipSync(read('window.css')),
     window: gzipSync(windowScript),
     worker: gzipSync(read('worker.js')),
     sqlite: gzipSync(read('sqlite3.wasm')),
     trace: compactTrace,
+    // The loader reads this part first, so it notices at once if the end of the file is missing.
+    contents: gzipSync(JSON.stringify(contents)),
   };
   const nonce = randomBytes(16).toString('base64url');
   const html = [
@@ -59,6 +60,7 @@ export function renderReplayPage({ compactTrace, info, check }: ReplayPageInput)
     '<meta name="referrer" content="no-referrer">',
     `<title>${escapeMarkup(info.title)} · Quorum Lab</title>`,
     '<link rel="icon" href="data:,">',
+    `<script>${loader.toString()}</script>`,
     '</head>',
     '<body>',
     '<!-- The licences of the software and fonts in this file are listed under Help, Licences. -->',
@@ -67,7 +69,6 @@ export function renderReplayPage({ compactTrace, info, check }: ReplayPageInput)
       ([name, bytes]) =>
         `<script type="application/gzip" id="replay-${name}">${Buffer.from(bytes).toString('base64')}</script>`,
     ),
-    `<script>${loader.toString()}</script>`,
     '</body>',
     '</html>',
     '',

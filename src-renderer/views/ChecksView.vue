@@ -60,6 +60,7 @@ const dispose = defineCommands([
     group: 'View',
     keys: [],
     when: () => checks.progress === null || 'a check is already running.',
+    needsLab: true,
     run: () => checks.begin(),
   },
 ]);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
@@ -52,7 +53,7 @@ const action = computed(() => {
     <template v-else>
       <span v-if="checks.error" class="min-w-0 text-fault" role="alert">{{ checks.error }}</span>
       <span v-else class="min-w-0 truncate text-t2">{{ summary }}</span>
-      <CommandButton v-if="run.live || checks.check === null" command="checks.again">{{
+      <CommandButton v-if="HAS_LAB && (run.live || checks.check === null)" command="checks.again">{{
         action
       }}</CommandButton>
     </template>

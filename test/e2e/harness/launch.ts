@@ -7,7 +7,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
-import { _electron, chromium, type Page } from 'playwright';
+import { _electron, chromium, type Browser, type Page } from 'playwright';
 import { inject } from 'vitest';
 import type { Missing } from '../../runner/missing.ts';
 import { LISTENER, mainProcess, type MainProcess } from './main-process.ts';
@@ -156,15 +156,19 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
   };
 }
 
-export async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
+export function launchChromium(): Promise<Browser> {
   const found = inject('chromium');
   if (!found.available) throw new Error(found.reason);
-  const { home, remove } = await dataRoot(options.home);
-  const server = await serveLab(home, options.open ?? []);
-  const browser = await chromium.launch({
+  return chromium.launch({
     executablePath: found.executable,
     args: [...sandboxSwitches(), NO_GRAPHICS_CARD],
   });
+}
+
+export async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
+  const { home, remove } = await dataRoot(options.home);
+  const server = await serveLab(home, options.open ?? []);
+  const browser = await launchChromium();
   let size = options.size ?? SIZE;
   const context = await browser.newContext({ viewport: size });
   const page = await context.newPage();

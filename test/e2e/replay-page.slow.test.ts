@@ -1,0 +1,233 @@
+/** Tests replay pages in a real browser, opened from `file://`. */
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import type { Browser, Page } from 'playwright';
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { ReplayHost } from '../../src-main/api/index.ts';
+import { readSampleTrace } from '../../src-main/lab/sample.ts';
+import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts';
+import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
+import type { QueryName } from '../../src-main/trace/model/queries.ts';
+import { queryHandlers } from '../../src-main/trace/reader/queries/index.ts';
+import { openDatabase } from '../../src-main/trace/sqlite.ts';
+import { skipIfMissing } from '../runner/missing.ts';
+import { createFaultAction, MS, plainSchedule, writer } from '../unit/simulation/plain-schedule.ts';
+import { ExchangeFolder, withTrace } from '../unit/trace/exchange/exchange-helpers.ts';
+import { importLogs } from '../unit/trace/exchange/server-logs/short-logs.ts';
+import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
+import { sampleHeader } from '../unit/trace/sample-run.ts';
+import { brokenTrace } from './harness/broken-trace.ts';
+import { findMissingRequirement, launchChromium } from './harness/launch.ts';
+import { listQueryExamples } from './harness/query-examples.ts';
+import { openReplayPage, writeReplayPage, type OpenReplayPage } from './harness/replay-page.ts';
+
+const MB = 1e6;
+const VIEWS = ['Cluster', 'Timeline', 'Latency', 'Checks'];
+const MARKUP = '</script></title><img src=x id=injected><!--';
+
+const folder = new ExchangeFolder();
+let browser: Browser | undefined;
+let opened: OpenReplayPage | undefined;
+
+beforeEach((context) => skipIfMissing(context, findMissingRequirement('browser')));
+afterEach(async () => {
+  const last = opened;
+  opened = undefined;
+  if (last === undefined) return;
+  const seen = { problems: await last.problems.all(), requests: last.requests };
+  await last.page.close();
+  expect(seen).toEqual({ problems: [], requests: [] });
+});
+afterAll(async () => {
+  await browser?.close();
+  folder.remove();
+});
+
+async function open(traceFile: string): Promise<Page> {
+  browser ??= await launchChromium();
+  opened = await openReplayPage(browser, await writeReplayPage(traceFile));
+  return opened.page;
+}
+
+async function show(page: Page, view: string): Promise<void> {
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view }).click();
+  await page.waitForURL(new RegExp(`view=${view.toLowerCase()}`));
+  await page.locator('main > *').first().waitFor();
+}
+
+async function sampleTrace(): Promise<string> {
+  const file = folder.file('qlab');
+  writeFileSync(file, await readSampleTrace());
+  return file;
+}
+
+async function protocolTrace(protocol: 'paxos' | 'basic-paxos'): Promise<string> {
+  const schedule = generateSchedule(13, { protocol });
+  const file = folder.file('qlab');
+  await writeSimulatedTrace(schedule, file, { ...sampleHeader([...schedule.voters]), protocol });
+  return file;
+}
+
+async function importedTrace(edit = (log: string): string => log): Promise<string> {
+  const logs = Object.fromEntries(
+    (['ada', 'bob', 'eve'] as const).map((name) => [name, edit(etcdLog({ name }))]),
+  );
+  return (await importLogs(folder, logs)).out;
+}
+
+describe('a replay page', () => {
+  it.each([
+    ['Raft', sampleTrace],
+    ['Paxos', () => protocolTrace('paxos')],
+    ['basic Paxos', () => protocolTrace('basic-paxos')],
+    ['a run with findings', brokenTrace],
+    ['an imported run', importedTrace],
+  ])('answers every query like the reader and shows every view, for %s', async (_, create) => {
+    const file = await create();
+    const examples = withTrace(file, listQueryExamples);
+    const page = await open(file);
+    for (const query of Object.keys(queryHandlers) as QueryName[]) {
+      expect(examples[query], `add examples of "${query}" to query-examples.ts`).toBeDefined();
+      const asked: object[] = examples[query];
+      const answers = await page.evaluate(
+        ([name, all]) => {
+          const host = Reflect.get(window, 'quorumLabReplay') as ReplayHost;
+          return Promise.all(all.map((params) => host.query(name, params)));
+        },
+        [query, asked] as const,
+      );
+      const expected = withTrace(file, (trace) =>
+        asked.map((params) => JSON.stringify(trace.query(query, params as never))),
+      );
+      expect(answers, query).toEqual(expected);
+    }
+    for (const view of VIEWS) {
+      await show(page, view);
+      expect(await page.getByRole('alert').allTextContents(), view).toEqual([]);
+    }
+  });
+
+  it('plays the run, keeps its position on reload, and offers nothing that needs the lab', async () => {
+    const page = await open(await sampleTrace());
+    await show(page, 'Cluster');
+    const position = () => new URL(page.url()).searchParams.get('at');
+    await expect.poll(position).not.toBeNull();
+    const before = position();
+    await page.getByRole('button', { name: /^Play/ }).first().click();
+    await expect.poll(position).not.toBe(before);
+    await show(page, 'Timeline');
+    await page.reload();
+    await page.getByRole('button', { name: 'Zoom in' }).waitFor();
+
+    const needsLab =
+      /fork|compare|export the run|report|overlay|add bookmark|rename|run again|go to home|exercise|kill/i;
+    for (const view of VIEWS) {
+      await show(page, view);
+      await page.keyboard.press('Control+K');
+      await page.getByRole('option').first().waitFor();
+      const commands = await page.getByRole('option').allTextContents();
+      expect(
+        commands.filter((title) => needsLab.test(title)),
+        view,
+      ).toEqual([]);
+      await page.keyboard.press('Escape');
+      await page.getByTestId('palette').waitFor({ state: 'detached' });
+      const buttons = page.getByRole('button', {
+        name: /^(fork|compare|export the run|report|overlay|add bookmark|more actions)/i,
+      });
+      expect(await buttons.allTextContents(), view).toEqual([]);
+    }
+  });
+
+  it('shows the stored check, and contains Help and the licences', async () => {
+    const page = await open(await brokenTrace());
+    await show(page, 'Checks');
+    await page
+      .getByRole('button', { name: /^violated/ })
+      .first()
+      .waitFor();
+    await page.locator('[data-rule] button').first().click();
+    const help = page.getByRole('article', { name: 'Help' });
+    await help.getByRole('heading', { level: 1 }).waitFor();
+    await page.getByRole('button', { name: 'Licences' }).click();
+    for (const name of [/^SQLite$/, /^vue /, /^inter /]) await help.getByRole('heading', { name }).waitFor();
+  });
+
+  it('shows markup in titles, keys and notes as text', async () => {
+    const client = writer('c1', 3);
+    const calls = client.calls.map((call) => ({ ...call, key: MARKUP }));
+    const file = folder.file('qlab');
+    const schedule = plainSchedule({ clients: [{ ...client, calls }], untilMs: 1_000 });
+    await writeSimulatedTrace(schedule, file, { ...sampleHeader(), title: MARKUP });
+    const database = openDatabase(file);
+    database
+      .prepare("INSERT INTO bookmark (id, at_ns, title, note, created_at) VALUES ('b', 1, 'Look', ?, '')")
+      .run(`note ${MARKUP}`);
+    database.close();
+    const [operation] = withTrace(file, (trace) =>
+      trace.query('operations', { fromNs: 0, toNs: 1e10, limit: 1 }),
+    ).operations;
+
+    const page = await open(file);
+    expect(await page.title()).toBe(`${MARKUP} · Quorum Lab`);
+    await page.goto(`${page.url().split('?')[0]}?view=timeline&select=operation:${operation!.id}`);
+    await page.getByRole('heading', { name: MARKUP, exact: true }).waitFor();
+    await page.getByText(`note ${MARKUP}`).waitFor();
+    await page.locator('main').getByText(MARKUP.slice(0, 20)).filter({ hasText: /put/i }).first().waitFor();
+    expect(await page.locator('#injected').count()).toBe(0);
+  });
+
+  it('shows markup in log lines as text', async () => {
+    const file = await importedTrace((log) => log.replaceAll('{"level"', `{"note":"${MARKUP}","level"`));
+    const filter = { kinds: ['role' as const] };
+    const [event] = withTrace(file, (trace) =>
+      trace.query('events', { fromNs: 0, toNs: 1e15, limit: 1, filter }),
+    ).events;
+    const page = await open(file);
+    await page.goto(`${page.url().split('?')[0]}?view=timeline&select=event:${event!.id}`);
+    await page.getByText(MARKUP).first().waitFor();
+    expect(await page.locator('#injected').count()).toBe(0);
+  });
+
+  it('has a policy that blocks requests and other scripts', async () => {
+    const page = await open(await sampleTrace());
+    const blocked = await page.evaluate(async () => {
+      const script = document.createElement('script');
+      script.textContent = 'document.title = "ran"';
+      document.head.append(script);
+      // A data URL needs no server, and can be fetched unless the policy forbids all connections.
+      const isRejected = await fetch('data:,').then(
+        () => false,
+        () => true,
+      );
+      return { fetch: isRejected, script: document.title !== 'ran' };
+    });
+    expect(blocked).toEqual({ fetch: true, script: true });
+    // The browser has logged both violations, so skip the check for problems.
+    opened = undefined;
+    await page.close();
+  });
+
+  it('says so if the file is incomplete', async () => {
+    const html = readFileSync(await writeReplayPage(await sampleTrace()), 'utf8');
+    browser ??= await launchChromium();
+    const page = await browser.newPage();
+    await page.goto(pathToFileURL(folder.write('html', html.slice(0, html.length / 2))).href);
+    expect(await page.getByRole('alert').textContent()).toContain('the file is incomplete');
+    await page.close();
+  });
+
+  it('is at most 2.5 MB for the sample, and at most 4 MB for 45,000 events', async () => {
+    expect(statSync(await writeReplayPage(await sampleTrace())).size).toBeLessThanOrEqual(2.5 * MB);
+    const file = folder.file('qlab');
+    const schedule = plainSchedule({
+      nodes: 5,
+      clients: [writer('c1', 400), writer('c2', 400)],
+      actions: [createFaultAction(2_000 * MS, { type: 'kill', node: '@0' }, 1_000 * MS)],
+      untilMs: 11_000,
+    });
+    await writeSimulatedTrace(schedule, file, sampleHeader([...schedule.voters]));
+    expect(withTrace(file, (trace) => trace.query('info', {})).events).toBeGreaterThanOrEqual(45_000);
+    expect(statSync(await writeReplayPage(file)).size).toBeLessThanOrEqual(4 * MB);
+  });
+});
