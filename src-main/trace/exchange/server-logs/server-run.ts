@@ -66,7 +66,7 @@ export class ServerLogEventBuilder {
   readonly #logging: ReadonlySet<NodeId>;
   readonly #candidacies: ReadonlyMap<NodeId, readonly Candidacy[]>;
   readonly #nodes = new Map<NodeId, ServerNode>();
-  readonly #complaints = new Map<NodeId, WarningBursts>();
+  readonly #warnings = new WarningBursts();
   readonly #messages: VoteMessages;
   readonly #outages: OutageTracker;
   /** The servers whose process has started but has not created its Raft node yet. */
@@ -88,14 +88,13 @@ export class ServerLogEventBuilder {
   /** Processes one line. Lines must be passed in time order. */
   take(line: MergedLine): void {
     const { node: id, atUs, facts } = line;
-    this.#to.moment(atUs, line);
-    this.#flushWarnings(atUs);
+    this.#advanceTo(atUs, line);
     for (const fact of facts) this.#applyFact(this.#node(id), fact, line);
   }
 
   /** Starts or ends a leadership whose election is not in the leader's log. */
   lead({ leader, term, isTermAssumed, isLogged }: LeadershipPeriod, atUs: number, begins: boolean): void {
-    this.#to.moment(atUs);
+    this.#advanceTo(atUs);
     if (begins) {
       const node = this.#running(leader, term);
       node.because(isLogged ? 'it was already leader when its log began' : 'other servers followed it');
@@ -106,7 +105,7 @@ export class ServerLogEventBuilder {
 
   /** Ends the leadership of a node that was replaced while it was logging nothing. */
   silence({ leader, term }: LeadershipPeriod, atUs: number, reason: string): void {
-    this.#to.moment(atUs);
+    this.#advanceTo(atUs);
     const node = this.#node(leader);
     this.#outages.lost(node);
     if (node.isUp) this.#depose(node, term, reason);
@@ -114,14 +113,14 @@ export class ServerLogEventBuilder {
 
   /** Starts or ends the interval in which a stalled leader logged nothing. */
   stall(id: NodeId, atUs: number, begins: boolean): void {
-    this.#to.moment(atUs);
+    this.#advanceTo(atUs);
     if (begins) this.#outages.fallsSilent(this.#node(id));
     else this.#outages.wakes(this.#node(id));
   }
 
   /** Records a leadership transfer that no log states. */
   transfer({ from, to, atUs }: UnloggedTransfer): void {
-    this.#to.moment(atUs);
+    this.#advanceTo(atUs);
     const leader = this.#node(from);
     if (!leader.isUp || leader.role !== 'leader') return;
     const reason = `${to} started an election without a heartbeat timeout`;
@@ -138,13 +137,13 @@ export class ServerLogEventBuilder {
 
   /** Records a gap at the point where the node's log resumes. */
   miss(id: NodeId, atUs: number): void {
-    this.#to.moment(atUs);
+    this.#advanceTo(atUs);
     this.#running(id, undefined);
     this.#to.miss(id);
   }
 
   finish(): void {
-    this.#flushWarnings(Infinity);
+    for (const { node, event } of this.#warnings.takeEnded(Infinity)) this.#to.record(node, event);
   }
 
   #applyFact(node: ServerNode, fact: LogFact | IncarnationEnd, { atUs, source }: MergedLine): void {
@@ -166,7 +165,7 @@ export class ServerLogEventBuilder {
         this.#outages.stopping(node, fact.signal);
         return;
       case 'complaint':
-        this.#complaintsOf(node.id).add(fact.about, atUs, fact.tookMs, source);
+        this.#warnings.add(node.id, fact.about, atUs, fact.tookMs, source);
         return;
       case 'self':
       case 'replica':
@@ -351,9 +350,13 @@ export class ServerLogEventBuilder {
     );
   }
 
-  #flushWarnings(nowUs: number): void {
-    for (const [id, complaints] of this.#complaints)
-      for (const event of complaints.takeEnded(nowUs)) this.#to.record(id, event);
+  /** Moves the clock forward. A burst of warnings that ended on the way is recorded at its own time. */
+  #advanceTo(nowUs: number, line?: MergedLine): void {
+    for (const { node, atUs, event } of this.#warnings.takeEnded(nowUs)) {
+      this.#to.moment(atUs);
+      this.#to.record(node, event);
+    }
+    this.#to.moment(nowUs, line);
   }
 
   #recordAll(node: ServerNode, events: readonly ServerEvent[]): void {
@@ -367,15 +370,6 @@ export class ServerLogEventBuilder {
       this.#nodes.set(id, node);
     }
     return node;
-  }
-
-  #complaintsOf(id: NodeId): WarningBursts {
-    let complaints = this.#complaints.get(id);
-    if (complaints === undefined) {
-      complaints = new WarningBursts();
-      this.#complaints.set(id, complaints);
-    }
-    return complaints;
   }
 
   #configurationOf({ voters, outgoing, learners, learnersNext, autoLeave }: LoggedMembers): Configuration {

@@ -73,10 +73,11 @@ function findSilence(
       toCommonClock(clock, fromUs) <= atUs && toCommonClock(clock, toUs) >= atUs + HEARD_WITHIN_US,
   );
   if (silence === undefined) return undefined;
-  // A server that has already stepped down has nothing to log about its successor.
+  // A server that has already stepped down, and may be a candidate by now, has nothing to log about its
+  // successor.
   const lastRole = logs
     .flatMap(({ shared }) => shared)
     .findLast((one) => one.fact.kind === 'role' && one.atUs <= silence.fromUs)?.fact;
-  if (lastRole?.kind === 'role' && lastRole.to === 'follower') return undefined;
+  if (lastRole?.kind === 'role' && lastRole.to !== 'leader') return undefined;
   return { fromUs: toCommonClock(clock, silence.fromUs), toUs: toCommonClock(clock, silence.toUs) };
 }

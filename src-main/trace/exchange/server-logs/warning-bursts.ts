@@ -1,4 +1,5 @@
 /** Merges bursts of server warnings of the same kind into one event. */
+import type { NodeId } from '../../../consensus/replica.ts';
 import type { ServerWarningKind } from '../../model/events.ts';
 import { SOURCE_LINES_MAX, type SourceLine } from '../../model/source-lines.ts';
 import type { ServerEvent } from './server-node.ts';
@@ -7,7 +8,16 @@ import type { ServerEvent } from './server-node.ts';
 const QUIET_US = 2_000_000;
 const LASTS_MAX_US = 30_000_000;
 
+interface EndedBurst {
+  readonly node: NodeId;
+  /** When the burst ended. */
+  readonly atUs: number;
+  readonly event: ServerEvent;
+}
+
 interface Burst {
+  readonly node: NodeId;
+  readonly about: ServerWarningKind;
   readonly sinceUs: number;
   lastUs: number;
   times: number;
@@ -17,12 +27,21 @@ interface Burst {
 }
 
 export class WarningBursts {
-  readonly #bursts = new Map<ServerWarningKind, Burst>();
+  readonly #bursts = new Map<string, Burst>();
 
-  add(about: ServerWarningKind, atUs: number, tookMs: number | undefined, line: SourceLine): void {
-    const burst = this.#bursts.get(about);
+  add(
+    node: NodeId,
+    about: ServerWarningKind,
+    atUs: number,
+    tookMs: number | undefined,
+    line: SourceLine,
+  ): void {
+    const key = `${node} ${about}`;
+    const burst = this.#bursts.get(key);
     if (burst === undefined) {
-      this.#bursts.set(about, {
+      this.#bursts.set(key, {
+        node,
+        about,
         sinceUs: atUs,
         lastUs: atUs,
         times: 1,
@@ -38,13 +57,14 @@ export class WarningBursts {
     if (tookMs !== undefined) burst.worstMs = Math.max(burst.worstMs ?? 0, tookMs);
   }
 
-  /** Removes the bursts that have ended and returns their events. */
-  takeEnded(nowUs: number): ServerEvent[] {
-    const events: ServerEvent[] = [];
-    for (const [about, { sinceUs, lastUs, times, worstMs, sourceLines }] of this.#bursts) {
-      if (nowUs - lastUs < QUIET_US && nowUs - sinceUs < LASTS_MAX_US) continue;
-      this.#bursts.delete(about);
-      events.push({
+  /** Removes the bursts that have ended and returns them in time order. */
+  takeEnded(nowUs: number): EndedBurst[] {
+    const ended: EndedBurst[] = [];
+    for (const [key, { node, about, sinceUs, lastUs, times, worstMs, sourceLines }] of this.#bursts) {
+      const atUs = Math.min(lastUs + QUIET_US, sinceUs + LASTS_MAX_US);
+      if (nowUs < atUs) continue;
+      this.#bursts.delete(key);
+      const event: ServerEvent = {
         kind: 'complaint',
         about,
         times,
@@ -52,8 +72,9 @@ export class WarningBursts {
         ...(worstMs === undefined ? {} : { worstNs: Math.round(worstMs * 1e6) }),
         via: 'log',
         sourceLines,
-      });
+      };
+      ended.push({ node, atUs, event });
     }
-    return events;
+    return ended.sort((a, b) => a.atUs - b.atUs);
   }
 }
