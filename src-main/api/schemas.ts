@@ -112,6 +112,7 @@ export const querySchemas = {
   }),
   elections: nothing,
   keyMoments: nothing,
+  clientImpact: z.strictObject(span),
   leaderless: nothing,
   ballots: z.strictObject({
     ...span,

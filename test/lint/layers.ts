@@ -79,7 +79,7 @@ const windowGroups: readonly (readonly string[])[] = [
   // Search is above all other features, because it searches their contents.
   ['features/search'],
   ['features/runs'],
-  ['features/compare', 'features/report'],
+  ['features/compare', 'features/report', 'features/summary'],
   [
     'features/timeline',
     'features/cluster',

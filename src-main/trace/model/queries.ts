@@ -191,6 +191,9 @@ export interface RunHighlights {
   upNs: Nanoseconds;
 }
 
+/** The operations that overlap a time range, counted by outcome, and the longest wait in that range. */
+export type ClientImpact = Record<OperationRow['outcome'], number> & Pick<RunHighlights, 'unanswered'>;
+
 /** Maps each query name to its parameters and result. Shared by the reader process, the API and the CLI. */
 export interface TraceQueries {
   info: { params: object; answer: TraceInfo };
@@ -290,6 +293,7 @@ export interface TraceQueries {
   };
   elections: { params: object; answer: { elections: ElectionRow[] } };
   keyMoments: { params: object; answer: RunHighlights };
+  clientImpact: { params: { fromNs: Nanoseconds; toNs: Nanoseconds }; answer: ClientImpact };
   /** Returns every period in which no leader could commit, in order. */
   leaderless: { params: object; answer: { leaderless: LeaderlessPeriodRow[] } };
   /**

@@ -26,7 +26,7 @@ export interface LabelledKeyEvent {
 }
 
 /** The shortest client downtime that is reported. Shorter waits are normal. */
-const UNANSWERED_NS_MIN = 100e6;
+export const CLIENT_DOWNTIME_NS_MIN = 100e6;
 const LATER_LOSSES_MAX = 8;
 
 const lost = (leader: NodeId | null): string => (leader === null ? 'leader lost' : `leader ${leader} lost`);
@@ -72,7 +72,7 @@ export function describeKeyEvents(
     });
   }
   const lastedNs = unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
-  if (unanswered && lastedNs >= UNANSWERED_NS_MIN) {
+  if (unanswered && lastedNs >= CLIENT_DOWNTIME_NS_MIN) {
     moments.push({
       atNs: unanswered.fromNs,
       text: `client downtime ${formatDuration(lastedNs)}`,

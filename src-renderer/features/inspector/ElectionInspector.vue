@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import {
   createLeaderLossQuery,
   describeLeaderLoss,
+  EXIT_VERBS,
   getMeasureCertainty,
   formatDuration,
   hasBallots,
@@ -158,7 +159,6 @@ const { answer: previousLeaderEvents } = useTraceQuery('events', () =>
 );
 
 const FAULTS: Readonly<Record<string, string>> = { kill: 'was killed', pause: 'was paused' };
-const ENDS = { killed: 'was killed', stopped: 'was stopped', crashed: 'crashed', failed: 'failed' } as const;
 /** The faults and process events at the time the previous leader was lost. */
 const { answer: lossEvents } = useTraceQuery('events', () => {
   const lostNs = election.value?.lostNs ?? null;
@@ -175,7 +175,7 @@ function describeLossCause(node: string): string | undefined {
   for (const { event } of lossEvents.value?.events ?? []) {
     if (event.kind === 'fault-started' && event.targets.includes(node)) return FAULTS[event.type];
     if ((event.kind === 'process-exited' || event.kind === 'process-paused') && event.node === node)
-      return event.kind === 'process-paused' ? FAULTS['pause'] : ENDS[event.reason];
+      return event.kind === 'process-paused' ? FAULTS['pause'] : EXIT_VERBS[event.reason];
   }
   return undefined;
 }

@@ -6,6 +6,7 @@ import { queryBallots } from './ballots.ts';
 import { queryBookmarks } from './bookmarks.ts';
 import { queryCausalChain } from './chain.ts';
 import { queryStateChanges } from './changes.ts';
+import { queryClientImpact } from './client-impact.ts';
 import { queryCommits } from './commits.ts';
 import { queryConsensusCosts } from './costs.ts';
 import { querySignificantEvents } from './outline.ts';
@@ -52,6 +53,7 @@ export const queryHandlers: {
   step: queryAdjacentTimelineItem,
   elections: queryElections,
   keyMoments: queryRunHighlights,
+  clientImpact: queryClientImpact,
   leaderless: queryLeaderlessPeriods,
   faults: queryFaults,
   findings: queryFindings,

@@ -1,6 +1,7 @@
 import type { Nanoseconds } from '../../model/events.ts';
 import { summarizeHistograms, summarizeOperations } from '../../model/latency.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
 import type { OperationBucket } from '../../model/timeline-rows.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
@@ -60,11 +61,25 @@ export function queryOperations(
   return { operations: rows, total: rows.length < limit ? rows.length : count() };
 }
 
+/** Counts the operations that overlap the time range, by outcome. */
+export function countOutcomesInRange(
+  trace: QueryableTrace,
+  { fromNs: from, toNs: to }: TimeInterval,
+): Record<OperationRow['outcome'], number> {
+  return trace
+    .statement(
+      `SELECT count(*) FILTER (WHERE outcome = 'ok') AS ok, count(*) FILTER (WHERE outcome = 'fail') AS fail,
+        count(*) FILTER (WHERE outcome = 'unknown') AS unknown, (SELECT count(*) ${NEVER_COMPLETED}) AS open
+      ${COMPLETED}`,
+    )
+    .get({ from, to, until: to + maxOperationNs(trace) }) as Record<OperationRow['outcome'], number>;
+}
+
 /**
  * Returns the longest duration of any operation, which limits how far past a range to search. It is cached,
  * because it scans every operation.
  */
-function maxOperationNs(trace: QueryableTrace): Nanoseconds {
+export function maxOperationNs(trace: QueryableTrace): Nanoseconds {
   if (trace.shared) return LASTS_NS_MAX;
   let longest = longestNs.get(trace);
   if (longest === undefined) {

@@ -149,17 +149,23 @@ describe('a leader that was replaced', () => {
 
   it('stalled if the same process logs again later', async () => {
     const { cause, faults, statusAt20, statusAtEnd } = await importRun({ a: [follows(30, 'a')], b });
-    expect(cause).toMatch(/^a probably stalled at 10 s/);
+    expect(cause).toMatch(/^a probably stalled before 10 s/);
     expect(faults).toEqual(['stall a (inferred), 10 s to 30 s']);
     expect([statusAt20[0], statusAtEnd[0]]).toEqual(['paused', 'running']);
   });
 
   it('stalled if it reports the loss of its quorum long after it was replaced', async () => {
-    expect((await importRun({ a: stepsDown(30), b })).cause).toMatch(/^a probably stalled at 10 s/);
+    expect((await importRun({ a: stepsDown(30), b })).cause).toMatch(/^a probably stalled before 10 s/);
   });
 
   it('did not stall if it stepped down before its log fell silent', async () => {
     expect((await importRun({ a: [...stepsDown(9), idles(30)], b })).faults).toEqual([]);
+  });
+
+  it('did not stall if it had stepped down and was a candidate when its log fell silent', async () => {
+    const candidate = wins(9.5, 'a', 3).slice(0, 1);
+    const lines = { a: [...stepsDown(8), ...candidate, idles(30)], b };
+    expect((await importRun(lines)).faults).toEqual([]);
   });
 
   it.each(['hangup', '1'])('crashed if a new process logs next, even after signal %s', async (signal) => {

@@ -1,0 +1,61 @@
+/** Lists what a trace cannot tell about its run, and why. */
+import {
+  countOutcomes,
+  describeMissingCoverage,
+  hasServerClocks,
+  isInferredFault,
+  readImportSummary,
+} from '../../../src-main/api/index.ts';
+import type { FaultRow, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
+import { formatList, pluralize } from '../../wording/format.ts';
+import { buildRuleStatusRows } from '../checks/check-rows.ts';
+import { isInferredStall } from './fault-sentences.ts';
+
+const NOTES_MAX = 20;
+
+export function listUnknowns(
+  info: TraceInfo,
+  faults: readonly FaultRow[],
+  check: TraceCheckResult | null,
+): string[] {
+  const { status, statusReason, gaps, forgotten, coverage } = info;
+  const rules = buildRuleStatusRows(check, null);
+  const { unknown } = countOutcomes(rules);
+  return [
+    status === 'truncated' &&
+      `The recording is truncated${statusReason === null ? '' : `: ${statusReason}`}.`,
+    status === 'recording' && 'The run is still being recorded.',
+    gaps > 0 &&
+      `The recording has ${pluralize(gaps, 'gap')}. Verdicts and counts that depend on the missing events are uncertain.`,
+    forgotten.length > 0 &&
+      'Only some time ranges were kept in detail. Elections, faults and totals cover the whole run, but individual messages and operations do not.',
+    faults.some((fault) => isInferredFault(fault) && fault.type === 'crash') &&
+      'A crash is inferred from a log that stops with no shutdown message. The logs do not show why the process ended: a kill, a lack of memory and a power loss all look the same.',
+    faults.some(isInferredStall) &&
+      'A stall is inferred from a leader that logged nothing while it was replaced. It is dated from when another server noticed it, so it began earlier. The logs do not show why the server stalled.',
+    ...(hasServerClocks(coverage) ? describeServerLogs(info) : []),
+    ...describeMissingCoverage(coverage),
+    ...readImportNotes(info).slice(0, NOTES_MAX),
+    unknown > 0 && `${unknown} of the ${rules.length} rules could not be checked completely.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+function describeServerLogs({ options }: TraceInfo): string[] {
+  const files = readImportSummary(options)?.files ?? [];
+  const local = files.filter(({ isLocalTime }) => isLocalTime).map(({ file }) => file);
+  const sentences = [
+    'The logs cannot show a network fault directly, or a stalled follower.',
+    'Each time comes from a server’s own clock, and is only as precise as its log line. Some formats log whole seconds.',
+  ];
+  if (local.length > 0 && local.length === files.length)
+    sentences.push('The logs state no time zone, so the times marked UTC are the servers’ local time.');
+  else if (local.length > 0 && local.length <= NOTES_MAX)
+    sentences.push(`${formatList(local)} ${local.length === 1 ? 'states' : 'state'} no time zone.`);
+  return sentences;
+}
+
+/** Returns the notes in which an import said what was missing or corrected. A trace's options are untrusted. */
+export function readImportNotes({ options }: TraceInfo): string[] {
+  const remarks = (options as { imported?: { remarks?: unknown } | null }).imported?.remarks;
+  return Array.isArray(remarks) ? remarks.filter((remark) => typeof remark === 'string') : [];
+}
