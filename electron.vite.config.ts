@@ -30,6 +30,7 @@ const entries = {
   reader: source('src-main/trace/reader/main.ts'),
   writer: source('src-main/trace/writer/main.ts'),
   exchange: source('src-main/trace/exchange/main.ts'),
+  reporter: source('src-main/report/main.ts'),
   audit: source('src-main/node/audit/main.ts'),
   checker: source('src-main/checks/trace/main.ts'),
   'judge-worker': source('src-main/checks/judge/worker.ts'),

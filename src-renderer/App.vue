@@ -115,9 +115,11 @@ onUnmounted(() => {
         <AlignmentBar v-if="view.needsRun" />
         <SampleGuide v-if="HAS_LAB && view.needsRun" />
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
-        <!-- The run summary is hidden while the guided tour of the sample run shows captions, and in the
-             Compare view, which shows two runs. -->
-        <RunSummaryBar v-if="view.needsRun && view.name !== 'compare' && sample.caption === null" />
+        <!-- The run summary is hidden while the guided tour of the sample run shows captions, in the
+             Compare view, which shows two runs, and in the Summary view, which says the same at length. -->
+        <RunSummaryBar
+          v-if="view.needsRun && !['compare', 'summary'].includes(view.name) && sample.caption === null"
+        />
         <main ref="main" class="min-h-0 flex-1 outline-none" tabindex="-1">
           <component :is="current" />
         </main>

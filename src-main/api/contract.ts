@@ -18,6 +18,7 @@ import type {
 import type { StudentSubmission } from '../exercises/model/results.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import type { ExportFormat, ExportTable, GroupChoice } from '../trace/model/exchange-formats.ts';
+import type { ReportFormat, ReportSection } from '../trace/model/report-formats.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkSourceRun, QueryName, TraceStatus } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
@@ -241,7 +242,7 @@ export interface ImportExportInProgress {
   kind: 'export' | 'import';
   /** The file name. */
   name: string;
-  phase: 'extracting' | 'reading' | 'recording' | 'writing';
+  phase: 'extracting' | 'reading' | 'recording' | 'checking' | 'writing';
   /** The progress, from 0 to 1. */
   share: number;
   /** Present while an import waits for `chooseImportGroup`. */
@@ -364,6 +365,17 @@ export interface ApiMethods {
       table?: ExportTable;
       redact: boolean;
       compressed?: boolean;
+    };
+    answer: ExportResponse | null;
+  };
+  /** Like `exportTrace`, for a report or a replay page. `range` limits a replay page to a part of the run. */
+  exportReport: {
+    params: {
+      runId: RunId;
+      format: ReportFormat | 'pdf';
+      sections: ReportSection[];
+      redact: boolean;
+      range?: { fromNs: number; toNs: number };
     };
     answer: ExportResponse | null;
   };

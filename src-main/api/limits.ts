@@ -7,4 +7,3 @@ export const SETTINGS_CHARS_MAX = 100 * 1024;
 /** The maximum length of an exercise pack or a student's results file. */
 export const MAX_EXERCISE_FILE_CHARS = 200 * 1024;
 export const MAX_API_CALL_BYTES = 256 * 1024;
-export const REPORT_BYTES_MAX = 64 * 1024 * 1024;

@@ -8,15 +8,9 @@ import {
 import { commandSchema } from '../trace/model/command-schema.ts';
 import { EXPORT_FORMATS, EXPORT_TABLES } from '../trace/model/exchange-formats.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
-import type { GeneratedReport } from './bridge.ts';
+import { REPORT_FORMATS, REPORT_SECTION_NAMES } from '../trace/model/report-formats.ts';
 import type { MethodName, MethodParams, StreamName, StreamParams } from './contract.ts';
-import {
-  QUERY_ROWS_MAX,
-  REPORT_BYTES_MAX,
-  SCENARIO_CHARS_MAX,
-  SETTINGS_CHARS_MAX,
-  MAX_EXERCISE_FILE_CHARS,
-} from './limits.ts';
+import { QUERY_ROWS_MAX, SCENARIO_CHARS_MAX, SETTINGS_CHARS_MAX, MAX_EXERCISE_FILE_CHARS } from './limits.ts';
 
 // Turn off Zod's code generation, because even its test for `eval` support would violate the UI's content
 // security policy.
@@ -297,6 +291,13 @@ const methodSchemas = {
     compressed: z.boolean().optional(),
     redact: z.boolean(),
   }),
+  exportReport: z.strictObject({
+    runId,
+    format: z.enum([...REPORT_FORMATS, 'pdf']),
+    sections: z.array(z.enum(REPORT_SECTION_NAMES)).max(REPORT_SECTION_NAMES.length),
+    redact: z.boolean(),
+    range: z.strictObject(span).optional(),
+  }),
   showExport: z.strictObject({ shownAs: z.string().max(64) }),
   chooseImportGroup: z.strictObject({ id: z.number().int().min(0), group: z.string().min(1).max(100) }),
   cancelTransfer: z.strictObject({ id: z.number().int().min(0) }),
@@ -365,12 +366,6 @@ const streamSchemas = {
   checkRun: z.strictObject({ runId, initial: z.string().max(65_536).optional() }),
 } as const satisfies Record<StreamName, z.ZodType>;
 
-const report = z.strictObject({
-  name: z.string().regex(/^[a-z0-9-]{1,80}$/, 'a report name may contain only a to z, digits and hyphens'),
-  format: z.enum(['html', 'pdf']),
-  html: z.string().max(REPORT_BYTES_MAX, `a report must be at most ${REPORT_BYTES_MAX / 1024 ** 2} MiB`),
-});
-
 /** Thrown when a call does not match its schema. The message names the method and the field. */
 export class InvalidCallError extends Error {}
 
@@ -393,11 +388,6 @@ export function parseSubscription(stream: unknown, params: unknown): ParsedSubsc
   }
   const name = stream as StreamName;
   return { stream: name, params: parse(streamSchemas[name], name, params) } as ParsedSubscription;
-}
-
-/** Validates a report from the UI. Throws {@link InvalidCallError} if it is invalid. */
-export function parseReport(given: unknown): GeneratedReport {
-  return parse(report, 'saveReport', given) as GeneratedReport;
 }
 
 function parse(schema: z.ZodType, name: string, params: unknown): unknown {

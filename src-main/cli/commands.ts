@@ -15,6 +15,7 @@ export const COMMANDS: Readonly<Record<string, () => Promise<CommandRegistrar>>>
   exercise: async () => (await import('./exercise.ts')).addExerciseCommand,
   fork: async () => (await import('./fork.ts')).addForkCommand,
   trace: async () => (await import('./trace.ts')).addTraceCommand,
+  report: async () => (await import('./report.ts')).addReportCommand,
   check: async () => (await import('./check.ts')).addCheckCommand,
   'check-history': async () => (await import('./check-history.ts')).addCheckHistoryCommand,
   serve: async () => (await import('./serve.ts')).addServeCommand,

@@ -68,3 +68,14 @@ export function parseIntegerFlag(name: string, text: string, min: number, max: n
 export function pluralize(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
+
+/** Returns the flag's value if it is one of the allowed words. */
+export function parseChoiceFlag<const Word extends string>(
+  flag: string,
+  words: readonly Word[],
+  given: string,
+): Word {
+  const word = words.find((known) => known === given);
+  if (word === undefined) throw new UsageError(`${flag} must be one of ${words.join(', ')}, not "${given}".`);
+  return word;
+}

@@ -2,9 +2,8 @@
 import path from 'node:path';
 import type { Command } from 'commander';
 import { getAppVersion } from '../runtime/version.ts';
-import { ExchangeError, rejectSourceAsOutput } from '../trace/exchange/output-file.ts';
-import { startExport, startImport, type ImportExportTask } from '../cluster/exchange-process.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { rejectSourceAsOutput } from '../trace/exchange/output-file.ts';
+import { startExport, startImport } from '../cluster/exchange-process.ts';
 import {
   EXPORT_FORMATS,
   IMPORT_FORMATS,
@@ -12,14 +11,11 @@ import {
   type ExportFormat,
   type ImportFormat,
 } from '../trace/model/exchange-formats.ts';
-import type { ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
 import { describeSkippedFiles } from '../trace/model/import-summary.ts';
 import { formatImportSummary } from './format-import-summary.ts';
-import { onInterrupt } from './interruptible.ts';
-import { escapeToOneLine, print, printJson, printProgress, UsageError } from './output.ts';
+import { createProgressPrinter, runHelperProcess } from './helper-process.ts';
+import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from './output.ts';
 import { withTraceFile } from './trace-file.ts';
-
-const REPORT_MS = 1_000;
 
 export function addExportCommand(trace: Command, finish: (code: number) => void): void {
   trace
@@ -43,7 +39,7 @@ export function addExportCommand(trace: Command, finish: (code: number) => void)
         throw new UsageError(
           `--format is required unless --out ends in .qlab or .qlab.gz. Choose one of ${EXPORT_FORMATS.join(', ')}.`,
         );
-      const format = oneOf('--format', EXPORT_FORMATS, flags.format ?? 'qlab');
+      const format = parseChoiceFlag('--format', EXPORT_FORMATS, flags.format ?? 'qlab');
       if (flags.out === '-' && flags.json)
         throw new UsageError('--json and --out - both write to standard output. Use only one of them.');
       await runExport(path.resolve(file), format, flags);
@@ -72,7 +68,7 @@ export function addImportCommand(trace: Command, finish: (code: number) => void)
     .option('--force', 'overwrite the output file if it exists')
     .option('--json', 'print the result as one JSON object')
     .action(async (file: string, more: string[], flags: ImportFlags) => {
-      const format = oneOf('--format', ['auto', ...IMPORT_FORMATS] as const, flags.format);
+      const format = parseChoiceFlag('--format', ['auto', ...IMPORT_FORMATS] as const, flags.format);
       await runImport([file, ...more], format, flags);
       finish(0);
     });
@@ -153,36 +149,4 @@ async function runImport(
   const described = summary === undefined ? [] : describeSkippedFiles(summary);
   for (const note of notes) if (!described.includes(note)) print(escapeToOneLine(note));
   if (summary !== undefined) print(`\n${formatImportSummary(summary)}`);
-}
-
-async function runHelperProcess<T>(begin: (reaper: ChildProcessReaper) => ImportExportTask<T>): Promise<T> {
-  const reaper = new ChildProcessReaper();
-  let begun: ImportExportTask<T> | undefined;
-  const stopListening = onInterrupt(() => begun?.cancel());
-  try {
-    begun = begin(reaper);
-    return await begun.outcome;
-  } catch (error) {
-    throw error instanceof ExchangeError ? new UsageError(error.message) : error;
-  } finally {
-    stopListening();
-    reaper.close();
-  }
-}
-
-/** Returns a listener that prints progress to standard error once per second. */
-function createProgressPrinter(): (at: ImportExportProgress) => void {
-  let reportedMs = performance.now();
-  return ({ phase, done, total }) => {
-    if (performance.now() - reportedMs < REPORT_MS) return;
-    reportedMs = performance.now();
-    const share = total === 0 ? 0 : Math.floor((done / total) * 100);
-    printProgress(`${phase} ${share}%`);
-  };
-}
-
-function oneOf<const Word extends string>(flag: string, words: readonly Word[], given: string): Word {
-  const word = words.find((known) => known === given);
-  if (word === undefined) throw new UsageError(`${flag} must be one of ${words.join(', ')}, not "${given}".`);
-  return word;
 }

@@ -4,7 +4,7 @@
  */
 import { statSync } from 'node:fs';
 import type { ModelOptions } from '../checks/histories/interpret.ts';
-import type { SearchLimits } from '../checks/judge/judge.ts';
+import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { summarizeViolation } from '../checks/model/linearizability/summarize-violation.ts';
 import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
@@ -33,7 +33,6 @@ export interface CheckTraceOptions {
 }
 
 const MIB = 2 ** 20;
-const BOUNDED_SEARCH: SearchLimits = { msMax: 60_000, cacheBytesMax: 256 * MIB, threads: 2 };
 const RSS_BYTES_MAX = 2_048 * MIB;
 const MS_MAX_AT_LEAST = 180_000;
 const MS_PER_MIB_MAX = 1_000;
@@ -64,7 +63,7 @@ export async function checkTraceFile(
     traceFile: file,
     foreign,
     asked,
-    ...(bounded ? { limits: BOUNDED_SEARCH } : {}),
+    ...(bounded ? { limits: BOUNDED_SEARCH_LIMITS } : {}),
   });
   const exit = await child.exited;
   watch.end();

@@ -11,6 +11,7 @@ export type ChildKind =
   | 'reader'
   | 'writer'
   | 'exchange'
+  | 'reporter'
   | 'audit'
   | 'checker'
   | 'restorer'
@@ -24,6 +25,7 @@ const SOURCES: Record<ChildKind, string> = {
   reader: '../trace/reader/main.ts',
   writer: '../trace/writer/main.ts',
   exchange: '../trace/exchange/main.ts',
+  reporter: '../report/main.ts',
   audit: '../node/audit/main.ts',
   checker: '../checks/trace/main.ts',
   restorer: '../node/restore/main.ts',

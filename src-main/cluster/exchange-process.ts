@@ -3,6 +3,7 @@
  * block a thread.
  */
 import { randomBytes } from 'node:crypto';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { ExchangeError, UnrelatedFilesError } from '../trace/exchange/output-file.ts';
 import { registerFilesForCleanup } from '../runtime/scratch.ts';
@@ -14,6 +15,9 @@ import type {
   ImportOutcome,
   ImportExportProgress,
   MessageToImportExport,
+  MessageToReporter,
+  ReportOutcome,
+  ReportRequest,
   UnpackOptions,
 } from '../trace/exchange/exchange-messages.ts';
 import { removePartialOutput } from '../trace/exchange/partial-output.ts';
@@ -74,6 +78,25 @@ export function startExport(
   );
 }
 
+/** Writes a report or a replay page. Its process is separate, because it also checks and draws the run. */
+export function startReport(
+  options: Omit<ReportRequest, 'part'>,
+  reaper: ChildProcessReaper,
+  onProgress: (progress: ImportExportProgress) => void,
+  limits?: ImportExportLimits,
+): ImportExportTask<ReportOutcome> {
+  const { out } = options;
+  const part = temporaryPathFor(out === null || out === '-' ? path.join(tmpdir(), 'report') : out);
+  return start(
+    { kind: 'report', options: { ...options, part } },
+    part,
+    reaper,
+    onProgress,
+    (message) => (message.kind === 'reported' ? message.outcome : undefined),
+    limits && { name: options.traceFile, limits },
+  );
+}
+
 export function startImport(
   options: Omit<ImportOptions, 'part'>,
   reaper: ChildProcessReaper,
@@ -121,7 +144,7 @@ function temporaryPathFor(out: string): string {
 }
 
 function start<T>(
-  task: MessageToImportExport,
+  task: MessageToImportExport | MessageToReporter,
   part: string,
   reaper: ChildProcessReaper,
   onProgress: (progress: ImportExportProgress) => void,
@@ -132,9 +155,9 @@ function start<T>(
   let outcome: T | undefined;
   let failure: Error | undefined;
   let reached = '';
-  const toStandardOutput = task.kind === 'export' && task.options.out === '-';
-  const child = new SupervisedChildProcess<MessageFromImportExport, MessageToImportExport>(
-    'exchange',
+  const toStandardOutput = task.options.out === '-';
+  const child = new SupervisedChildProcess<MessageFromImportExport, typeof task>(
+    task.kind === 'report' ? 'reporter' : 'exchange',
     reaper,
     (message) => {
       if (message.kind === 'progress') {
@@ -164,7 +187,7 @@ function start<T>(
     claim.release();
     if (outcome !== undefined) return outcome;
     if (failure === undefined && bounded !== undefined)
-      failure = refusalOf(task.kind, bounded.name, exit, watch?.exceeded);
+      failure = refusalOf(task.kind === 'report' ? 'export' : task.kind, bounded.name, exit, watch?.exceeded);
     throw (
       failure ?? new Error(exit.lastWords ?? `The ${task.kind} ended unexpectedly, with no error message.`)
     );

@@ -18,8 +18,6 @@ export const IPC_CHANNELS = {
   end: 'lab:end',
   /** Request from the UI: the path of a file that the user dropped or chose. Returns an {@link IpcReply}. */
   openFile: 'lab:open-file',
-  /** Request from the UI: a report to save, as JSON text. Returns an {@link IpcReply}. */
-  saveReport: 'lab:save-report',
   /** From the UI: it is ready to receive `quorum-lab:` links. */
   listening: 'lab:listening',
   /** To the UI: a `quorum-lab:` link to open. */

@@ -1,6 +1,6 @@
 /** Native file and error dialogs. */
 import path from 'node:path';
-import { dialog, type BrowserWindow, type FileFilter } from 'electron';
+import { dialog, type BrowserWindow } from 'electron';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { RecentFolderStore } from './last-folders.ts';
 
@@ -41,40 +41,16 @@ export async function chooseTraces(
   return filePaths;
 }
 
-/** Asks where to save an export. Returns undefined if the user cancelled. */
-export function chooseExportFile(
+/** Asks where to save an export, and confirms before overwriting a file. Returns undefined if the user cancelled. */
+export async function chooseExportFile(
   window: BrowserWindow,
   folders: RecentFolderStore,
   name: string,
-): Promise<string | undefined> {
-  return save(window, folders, 'Export trace', name);
-}
-
-/** Asks where to save a report. Returns undefined if the user cancelled. */
-export function chooseReportFile(
-  window: BrowserWindow,
-  folders: RecentFolderStore,
-  name: string,
-  format: 'html' | 'pdf',
-): Promise<string | undefined> {
-  return save(window, folders, 'Save report', name, [
-    { name: format === 'pdf' ? 'PDF documents' : 'HTML pages', extensions: [format] },
-  ]);
-}
-
-/** Shows a save dialog, which asks for confirmation before overwriting a file. */
-async function save(
-  window: BrowserWindow,
-  folders: RecentFolderStore,
-  title: string,
-  name: string,
-  filters: FileFilter[] = [],
 ): Promise<string | undefined> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    title,
+    title: 'Export',
     defaultPath: path.join(folders.last('save') ?? '', name),
     properties: ['showOverwriteConfirmation', 'createDirectory'],
-    filters,
   });
   if (canceled || !filePath) return undefined;
   folders.remember('save', filePath);

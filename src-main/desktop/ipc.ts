@@ -3,7 +3,7 @@
  * own page. The backend then validates their contents.
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
-import { MAX_API_CALL_BYTES, REPORT_BYTES_MAX } from '../api/limits.ts';
+import { MAX_API_CALL_BYTES } from '../api/limits.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { IPC_CHANNELS, type IpcReply, type SubscriptionUpdateMessage } from './channels.ts';
 import { isAppUrl } from './app-scheme.ts';
@@ -31,8 +31,6 @@ export interface DesktopServices {
    * Opens the trace at this path and returns its run id. `more` lists other files that were dropped with it.
    */
   openFile(file: string, ...more: string[]): Promise<string>;
-  /** Validates a report and saves it where the user chooses. */
-  saveReport(report: unknown): Promise<{ saved: boolean }>;
   /** Called when the page starts listening for links. `sendLink` works until the page reloads. */
   listening(sendLink: (link: string) => void): void;
 }
@@ -122,9 +120,6 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
     if (!isPath(file) || !more.every(isPath)) throw new Error('Only local files can be opened.');
     return encode({ runId: await served.openFile(file, ...more) });
   });
-  answer(IPC_CHANNELS.saveReport, async (report) =>
-    encode(await served.saveReport(decode(report, 2 * REPORT_BYTES_MAX))),
-  );
   hear(IPC_CHANNELS.listening, () =>
     served.listening((link) => {
       if (!contents.isDestroyed()) contents.send(IPC_CHANNELS.link, link);

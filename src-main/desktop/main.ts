@@ -23,7 +23,7 @@ import {
   type TraceOrLinkToOpen,
 } from './open-requests.ts';
 import { registerAppScheme, servePage } from './app-scheme.ts';
-import { saveReport } from './report.ts';
+import { printToPdf } from './print-to-pdf.ts';
 import { applySecurityRestrictions, denyPermissions } from './security.ts';
 import { openWindow, showWindow } from './window.ts';
 
@@ -90,13 +90,14 @@ function start(dataRoot: DataRoot): void {
     kind: 'desktop',
     openDialog: async () => (window ? chooseTraces(window, folders) : []),
     saveDialog: async (name) => (window && (await chooseExportFile(window, folders, name))) ?? null,
+    printToPdf,
     showInFolder: (file) => shell.showItemInFolder(file),
     log: (level, text) => log[level](text),
   });
   closeLabOnQuit(lab, (error) => log.error(error, 'closing the lab failed'));
   servePage(session.defaultSession);
   denyPermissions(session.defaultSession);
-  window = openLabWindow(lab, dataRoot, folders);
+  window = openLabWindow(lab, dataRoot);
   setMenu({
     openTrace: () => {
       if (window) void openChosen(window, folders);
@@ -106,13 +107,12 @@ function start(dataRoot: DataRoot): void {
   });
 }
 
-function openLabWindow(lab: AppBackend, dataRoot: DataRoot, folders: RecentFolderStore): BrowserWindow {
+function openLabWindow(lab: AppBackend, dataRoot: DataRoot): BrowserWindow {
   const opened = openWindow(path.join(dataRoot.folder, 'window.json'));
   serveApiOverIpc(opened.webContents, {
     call: (method, params) => lab.callText(method, params),
     subscribe: (stream, params, push, onEnd) => lab.subscribe(stream, params, push, onEnd),
     openFile: (file, ...more) => lab.openFile(file, ...more),
-    saveReport: (report) => saveReport(opened, folders, report),
     // The page is ready to open links.
     listening: (sendLink) => requests.setHandler((request) => void open(opened, lab, request, sendLink)),
   });

@@ -9,6 +9,7 @@ import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { UPLOAD_BYTES_MAX } from './file-opener.ts';
 
 const CLIENTS_MAX = 256;
+export const NO_PDF_IN_BROWSER = 'To get a PDF in a browser, save the report as HTML, open it and print it.';
 
 /** The services that the desktop app or the browser server provides to the backend. */
 export interface HostEnvironment {
@@ -22,6 +23,8 @@ export interface HostEnvironment {
   saveDialog?: (name: string) => Promise<string | null>;
   /** Reveals a file in its folder. */
   showInFolder?: (file: string) => void;
+  /** Prints a self-contained HTML page to a PDF. */
+  printToPdf?: (html: string) => Promise<Uint8Array>;
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 
@@ -37,11 +40,11 @@ export function getHostCapabilities(host: HostEnvironment, dataFolder: string): 
         ? { available: true }
         : { available: false, reason: 'The browser uses its own file dialog.' },
     pdf:
-      host.kind === 'desktop'
+      host.printToPdf !== undefined
         ? { available: true }
         : {
             available: false,
-            reason: 'To get a PDF in a browser, save the report as HTML, open it and print it.',
+            reason: NO_PDF_IN_BROWSER,
           },
     limits: {
       nodesMin: NODES_MIN,

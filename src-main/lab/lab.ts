@@ -39,7 +39,7 @@ import {
 import { RerunManager } from './reruns.ts';
 import { subscribe } from './subscriptions.ts';
 import { TraceCheckManager } from './trace-checks.ts';
-import { ImportExportManager } from './transfers.ts';
+import { ImportExportManager, type ExportSource } from './transfers.ts';
 import type { UploadedFile } from './upload.ts';
 
 export interface AppBackend {
@@ -252,14 +252,10 @@ class DesktopLab implements AppBackend {
       this.#runs.changed();
       return { runId };
     },
-    exportTrace: async (asked) => {
-      const live = this.#runs.live.get(asked.runId);
-      const trace = live
-        ? { file: live.traceFile, foreign: false }
-        : await this.#runs.saved.checkable(asked.runId);
-      const { title } = live ?? (await this.#runs.saved.summary(asked.runId));
-      return this.#transfers.export(asked, trace, title, this.#host);
-    },
+    exportTrace: async (asked) =>
+      this.#transfers.export(asked, await this.#findExportSource(asked.runId), this.#host),
+    exportReport: async (asked) =>
+      this.#transfers.report(asked, await this.#findExportSource(asked.runId), this.#host),
     showExport: ({ shownAs }) => {
       this.#transfers.show(shownAs, this.#host);
       return {};
@@ -393,5 +389,12 @@ class DesktopLab implements AppBackend {
     await this.#transfers.close();
     await this.#runs.saved.close();
     this.#reaper.close();
+  }
+
+  async #findExportSource(runId: RunId): Promise<ExportSource> {
+    const live = this.#runs.live.get(runId);
+    if (live) return { file: live.traceFile, foreign: false, title: live.title };
+    const { file, foreign } = await this.#runs.saved.checkable(runId);
+    return { file, foreign, title: (await this.#runs.saved.summary(runId)).title };
   }
 }

@@ -1,20 +1,33 @@
 /** Manages exports and imports. Each runs in its own process, and the UI can watch or cancel it. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import type { ExportResponse, MethodParams, ImportExportInProgress } from '../api/contract.ts';
-import { CANCELLED, EXPORT_LIMITS, startExport, startImport } from '../cluster/exchange-process.ts';
-import type { ImportExportTask } from '../cluster/exchange-process.ts';
+import {
+  CANCELLED,
+  EXPORT_LIMITS,
+  startExport,
+  startImport,
+  startReport,
+} from '../cluster/exchange-process.ts';
+import type { ImportExportLimits, ImportExportTask } from '../cluster/exchange-process.ts';
 import type { ChildProcessReaper } from '../cluster/reaper.ts';
-import type { ImportOutcome, ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
+import type {
+  ExportOptions,
+  ExportOutcome,
+  ImportOutcome,
+  ImportExportProgress,
+} from '../trace/exchange/exchange-messages.ts';
 import { ExchangeError } from '../trace/exchange/output-file.ts';
 import { buildExportFileName, type GroupChoice } from '../trace/model/exchange-formats.ts';
 import { findSqliteHeader, readFileHead } from '../trace/reader/compressed-header.ts';
+import { buildReportFileName } from '../trace/model/report-formats.ts';
 import type { DataRoot } from './data-root.ts';
-import type { HostEnvironment } from './host.ts';
+import { NO_PDF_IN_BROWSER, type HostEnvironment } from './host.ts';
 import type { CheckableTrace } from './trace-checks.ts';
 
 /** The maximum number of exports and imports at a time. More would only slow each other down. */
@@ -24,6 +37,10 @@ const TRANSFERS_MAX = 4;
 export interface FileWithDisplayName {
   readonly file: string;
   readonly name: string;
+}
+
+export interface ExportSource extends Pick<CheckableTrace, 'file' | 'foreign'> {
+  readonly title: string;
 }
 
 /** A process, or a question that waits for the user's answer. */
@@ -76,34 +93,80 @@ export class ImportExportManager {
    * Exports a trace to the path that the user picks in the save dialog. In a browser, which has no such
    * dialog, the export is offered as a download. Returns null if the user cancelled.
    */
-  async export(
+  export(
     { format, table, redact, compressed = false }: MethodParams<'exportTrace'>,
-    { file: traceFile, foreign }: Pick<CheckableTrace, 'file' | 'foreign'>,
-    title: string,
-    { saveDialog, showInFolder }: Pick<HostEnvironment, 'saveDialog' | 'showInFolder'>,
+    source: ExportSource,
+    host: HostEnvironment,
   ): Promise<ExportResponse | null> {
     const name =
-      buildExportFileName(redact ? 'redacted trace' : title, format, table) + (compressed ? '.gz' : '');
+      buildExportFileName(redact ? 'redacted trace' : source.title, format, table) +
+      (compressed ? '.gz' : '');
     const asked = {
-      traceFile,
-      foreign,
       format,
-      title,
       redact,
-      freshId: uuid(),
       ...(table === undefined ? {} : { table }),
       ...(compressed && { compressed }),
     };
-    const begin = (out: string) =>
-      this.#run('export', path.basename(out), (onProgress) =>
-        // The save dialog has already confirmed any overwrite.
-        startExport(
-          { ...asked, out, force: true },
-          this.#reaper,
-          onProgress,
-          foreign ? EXPORT_LIMITS : undefined,
-        ),
-      );
+    return this.#save(name, host, (out) => this.#write(startExport, asked, source, out));
+  }
+
+  /** Like {@link export}, for a report or a replay page. */
+  async report(
+    { format, sections, redact, range }: MethodParams<'exportReport'>,
+    source: ExportSource,
+    host: HostEnvironment,
+  ): Promise<ExportResponse | null> {
+    const name = buildReportFileName(redact ? 'redacted' : source.title, format);
+    const asked = {
+      format: format === 'pdf' ? 'html' : format,
+      sections,
+      redact,
+      ...(range && { range }),
+    } as const;
+    const write = async (out: string): Promise<ExportOutcome> => {
+      const { bytes, events } = await this.#write(startReport, asked, source, out);
+      return { bytes, events };
+    };
+    if (format !== 'pdf') return this.#save(name, host, write);
+    const { printToPdf } = host;
+    if (printToPdf === undefined) throw new Error(NO_PDF_IN_BROWSER);
+    return this.#save(name, host, async (out) => {
+      const scratch = createScratchFolder('report');
+      try {
+        const page = path.join(scratch.folder, name);
+        const { events } = await write(page);
+        const pdf = await printToPdf(await readFile(page, 'utf8'));
+        await writeFile(out, pdf);
+        return { bytes: pdf.length, events };
+      } finally {
+        scratch.remove();
+      }
+    });
+  }
+
+  #write<Asked, Outcome>(
+    begin: (
+      options: Asked & Omit<ExportOptions, 'part' | 'format' | 'redact'>,
+      reaper: ChildProcessReaper,
+      onProgress: (at: ImportExportProgress) => void,
+      limits?: ImportExportLimits,
+    ) => ImportExportTask<Outcome>,
+    asked: Asked,
+    { file: traceFile, foreign, title }: ExportSource,
+    out: string,
+  ): Promise<Outcome> {
+    // The save dialog has already confirmed any overwrite.
+    const options = { ...asked, traceFile, foreign, title, freshId: uuid(), out, force: true };
+    return this.#run('export', path.basename(out), (onProgress) =>
+      begin(options, this.#reaper, onProgress, foreign ? EXPORT_LIMITS : undefined),
+    );
+  }
+
+  async #save(
+    name: string,
+    { saveDialog, showInFolder }: HostEnvironment,
+    begin: (out: string) => Promise<ExportOutcome>,
+  ): Promise<ExportResponse | null> {
     if (saveDialog !== undefined) {
       const out = await saveDialog(name);
       if (out === null) return null;

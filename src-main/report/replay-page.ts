@@ -31,8 +31,6 @@ export interface ReplayPageInput {
  * @throws ExchangeError if the page would be too large, or if the viewer has not been built.
  */
 export function renderReplayPage({ compactTrace, info, check }: ReplayPageInput): string {
-  // Check the trace alone first, because the base64 of a very large one does not fit in a string.
-  checkSize((compactTrace.length * 4) / 3);
   const folder = getViewerFolder();
   const read = (name: string): Buffer => readFileSync(path.join(folder, name));
   const loader = read('loader.js');
@@ -73,7 +71,7 @@ export function renderReplayPage({ compactTrace, info, check }: ReplayPageInput)
     '</html>',
     '',
   ].join('\n');
-  checkSize(Buffer.byteLength(html));
+  checkReplayPageSize(Buffer.byteLength(html));
   return html;
 }
 
@@ -92,7 +90,8 @@ function buildPolicy(scripts: readonly Buffer[], styleNonce: string): string {
   ].join('; ');
 }
 
-function checkSize(bytes: number): void {
+/** @throws ExchangeError if a page of this size would exceed the limit. */
+export function checkReplayPageSize(bytes: number): void {
   if (bytes <= REPLAY_PAGE_BYTES_MAX) return;
   throw new ExchangeError(
     `This run needs a replay page of at least ${(Math.ceil(bytes / 1e5) / 10).toFixed(1)} MB, but the limit is ${REPLAY_PAGE_BYTES_MAX / 1e6} MB. ` +

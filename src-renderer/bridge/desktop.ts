@@ -1,18 +1,11 @@
-import type {
-  BackendBridge,
-  RunId,
-  StreamSnapshot,
-  BrowserFile,
-  GeneratedReport,
-} from '../../src-main/api/index.ts';
+import type { BackendBridge, RunId, StreamSnapshot, BrowserFile } from '../../src-main/api/index.ts';
 import { parseBackendResponse } from './parse-response.ts';
 import type { BackendConnection } from './connection.ts';
 
 /** The API that the preload script exposes: a `BackendBridge` whose responses and snapshots are JSON strings. */
-interface PreloadBridge extends Omit<BackendBridge, 'call' | 'subscribe' | 'openFile' | 'saveReport'> {
+interface PreloadBridge extends Omit<BackendBridge, 'call' | 'subscribe' | 'openFile'> {
   call(method: string, params: object): Promise<string>;
   openFile(file: BrowserFile, ...more: BrowserFile[]): Promise<string>;
-  saveReport(report: GeneratedReport): Promise<string>;
   subscribe(
     stream: string,
     params: object,
@@ -45,7 +38,6 @@ export function createDesktopBridge(lab: PreloadBridge): BackendConnection {
         onEnd,
       ),
     openFile: async (file, ...more) => JSON.parse(await lab.openFile(file, ...more)) as { runId: RunId },
-    saveReport: async (report) => JSON.parse(await lab.saveReport(report)) as { saved: boolean },
     onOpenLink: (listener) => lab.onOpenLink(listener),
     onConnection: () => () => undefined,
   };

@@ -6,19 +6,15 @@
  */
 export function downloadFile(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
+  downloadUrl(url, name);
   // Revoke the URL later, because some browsers read the blob only after the current task has finished.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
-/** Converts a title to a safe file name without an extension. */
-export function toFileStem(title: string): string {
-  const stem = title
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '');
-  return stem.slice(0, 60) || 'run';
+/** Downloads the file at a URL. */
+export function downloadUrl(url: string, name: string): void {
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  link.click();
 }

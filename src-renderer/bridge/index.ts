@@ -1,7 +1,6 @@
 import type { BrowserFile } from '../../src-main/api/index.ts';
 import type { BackendConnection } from './connection.ts';
 import { createDesktopBridge } from './desktop.ts';
-import { downloadFile } from './download.ts';
 import { createReplayBridge, replayContents, replayHost } from './replay.ts';
 import { SocketBridge } from './socket.ts';
 import type { WebSocketLike } from './socket.ts';
@@ -24,7 +23,6 @@ function socketBridge(location: Location): BackendConnection {
   return new SocketBridge({
     openSocket: () => new WebSocket(url) as WebSocketLike,
     upload,
-    download: (name, html) => downloadFile(name, new Blob([html], { type: 'text/html' })),
     // Use a timer instead of `requestAnimationFrame`, which would force layout and paint even if nothing has
     // changed.
     afterSnapshot: (task) => setTimeout(task, document.hidden ? HIDDEN_ACK_MS : 0),

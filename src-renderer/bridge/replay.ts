@@ -49,7 +49,6 @@ export function createReplayBridge(
       return () => (isSubscribed = false);
     },
     openFile: refuse,
-    saveReport: refuse,
     onOpenLink: () => () => undefined,
     onConnection: () => () => undefined,
   };

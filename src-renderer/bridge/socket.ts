@@ -6,7 +6,6 @@ import type {
   StreamParams,
   StreamSnapshot,
   BrowserFile,
-  GeneratedReport,
 } from '../../src-main/api/index.ts';
 import { parseBackendResponse } from './parse-response.ts';
 import type { ConnectionState, BackendConnection } from './connection.ts';
@@ -23,8 +22,6 @@ export interface WebSocketLike {
 export interface SocketEnvironment {
   openSocket(): WebSocketLike;
   upload(files: readonly BrowserFile[]): Promise<unknown>;
-  /** Saves an HTML page as a download. */
-  download(name: string, html: string): void;
   /**
    * Runs `task` once the UI has processed an update of the cluster state. While the page is hidden, the task
    * is delayed.
@@ -119,15 +116,6 @@ export class SocketBridge implements BackendConnection {
       if ('error' in answer && typeof answer.error === 'string') throw new Error(answer.error);
     }
     throw new Error('The lab sent an unexpected response to the file upload.');
-  }
-
-  saveReport({ name, format, html }: GeneratedReport): Promise<{ saved: boolean }> {
-    if (format === 'pdf')
-      return Promise.reject(
-        new Error('To get a PDF in a browser, save the report as HTML, then open it and print it.'),
-      );
-    this.#environment.download(`${name}.html`, html);
-    return Promise.resolve({ saved: true });
   }
 
   onOpenLink(listener: (link: string) => void): () => void {

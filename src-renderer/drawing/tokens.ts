@@ -42,17 +42,19 @@ export interface DesignTokens {
 /** Reads the current design tokens from the document's computed style. */
 export function readDesignTokens(): DesignTokens {
   const style = getComputedStyle(document.documentElement);
-  const read = (name: string): string => style.getPropertyValue(`--${name}`).trim();
+  return createDesignTokens(
+    (name) => style.getPropertyValue(`--${name}`).trim(),
+    parseFloat(style.fontSize) || 16,
+  );
+}
+
+/** @param read Returns the value of a CSS variable, given its name without the leading hyphens. */
+export function createDesignTokens(read: (name: string) => string, rem: number): DesignTokens {
   const colour = Object.fromEntries(COLOURS.map((name) => [name, read(name)])) as Record<ColourName, string>;
   const terms = Array.from({ length: TERM_COLOUR_COUNT }, (_, hue) => read(`term-${hue + 1}`));
   const term = (number: number): string =>
     number < 1 ? colour.t3 : (terms[(number - 1) % TERM_COLOUR_COUNT] ?? colour.t3);
-  return {
-    colour,
-    term,
-    curve: term,
-    rem: parseFloat(style.fontSize) || 16,
-  };
+  return { colour, term, curve: term, rem };
 }
 
 /**

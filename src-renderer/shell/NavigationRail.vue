@@ -8,6 +8,7 @@ import {
   GraduationCap,
   House,
   Network,
+  ScrollText,
   ShieldCheck,
 } from '@lucide/vue';
 import type { Component } from 'vue';
@@ -24,6 +25,7 @@ const view = useViewStore();
 const ALL: { name: ViewName; title: string; icon: Component }[] = [
   { name: 'home', title: 'Home', icon: House },
   { name: 'exercises', title: 'Exercises', icon: GraduationCap },
+  { name: 'summary', title: 'Summary', icon: ScrollText },
   { name: 'cluster', title: 'Cluster', icon: Network },
   { name: 'timeline', title: 'Timeline', icon: ChartNoAxesGantt },
   { name: 'latency', title: 'Latency', icon: ChartLine },

@@ -14,6 +14,7 @@ import { availableViews } from '../views/available.ts';
 const PLACES: [ViewName, string, string[]][] = [
   ['home', 'Home', ['Shift+H']],
   ['exercises', 'Exercises', ['Shift+K']],
+  ['summary', 'Summary', ['Alt+Shift+I']],
   ['cluster', 'Cluster', ['Shift+C']],
   ['timeline', 'Timeline', ['Shift+T']],
   ['latency', 'Latency', ['Shift+L']],

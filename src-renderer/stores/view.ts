@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 
-export const RUN_VIEWS = ['cluster', 'timeline', 'latency', 'checks', 'compare'] as const;
+export const RUN_VIEWS = ['cluster', 'timeline', 'latency', 'checks', 'summary', 'compare'] as const;
 export type ViewName = 'home' | 'exercises' | 'experiments' | 'help' | (typeof RUN_VIEWS)[number];
 
 const NAMES: readonly string[] = ['home', 'exercises', 'experiments', 'help', ...RUN_VIEWS];

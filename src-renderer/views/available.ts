@@ -17,6 +17,7 @@ const FILES: [ViewName, string][] = [
   ['exercises', 'ExercisesView'],
   ['experiments', 'ExperimentsView'],
   ['checks', 'ChecksView'],
+  ['summary', 'SummaryView'],
   ['compare', 'CompareView'],
   ['help', 'HelpView'],
 ];

@@ -1,13 +1,19 @@
 import type { TextFormat, ImportExportInProgress } from '../../src-main/api/index.ts';
 
 /** The ways to export a run. `other` means one of the formats in `EXPORT_FORMAT_DESCRIPTIONS`. */
-export type RunExportMethod = 'qlab' | 'compressed' | 'report' | 'link' | 'other';
+export type RunExportMethod = 'replay' | 'qlab' | 'compressed' | 'report' | 'link' | 'other';
 
 /**
  * The ways to export a run, each with the software that is needed to open the exported run. The first is the
  * default.
  */
 export const EXPORT_METHODS: readonly { way: RunExportMethod; title: string; needs: string }[] = [
+  {
+    way: 'replay',
+    title: 'A replay page (.html)',
+    needs:
+      'This window and the run in one read-only file, with the summary first. Opens offline in any browser.',
+  },
   {
     way: 'qlab',
     title: 'The full run (.qlab)',
@@ -22,7 +28,7 @@ export const EXPORT_METHODS: readonly { way: RunExportMethod; title: string; nee
   {
     way: 'report',
     title: 'A report',
-    needs: 'A single page with pictures, notes and results. Opens in any browser.',
+    needs: 'What happened and the evidence, as a page or as Markdown for an issue or a post-mortem.',
   },
   {
     way: 'link',
@@ -78,6 +84,7 @@ const PHASES: Readonly<Record<ImportExportInProgress['phase'], string>> = {
   extracting: 'extracting',
   reading: 'reading',
   recording: 'building the trace',
+  checking: 'checking the run',
   writing: 'writing',
 };
 

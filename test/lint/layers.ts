@@ -56,11 +56,22 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
 
 const speaksApi = new Set(['desktop', 'browser', 'cli', 'lab', 'report', 'replay']);
 
+/** The window's folders that `report` may import, so that a report has the window's sentences and pictures. */
+const sharedWithReport = [
+  'features/summary',
+  'features/timeline',
+  'features/checks',
+  'components',
+  'drawing',
+  'wording',
+];
+
 function chainLayer(folder: string, behind: readonly string[]): Layer {
   if (folder === 'consensus')
     return { path: main(folder), mayImport: (pureParts[folder] ?? []).map(main), packages: [] };
   const inner = [folder, ...behind].flatMap((name) => [name, ...(pureParts[name] ?? [])]);
   const mayImport = inner.filter((name) => name !== folder).map(main);
+  if (folder === 'report') mayImport.push(...sharedWithReport.map(inWindow));
   return {
     path: main(folder),
     mayImport: speaksApi.has(folder) ? [...mayImport, main('api')] : mayImport,

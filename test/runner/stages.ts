@@ -39,6 +39,7 @@ const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
     [TSC, '-p', 'src-main'],
     [TSC, '-p', 'src-main/desktop/preload'],
     [TSC, '-p', 'src-main/replay'],
+    [TSC, '-p', 'src-main/report'],
     [
       'node_modules/vue-tsc/bin/vue-tsc.js',
       ...['-p', 'src-renderer', '--incremental', '--tsBuildInfoFile', `${CACHE}/renderer.tsbuildinfo`],

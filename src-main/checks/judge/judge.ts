@@ -18,6 +18,13 @@ export interface SearchLimits {
   readonly threads: number;
 }
 
+/** The limits of a check that runs beside other work, in the window or for a report. */
+export const BOUNDED_SEARCH_LIMITS: SearchLimits = {
+  msMax: 60_000,
+  cacheBytesMax: 256 * 1024 * 1024,
+  threads: 2,
+};
+
 export const DEFAULT_SEARCH_LIMITS: SearchLimits = {
   msMax: 60_000,
   cacheBytesMax: 768 * 1024 * 1024,

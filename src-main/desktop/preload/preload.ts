@@ -76,8 +76,6 @@ contextBridge.exposeInMainWorld('quorumLab', {
   openFile: (...files: File[]) =>
     ask(IPC_CHANNELS.openFile, ...files.map((file) => webUtils.getPathForFile(file))),
 
-  saveReport: (report: unknown) => ask(IPC_CHANNELS.saveReport, JSON.stringify(report)),
-
   onOpenLink(listener: (link: string) => void): () => void {
     linkListeners.add(listener);
     ipcRenderer.send(IPC_CHANNELS.listening);

@@ -2,6 +2,8 @@
 import type { ExportFormat, GroupChoice, ImportFormat } from '../model/exchange-formats.ts';
 import type { ImportSummary } from '../model/import-summary.ts';
 import type { TimeInterval } from '../model/time-intervals.ts';
+import type { IncidentSummary } from '../model/incidents.ts';
+import type { ReportFormat, ReportSection } from '../model/report-formats.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
@@ -27,6 +29,13 @@ export interface ExportOptions {
   readonly force: boolean;
   /** The run id to use in a redacted export. */
   readonly freshId: string;
+}
+
+export interface ReportRequest extends Omit<ExportOptions, 'format' | 'table' | 'compressed' | 'out'> {
+  /** The output file, `-` for standard output, or null to return only the summary. */
+  readonly out: string | null;
+  readonly format: ReportFormat;
+  readonly sections: readonly ReportSection[];
 }
 
 export interface ImportedFile {
@@ -65,7 +74,7 @@ export interface UnpackOptions {
 
 export interface ImportExportProgress {
   /** The `reading` phase counts bytes of the file, and the other phases count events. */
-  readonly phase: 'extracting' | 'reading' | 'recording' | 'writing';
+  readonly phase: 'extracting' | 'reading' | 'recording' | 'checking' | 'writing';
   readonly done: number;
   readonly total: number;
 }
@@ -73,6 +82,10 @@ export interface ImportExportProgress {
 export interface ExportOutcome {
   readonly bytes: number;
   readonly events: number;
+}
+
+export interface ReportOutcome extends ExportOutcome {
+  readonly summary: IncidentSummary;
 }
 
 export interface ImportOutcome {
@@ -97,11 +110,17 @@ export type MessageToImportExport =
   | { readonly kind: 'import'; readonly options: ImportOptions }
   | { readonly kind: 'unpack'; readonly options: UnpackOptions };
 
+export interface MessageToReporter {
+  readonly kind: 'report';
+  readonly options: ReportRequest;
+}
+
 export type MessageFromImportExport =
   | { readonly kind: 'progress'; readonly progress: ImportExportProgress }
   | { readonly kind: 'exported'; readonly outcome: ExportOutcome }
   | { readonly kind: 'imported'; readonly outcome: ImportOutcome }
   | { readonly kind: 'unpacked' }
+  | { readonly kind: 'reported'; readonly outcome: ReportOutcome }
   /**
    * Reports a failure. `usage` is true if it was caused by an invalid input file or request, and false if it
    * was caused by a system error.

@@ -83,15 +83,20 @@ export function isTraceName(name: string): boolean {
   return /\.qlab$/i.test(name) || isCompressedTraceName(name);
 }
 
-/** Builds an export file name from the run's title. */
-export function buildExportFileName(title: string, format: ExportFormat, table?: string): string {
+/** Turns a run's title into the start of a file name. */
+export function toFileStem(title: string): string {
   const stem = title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '')
     .slice(0, 60);
+  return stem === '' ? 'run' : stem;
+}
+
+/** Builds an export file name from the run's title. */
+export function buildExportFileName(title: string, format: ExportFormat, table?: string): string {
   const which = format === 'csv' && table !== undefined ? `-${table}` : '';
-  return `${stem === '' ? 'run' : stem}${which}${FILE_EXTENSIONS[format]}`;
+  return `${toFileStem(title)}${which}${FILE_EXTENSIONS[format]}`;
 }
 
 /** One of the Raft groups in a set of server logs: a cluster, a TiKV region or a CockroachDB range. */

@@ -9,7 +9,8 @@ import {
 } from 'reka-ui';
 import { computed, ref } from 'vue';
 import { addBomIfNeeded } from '../../../src-main/api/index.ts';
-import { toFileStem, downloadFile } from '../../bridge/download.ts';
+import { toFileStem } from '../../../src-main/api/index.ts';
+import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { getErrorMessage } from '../../wording/format.ts';

@@ -16,7 +16,7 @@ import {
 import type { ChartConfiguration, ChartType } from 'chart.js';
 import { onScopeDispose, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
-import { SvgContext } from './svg-context.ts';
+import { SvgContext } from '../../drawing/svg-context.ts';
 
 Chart.register(
   BarController,

@@ -20,7 +20,7 @@ const place = useLocationStore();
 const run = useRunStore();
 const runs = useRunsStore();
 
-const isFile = computed(() => ['qlab', 'compressed', 'other'].includes(exchange.way));
+const isFile = computed(() => ['replay', 'qlab', 'compressed', 'other'].includes(exchange.way));
 const isLive = computed(() => runs.byId.get(exchange.target?.runId ?? '')?.status === 'live');
 const purpose = computed(() => exchange.formats.find(({ format }) => format === exchange.format)?.purpose);
 const action = computed(() => {
@@ -54,7 +54,7 @@ async function copyRunLink(): Promise<void> {
   await copyLinkToClipboard(link).then(() => (exchange.done = `Copied: ${link}`), exchange.fail);
 }
 
-/** Opens the run and then the report dialog, because a report is rendered from the open run. */
+/** Opens the run and then the report dialog, which describes the open run. */
 async function goToReport(): Promise<void> {
   const runId = exchange.target?.runId;
   if (runId === undefined) return;
@@ -98,6 +98,37 @@ async function goToReport(): Promise<void> {
           </span>
         </label>
       </fieldset>
+      <div
+        v-if="exchange.way === 'replay'"
+        class="flex min-h-7 flex-wrap items-center gap-2 border-t border-line pt-3"
+      >
+        <label class="flex cursor-pointer items-center gap-2">
+          <input v-model="exchange.range.isLimited" type="checkbox" class="accent-(--accent)" />
+          Keep details only for a time range
+        </label>
+        <template v-if="exchange.range.isLimited">
+          <input
+            v-model.number="exchange.range.fromS"
+            type="number"
+            min="0"
+            step="any"
+            required
+            class="field mono w-20"
+            aria-label="From, in seconds since the start"
+          />
+          to
+          <input
+            v-model.number="exchange.range.toS"
+            type="number"
+            :min="exchange.range.fromS + 0.001"
+            step="any"
+            required
+            class="field mono w-20"
+            aria-label="To, in seconds since the start"
+          />
+          s after the start
+        </template>
+      </div>
       <template v-if="exchange.way === 'other'">
         <label class="grid gap-1">
           <span class="text-t2">Format</span>

@@ -2,12 +2,14 @@ import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
 import type {
   ExportFormat,
+  ExportResponse,
   ExportTable,
   RunId,
   TextFormat,
   ImportExportInProgress,
 } from '../../../src-main/api/index.ts';
 import { formatSupportsProtocol } from '../../../src-main/api/index.ts';
+import { downloadUrl } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { EXPORT_FORMAT_DESCRIPTIONS } from '../../wording/export-options.ts';
@@ -28,7 +30,7 @@ export const useImportExportStore = defineStore('exchange', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const target = shallowRef<ExportTarget | null>(null);
-  const way = ref<RunExportMethod>('qlab');
+  const way = ref<RunExportMethod>('replay');
   const format = ref<TextFormat>('ndjson');
   /** The formats that support the run's protocol. */
   const formats = computed(() =>
@@ -38,6 +40,8 @@ export const useImportExportStore = defineStore('exchange', () => {
   );
   const table = ref<ExportTable>('event');
   const redact = ref(false);
+  /** The part of the run that a replay page keeps in detail, in seconds since its start. */
+  const range = reactive({ isLimited: false, fromS: 0, toS: 10 });
   const busy = ref(false);
   const error = ref<string | null>(null);
   /** A one-sentence summary of the last export. */
@@ -69,7 +73,8 @@ export const useImportExportStore = defineStore('exchange', () => {
   function open(run: ExportTarget): void {
     forget();
     target.value = run;
-    way.value = 'qlab';
+    way.value = 'replay';
+    range.isLimited = false;
     if (!formats.value.some((it) => it.format === format.value)) format.value = 'ndjson';
   }
 
@@ -90,19 +95,9 @@ export const useImportExportStore = defineStore('exchange', () => {
     busy.value = true;
     forget();
     try {
-      const wanted: ExportFormat = way.value === 'other' ? format.value : 'qlab';
-      const asked = {
-        runId: run.runId,
-        format: wanted,
-        redact: redact.value,
-        ...(way.value === 'compressed' && { compressed: true }),
-      };
-      const answer = await bridge.call(
-        'exportTrace',
-        wanted === 'csv' ? { ...asked, table: table.value } : asked,
-      );
+      const answer = await requestExport(run.runId);
       if (answer === null) return;
-      if (answer.download !== null) fetchFile(answer.download, answer.name);
+      if (answer.download !== null) downloadUrl(answer.download, answer.name);
       shownAs.value = answer.shownAs;
       done.value = `${answer.name}: ${formatCount(answer.events)} events, ${bytes(answer.bytes)}.`;
       announcer.announce(`Exported ${done.value}`);
@@ -111,6 +106,26 @@ export const useImportExportStore = defineStore('exchange', () => {
     } finally {
       busy.value = false;
     }
+  }
+
+  function requestExport(runId: RunId): Promise<ExportResponse | null> {
+    const asked = { runId, redact: redact.value };
+    if (way.value === 'replay') {
+      const limit = { fromNs: Math.round(range.fromS * 1e9), toNs: Math.round(range.toS * 1e9) };
+      return bridge.call('exportReport', {
+        ...asked,
+        format: 'replay',
+        sections: [],
+        ...(range.isLimited && { range: limit }),
+      });
+    }
+    const wanted: ExportFormat = way.value === 'other' ? format.value : 'qlab';
+    return bridge.call('exportTrace', {
+      ...asked,
+      format: wanted,
+      ...(way.value === 'compressed' && { compressed: true }),
+      ...(wanted === 'csv' && { table: table.value }),
+    });
   }
 
   function fail(cause: unknown): void {
@@ -140,6 +155,7 @@ export const useImportExportStore = defineStore('exchange', () => {
     formats,
     table,
     redact,
+    range,
     busy,
     error,
     done,
@@ -157,11 +173,3 @@ export const useImportExportStore = defineStore('exchange', () => {
     cancel,
   };
 });
-
-/** Starts a browser download. */
-function fetchFile(address: string, name: string): void {
-  const link = document.createElement('a');
-  link.href = address;
-  link.download = name;
-  link.click();
-}

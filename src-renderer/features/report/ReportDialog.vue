@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { REPORT_SECTIONS } from '../../../src-main/api/index.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { REPORT_SECTIONS } from './report-data.ts';
 import { useReportStore } from './report-store.ts';
 
 /** The dialog for choosing the sections and the format of a report. */
@@ -12,7 +12,12 @@ const run = useRunStore();
 const connection = useConnectionStore();
 const title = computed(() => run.summary?.title ?? run.info?.title ?? 'this run');
 const pdf = computed(() => connection.capabilities?.pdf ?? { available: false, reason: undefined });
-const percent = computed(() => Math.round((report.progress ?? 0) * 100));
+/** Markdown has only the sections that are text. */
+const sections = computed(() =>
+  REPORT_SECTIONS.filter(
+    ({ name }) => report.format !== 'markdown' || name === 'moments' || name === 'findings',
+  ),
+);
 </script>
 
 <template>
@@ -20,17 +25,17 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
     :open="report.open"
     title="Report"
     class="top-[12vh] max-h-[84vh] w-[min(30rem,92vw)] overflow-y-auto"
-    @close="report.open = false"
+    @close="report.cancel()"
   >
     <template #description>
       Save a single file about “{{ title }}” that can be read without Quorum Lab.
     </template>
     <form class="flex flex-col gap-3" @submit.prevent="report.make()">
       <fieldset>
-        <legend class="mb-1 text-t2">Sections to include after the run summary</legend>
+        <legend class="mb-1 text-t2">Sections to include after the summary and the incidents</legend>
         <div class="grid grid-cols-2 gap-x-3">
           <label
-            v-for="section in REPORT_SECTIONS"
+            v-for="section in sections"
             :key="section.name"
             class="flex min-h-7 cursor-pointer items-center gap-2"
           >
@@ -46,7 +51,7 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
       </fieldset>
       <label class="flex min-h-7 cursor-pointer items-center gap-2">
         <input v-model="report.redacted" type="checkbox" class="accent-(--accent)" />
-        Redact keys and values written by clients and operators
+        Redact keys, values, hosts, notes and log lines
       </label>
       <fieldset>
         <legend class="mb-1 text-t2">Format</legend>
@@ -54,6 +59,10 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
           <label class="flex min-h-7 cursor-pointer items-center gap-2">
             <input v-model="report.format" type="radio" class="accent-(--accent)" value="html" />
             HTML page
+          </label>
+          <label class="flex min-h-7 cursor-pointer items-center gap-2">
+            <input v-model="report.format" type="radio" class="accent-(--accent)" value="markdown" />
+            Markdown
           </label>
           <label
             class="flex min-h-7 items-center gap-2"
@@ -74,9 +83,9 @@ const percent = computed(() => Math.round((report.progress ?? 0) * 100));
       <p v-if="report.error" class="text-fault wrap-anywhere" role="alert">{{ report.error }}</p>
       <div class="flex items-center justify-end gap-2">
         <span class="mr-auto text-t2" role="status">
-          {{ report.busy ? `Generating… ${percent}%` : '' }}
+          {{ report.progress }}
         </span>
-        <button type="button" class="button" @click="report.open = false">Cancel</button>
+        <button type="button" class="button" @click="report.cancel()">Cancel</button>
         <button type="submit" class="button button-primary" :aria-disabled="report.busy || undefined">
           Save report…
         </button>

@@ -10,7 +10,7 @@ export function createReportCommands(): CommandDefinition[] {
   return [
     {
       id: 'run.report',
-      title: 'Create a report with bookmarks, charts and metrics…',
+      title: 'Create an incident report…',
       group: 'Run',
       keys: ['Shift+R'],
       when: () => {

@@ -1,5 +1,6 @@
 /** Loads the summary of a run. The Summary view and every report show it, so that they agree. */
 import {
+  countOutcomes,
   formatDuration,
   formatUtcTimestamp,
   getMeasureCertainty,
@@ -13,7 +14,7 @@ import type { Incident, IncidentSummary, TraceCheckResult, TraceInfo } from '../
 import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
-import { mergeFindings } from '../checks/check-rows.ts';
+import { buildRuleStatusRows, mergeFindings } from '../checks/check-rows.ts';
 import { CLIENT_DOWNTIME_NS_MIN } from '../ending/describe-key-events.ts';
 import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
 import type { RunRows } from './describe-loss.ts';
@@ -147,7 +148,13 @@ function describeFindings(
   info: TraceInfo,
 ): string[] {
   const [first] = findings;
-  if (first === undefined) return check === null ? [] : ['The checks found no violation.'];
+  if (first === undefined) {
+    if (check === null) return [];
+    const { unknown } = countOutcomes(buildRuleStatusRows(check, null));
+    return [
+      `The checks found no violation${unknown > 0 ? `, but ${pluralize(unknown, 'rule')} could not be checked completely` : ''}.`,
+    ];
+  }
   const rules = [...new Set(findings.map(({ rule }) => `“${getRuleName(rule)}”`))];
   const when =
     info.coverage.times === 'none'

@@ -1,6 +1,5 @@
 /** Lists what a trace cannot tell about its run, and why. */
 import {
-  countOutcomes,
   describeMissingCoverage,
   hasServerClocks,
   isInferredFault,
@@ -8,6 +7,7 @@ import {
 } from '../../../src-main/api/index.ts';
 import type { FaultRow, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
+import { getRuleName } from '../../wording/verdicts.ts';
 import { buildRuleStatusRows } from '../checks/check-rows.ts';
 import { isInferredStall } from './fault-sentences.ts';
 
@@ -19,8 +19,9 @@ export function listUnknowns(
   check: TraceCheckResult | null,
 ): string[] {
   const { status, statusReason, gaps, forgotten, coverage } = info;
-  const rules = buildRuleStatusRows(check, null);
-  const { unknown } = countOutcomes(rules);
+  const unknown = buildRuleStatusRows(check, null).flatMap(({ id, verdict }) =>
+    verdict === 'unknown' ? [getRuleName(id)] : [],
+  );
   return [
     status === 'truncated' &&
       `The recording is truncated${statusReason === null ? '' : `: ${statusReason}`}.`,
@@ -36,7 +37,7 @@ export function listUnknowns(
     ...(hasServerClocks(coverage) ? describeServerLogs(info) : []),
     ...describeMissingCoverage(coverage),
     ...readImportNotes(info).slice(0, NOTES_MAX),
-    unknown > 0 && `${unknown} of the ${rules.length} rules could not be checked completely.`,
+    unknown.length > 0 && `These rules could not be checked completely: ${unknown.join(', ')}.`,
   ].filter((sentence) => sentence !== false);
 }
 

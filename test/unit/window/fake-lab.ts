@@ -11,7 +11,6 @@ import type {
   StreamSnapshot,
   TraceInfo,
   BrowserFile,
-  GeneratedReport,
 } from '../../../src-main/api/index.ts';
 import { provideBridge } from '../../../src-renderer/stores/bridge.ts';
 import type { ConnectionState, BackendConnection } from '../../../src-renderer/bridge/connection.ts';
@@ -259,11 +258,6 @@ export class FakeLab implements BackendConnection {
   openFile(...files: readonly BrowserFile[]): Promise<{ runId: string }> {
     this.opened.push(files.map(({ name }) => name));
     return Promise.reject(new Error('The fake lab cannot open files.'));
-  }
-  readonly reports: GeneratedReport[] = [];
-  saveReport(report: GeneratedReport): Promise<{ saved: boolean }> {
-    this.reports.push(report);
-    return Promise.resolve({ saved: true });
   }
   onOpenLink(): () => void {
     return () => undefined;

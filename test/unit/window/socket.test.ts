@@ -24,21 +24,18 @@ let timers: { task: () => void; ms: number }[];
 let frames: (() => void)[];
 let bridge: SocketBridge;
 let uploaded: unknown;
-let handedOut: { name: string; html: string }[];
 const last = (): TestSocket => sockets.at(-1) as TestSocket;
 
 beforeEach(() => {
   sockets = [];
   timers = [];
   frames = [];
-  handedOut = [];
   bridge = new SocketBridge({
     openSocket: () => {
       sockets.push(new TestSocket());
       return last();
     },
     upload: () => Promise.resolve(uploaded),
-    download: (name, html) => handedOut.push({ name, html }),
     afterSnapshot: (task) => frames.push(task),
     later: (task, ms) => timers.push({ task, ms }),
   });
@@ -51,13 +48,6 @@ describe('the WebSocket bridge', () => {
     expect(last().sent).toEqual([{ t: 'call', id: 1, method: 'listRuns', params: {} }]);
     last().receive({ t: 'answer', id: 1, value: { runs: [] } });
     expect(await answer).toEqual({ runs: [] });
-  });
-
-  it('downloads an HTML report, and explains why it cannot create a PDF', async () => {
-    const report = { name: 'a-run', html: '<p>' } as const;
-    expect(await bridge.saveReport({ ...report, format: 'html' })).toEqual({ saved: true });
-    await expect(bridge.saveReport({ ...report, format: 'pdf' })).rejects.toThrow('print it');
-    expect(handedOut).toEqual([{ name: 'a-run.html', html: '<p>' }]);
   });
 
   it('rejects with the lab’s error message', async () => {

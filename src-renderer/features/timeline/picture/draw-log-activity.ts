@@ -43,9 +43,8 @@ export function drawLogActivity(
       }
     }
   }
-  rows.finish();
-  context.fillStyle = palette.s3;
   for (const [row, { stripPx }] of lanes.entries()) {
+    context.fillStyle = palette.s3;
     context.fillRect(0, stripPx - 1, plotPx, 2);
     rows.draw(context, row, ratio, stripPx - STRIP_PX / 2, STRIP_PX);
   }

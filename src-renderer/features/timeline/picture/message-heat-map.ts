@@ -129,7 +129,6 @@ export function drawMessageHeatMap(
     }
   }
   if (drawn === 0) return 0;
-  rows.finish();
   for (const [gap, lane] of layout.lanes.slice(0, -1).entries()) {
     const next = layout.lanes[gap + 1] ?? lane;
     const top = Math.round(lane.centerPx + lane.followerPx / 2);

@@ -3,22 +3,20 @@
  * scales to the row's height. A thousand cells then cost a few image copies instead of a thousand rectangles.
  */
 import type { Rgb } from '../../../drawing/colour.ts';
+import { SvgContext } from '../../../drawing/svg-context.ts';
 
 export class PixelRows {
-  readonly #canvas = new OffscreenCanvas(1, 1);
-  readonly #context = this.#canvas.getContext('2d');
-  #image = new ImageData(1, 1);
+  #image = { data: new Uint8ClampedArray(4), width: 1, height: 1 };
+  /** Created on first use, because an SVG image is also drawn where there is no canvas. */
+  #canvas: OffscreenCanvas | undefined;
+  #isCanvasCurrent = false;
 
   /** Resets the buffer to at least `rows` empty rows. The width is in device pixels. */
   clear(widthPx: number, rows: number): void {
     const { data, width, height } = this.#image;
-    if (width === widthPx && height >= rows) {
-      data.fill(0);
-      return;
-    }
-    this.#canvas.width = widthPx;
-    this.#canvas.height = rows;
-    this.#image = new ImageData(widthPx, rows);
+    this.#isCanvasCurrent = false;
+    if (width === widthPx && height >= rows) data.fill(0);
+    else this.#image = { data: new Uint8ClampedArray(4 * widthPx * rows), width: widthPx, height: rows };
   }
 
   /**
@@ -38,16 +36,33 @@ export class PixelRows {
     }
   }
 
-  /** Call this after all rows are filled and before any is drawn. */
-  finish(): void {
-    this.#context?.putImageData(this.#image, 0, 0);
-  }
-
-  /** Draws a row starting at the left edge. `ratio` is the number of device pixels per drawing pixel. */
+  /**
+   * Draws a row starting at the left edge. Call it only after all rows are filled.
+   *
+   * @param ratio The number of device pixels per drawing pixel.
+   */
   draw(context: CanvasRenderingContext2D, row: number, ratio: number, topPx: number, heightPx: number): void {
-    const { width } = this.#image;
+    if (context instanceof SvgContext) return this.#drawRectangles(context, row, topPx, heightPx);
+    const { data, width, height } = this.#image;
+    if (this.#canvas?.width !== width || this.#canvas.height !== height)
+      this.#canvas = new OffscreenCanvas(width, height);
+    if (!this.#isCanvasCurrent) this.#canvas.getContext('2d')?.putImageData(new ImageData(data, width), 0, 0);
+    this.#isCanvasCurrent = true;
     context.imageSmoothingEnabled = false;
     context.drawImage(this.#canvas, 0, row, width, 1, 0, topPx, width / ratio, heightPx);
+  }
+
+  /** Draws each run of equal pixels as one rectangle. */
+  #drawRectangles(context: SvgContext, row: number, topPx: number, heightPx: number): void {
+    const { data, width } = this.#image;
+    const pixels = new Uint32Array(data.buffer, 4 * row * width, width);
+    for (let left = 0, right = 1; right <= width; right++) {
+      if (pixels[right] === pixels[left]) continue;
+      const [red, green, blue, alpha = 0] = data.subarray(4 * (row * width + left));
+      context.fillStyle = `rgba(${red},${green},${blue},${(alpha / 255).toFixed(2)})`;
+      if (alpha > 0) context.fillRect(left, topPx, right - left, heightPx);
+      left = right;
+    }
   }
 }
 

@@ -1,9 +1,12 @@
 /** Draws the latency and throughput of a run as an SVG chart, which stays sharp in print. */
-import type { ElectionRow, FaultRow, OperationBucket } from '../../../src-main/api/index.ts';
-import { isIsolatedDataPoint, buildOperationSeries } from '../../components/charts/operation-series.ts';
-import type { TimeSeriesPoint } from '../../components/charts/operation-series.ts';
-import { computePowerOfTenRange } from '../../components/charts/statistics.ts';
-import { formatCount } from '../../wording/format.ts';
+import type { ElectionRow, FaultRow, OperationBucket } from '../../api/index.ts';
+import {
+  isIsolatedDataPoint,
+  buildOperationSeries,
+} from '../../../src-renderer/components/charts/operation-series.ts';
+import type { TimeSeriesPoint } from '../../../src-renderer/components/charts/operation-series.ts';
+import { computePowerOfTenRange } from '../../../src-renderer/components/charts/statistics.ts';
+import { formatCount } from '../../../src-renderer/wording/format.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 

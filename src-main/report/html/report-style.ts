@@ -1,5 +1,5 @@
 /** The style sheet of a report, for screen and print. */
-import type { DesignTokens } from '../../drawing/tokens.ts';
+import type { DesignTokens } from '../../../src-renderer/drawing/tokens.ts';
 
 /** Returns the report's CSS, using the given colours (those of the light theme). */
 export function buildReportCss({ colour, term }: DesignTokens): string {
@@ -17,7 +17,10 @@ h2{margin:2.5rem 0 .75rem;padding-bottom:.3rem;border-bottom:1px solid var(--lin
 h3{margin:0;font-size:1rem;overflow-wrap:anywhere}
 p{margin:.4rem 0;overflow-wrap:anywhere}
 a{color:var(--accent)}
-.lead{color:var(--t2)}
+.lead{margin-top:.9rem;font-size:1.1em}
+td.time{min-width:8.5rem}
+.source{margin:.15rem 0 .15rem 1rem;padding-left:.6rem;border-left:2px solid var(--line);color:var(--t2);white-space:pre-wrap;overflow-wrap:anywhere}
+.source b{color:var(--t3);font-weight:400}
 .warning{margin:1rem 0;padding:.6rem .9rem;border-left:3px solid var(--fault);background:var(--s2)}
 .mono,td.number,th.number,pre{font-family:'JetBrains Mono','JetBrains Mono Variable',ui-monospace,Menlo,Consolas,monospace;font-variant-numeric:tabular-nums;font-size:.86em}
 dl{display:grid;grid-template-columns:max-content 1fr max-content 1fr;gap:.2rem 1.25rem;margin:1.25rem 0 0}
@@ -42,7 +45,8 @@ td.number,th.number{text-align:right;white-space:nowrap}
 .finding header{display:flex;gap:.9rem;align-items:baseline;flex-wrap:wrap}
 .finding .when{color:var(--t2)}
 .evidence{margin:.4rem 0;padding:0;list-style:none}
-.evidence .mono{margin-right:.75rem;color:var(--t3)}
+.evidence li{margin:.3rem 0}
+.evidence li>span.mono{margin-right:.75rem;color:var(--t3)}
 .moment{margin:0 0 2.25rem}
 .moment header{display:flex;gap:.9rem;align-items:baseline;flex-wrap:wrap}
 .moment .when{color:var(--t2)}

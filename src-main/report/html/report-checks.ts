@@ -5,53 +5,36 @@ import {
   groupFindings,
   getRuleOutcome,
   RELATED_FINDINGS_HEADING,
-} from '../../../src-main/api/index.ts';
-import type { RuleFindings, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
-import { formatSelection } from '../../stores/selection.ts';
-import { formatRunTime } from '../../drawing/ruler.ts';
-import { pluralize } from '../../wording/format.ts';
-import { getRuleName, getRuleDescription } from '../../wording/verdicts.ts';
-import { buildRuleStatusRows, getSelectionForFinding } from '../checks/check-rows.ts';
+} from '../../api/index.ts';
+import type { RuleFindings, TraceCheckResult, TraceInfo } from '../../api/index.ts';
+import type { TimelineImage } from '../../../src-renderer/features/timeline/picture/timeline-image.ts';
+import { formatRunTime } from '../../../src-renderer/drawing/ruler.ts';
+import { pluralize } from '../../../src-renderer/wording/format.ts';
+import { getRuleName, getRuleDescription } from '../../../src-renderer/wording/verdicts.ts';
+import {
+  buildRuleStatusRows,
+  getSelectionForFinding,
+} from '../../../src-renderer/features/checks/check-rows.ts';
 import { renderViolationDiagram } from './violation-diagram.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
-import type { ReportOptions, ReportData } from './report-data.ts';
-import type { ReportFinding } from './report-findings.ts';
+import type { ReportData } from '../report-data.ts';
+import type { ReportFinding } from '../report-findings.ts';
 import { renderImageFigure } from './report-picture.ts';
 import { renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
 
-/**
- * The rules whose violation reports mention only nodes, terms, log entries and operations, and so need no
- * redaction. The reports of all other rules, including unknown rules, may contain client keys, values or
- * their hashes.
- */
-const RULES_WITHOUT_CLIENT_DATA: ReadonlySet<string> = new Set([
-  'election-safety',
-  'leader-append-only',
-  'leader-completeness',
-  'monotonic',
-  'vote-durability',
-  'committed-is-durable',
-  'configuration',
-  'exactly-once',
-  'acknowledged-never-lost',
-  'liveness',
-]);
-
-export function renderChecksSection(
-  { checked, findings, info }: ReportData,
-  { redacted }: ReportOptions,
-): Markup {
-  const check = checked?.check ?? null;
+export function renderChecksSection(data: ReportData<TimelineImage>): Markup {
+  const { checked, findings, info } = data;
+  const check = checked.check ?? null;
   return html`<section aria-labelledby="findings">
     <h2 id="findings">Checks</h2>
-    ${checked?.error !== undefined && html`<p class="warning">The run could not be checked: ${checked.error}</p>`}
-    ${findings.length === 0 ? renderNoFindings(info, check) : groupFindings(findings).map((group) => renderGroup(group, check, info, redacted))}
-    ${check !== null && verdicts(check, redacted)}
+    ${checked.error !== undefined && html`<p class="warning">The run could not be checked: ${checked.error}</p>`}
+    ${findings.length === 0 && check !== null && renderNoFindings(info, check)}
+    ${groupFindings(findings).map((group) => renderGroup(group, data))} ${check !== null && verdicts(check)}
   </section>`;
 }
 
-function verdicts(check: TraceCheckResult, redacted: boolean): Markup {
+function verdicts(check: TraceCheckResult): Markup {
   return html`<div class="scroll">
     <table>
       <caption>
@@ -68,13 +51,12 @@ function verdicts(check: TraceCheckResult, redacted: boolean): Markup {
         ${buildRuleStatusRows(check, null).map(({ id, verdict, checked, reason, measured }) => {
           const { name, says, source } = getRuleDescription(id, check.protocol);
           const outcome = getRuleOutcome({ verdict, checked });
-          const showsReason = reason !== null && (!redacted || RULES_WITHOUT_CLIENT_DATA.has(id));
           return html`<tr>
             <th scope="row">${name}</th>
             <td class="${outcome === 'not exercised' ? 'muted' : outcome}">${outcome}</td>
             ${renderNumberCells(checked)}
             <td>
-              ${says} ${source}${verdict === 'unknown' && showsReason && `. Unknown because ${reason}.`}
+              ${says} ${source}${verdict === 'unknown' && reason !== null && `. Unknown because ${reason}.`}
               ${measured !== undefined && html`<br />${measured}`}
             </td>
           </tr>`;
@@ -84,51 +66,38 @@ function verdicts(check: TraceCheckResult, redacted: boolean): Markup {
   </div>`;
 }
 
-function renderGroup(
-  group: readonly RuleFindings<ReportFinding>[],
-  check: TraceCheckResult | null,
-  info: TraceInfo,
-  redacted: boolean,
-): Markup {
+function renderGroup(group: readonly RuleFindings<ReportFinding<TimelineImage>>[], data: ReportData): Markup {
   return html`${group.map(
     ({ first, repeats }, place) =>
       html`${place === 1 && html`<p class="muted">${RELATED_FINDINGS_HEADING}:</p>`}
-      ${renderFinding(first, check, info, redacted)}
+      ${renderFinding(first, data)}
       ${
         repeats.length > 0 &&
         html`<details>
           <summary>${describeOmittedFindings(repeats.length)}</summary>
-          ${repeats.map((repeat) => renderFinding(repeat, check, info, redacted))}
+          ${repeats.map((repeat) => renderFinding(repeat, data))}
         </details>`
       }`,
   )}`;
 }
 
-function renderFinding(
-  finding: ReportFinding,
-  check: TraceCheckResult | null,
-  info: TraceInfo,
-  redacted: boolean,
-): Markup {
+function renderFinding(finding: ReportFinding<TimelineImage>, data: ReportData): Markup {
   const { rule, atNs, text, evidence, picture, operation } = finding;
+  const {
+    info,
+    checked: { check },
+  } = data;
   const selected = getSelectionForFinding(finding);
   const explanation = operation === undefined ? null : (check?.linearizability.explanation ?? null);
   return html`<article class="finding">
     <header>
       <h3>${getRuleName(rule)}</h3>
       <span class="when">${formatRunTime(info, atNs)}</span>
-      ${renderRunLink(info, atNs, selected === null ? undefined : formatSelection(selected))}
+      ${renderRunLink(data, atNs, selected === null ? undefined : `${selected.kind}:${selected.id}`)}
     </header>
+    <p>${text}</p>
+    ${explanation !== null && renderViolationDiagram(explanation)}
     ${
-      redacted && !RULES_WITHOUT_CLIENT_DATA.has(rule)
-        ? html`<p class="muted">
-            The rule was violated here. The details are redacted because they contain client data.
-          </p>`
-        : html`<p>${text}</p>`
-    }
-    ${!redacted && explanation !== null && renderViolationDiagram(explanation)}
-    ${
-      !redacted &&
       evidence.length > 0 &&
       html`<ul class="evidence">
         ${evidence.map((one) => html`<li><span class="mono">${formatRunTime(info, one.atNs, 6)}</span> ${one.text}</li>`)}

@@ -2,15 +2,15 @@
  * Prepares the findings (rule violations) of a run for a report, with enough detail to understand them
  * without opening the trace.
  */
-import type { EvidenceEvent, FindingRow, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
-import { mergeFindings } from '../checks/check-rows.ts';
-import type { FindingListItem } from '../checks/check-rows.ts';
-import type { ReportImage, ReportContext } from './report-data.ts';
+import type { EvidenceEvent, FindingRow, TraceInfo } from '../api/index.ts';
+import { mergeFindings } from '../../src-renderer/features/checks/check-rows.ts';
+import type { FindingListItem } from '../../src-renderer/features/checks/check-rows.ts';
+import type { ReportContext } from './report-data.ts';
 
-export interface ReportFinding extends FindingListItem {
+export interface ReportFinding<Picture = unknown> extends FindingListItem {
   readonly evidence: readonly EvidenceEvent[];
   /** An image of the Timeline around the events involved in the violation. */
-  readonly picture: ReportImage | null;
+  readonly picture: Picture | null;
 }
 
 /**
@@ -22,22 +22,21 @@ const EVIDENCE_MAX = 12;
 /** The minimum time shown before and after the events involved in a violation. */
 const AROUND_NS_MIN = 25_000_000;
 
-export async function gatherReportFindings(
-  { ask, paint }: Pick<ReportContext, 'ask' | 'paint'>,
+export async function gatherReportFindings<Picture>(
+  { ask, paint, checked }: ReportContext<Picture>,
   info: TraceInfo,
-  check: TraceCheckResult | null,
-  recorded: readonly FindingRow[],
-): Promise<ReportFinding[]> {
+): Promise<ReportFinding<Picture>[]> {
+  const { findings: recorded } = await ask('findings', {});
   const pictured = new Set<string>();
-  const findings: ReportFinding[] = [];
-  for (const finding of mergeFindings(check, recorded)) {
+  const findings: ReportFinding<Picture>[] = [];
+  for (const finding of mergeFindings(checked.check ?? null, recorded)) {
     const { rule, atNs, operation } = finding;
     const evidence = finding.evidence ?? (await eventsOf({ ask }, finding));
     // A violation that involves a client operation gets a linearizability diagram instead of a Timeline
     // image.
     const isPictured = operation === undefined && !pictured.has(rule) && pictured.size < PICTURES_MAX;
     if (isPictured) pictured.add(rule);
-    const picture = isPictured ? await paint({ atNs, ...around(atNs, evidence), isWhole: true }, info) : null;
+    const picture = isPictured ? await paint({ ...around(atNs, evidence), cursorNs: atNs }, info) : null;
     findings.push({ ...finding, evidence, picture });
   }
   return findings;
@@ -48,7 +47,7 @@ export async function gatherReportFindings(
  * longer in the trace are skipped.
  */
 async function eventsOf(
-  { ask }: Pick<ReportContext, 'ask'>,
+  { ask }: Pick<ReportContext<unknown>, 'ask'>,
   { events }: FindingRow,
 ): Promise<EvidenceEvent[]> {
   const evidence: EvidenceEvent[] = [];

@@ -2,52 +2,44 @@
  * The Bookmarks section of a report: each bookmark's note, the Timeline around it, and the state of every
  * node.
  */
-import { getVocabulary } from '../../../src-main/api/index.ts';
-import type { NodeState, ProtocolVocabulary, TraceInfo } from '../../../src-main/api/index.ts';
-import { formatRunTime } from '../../drawing/ruler.ts';
-import { describeNodeBallot } from '../../wording/ballots.ts';
-import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
-import { getRoleOrStatusLabel } from '../../wording/nodes.ts';
+import { getVocabulary } from '../../api/index.ts';
+import type { NodeState, ProtocolVocabulary } from '../../api/index.ts';
+import { formatRunTime } from '../../../src-renderer/drawing/ruler.ts';
+import { describeNodeBallot } from '../../../src-renderer/wording/ballots.ts';
+import { formatAppliedIndex, formatLogIndex } from '../../../src-renderer/wording/node-facts.ts';
+import { getRoleOrStatusLabel } from '../../../src-renderer/wording/nodes.ts';
+import type { TimelineImage } from '../../../src-renderer/features/timeline/picture/timeline-image.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
-import type { ReportOptions, ReportData, ReportBookmark } from './report-data.ts';
+import type { ReportData, ReportBookmark } from '../report-data.ts';
 import { renderImageFigure } from './report-picture.ts';
 import { renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
 
-/**
- * The event kinds whose descriptions contain client keys and values, which are hidden in a redacted report.
- */
-const WRITTEN_KINDS: ReadonlySet<string> = new Set(['invoke', 'complete', 'operator', 'request', 'answer']);
-
-export function renderBookmarksSection(data: ReportData, choice: ReportOptions): Markup {
-  const content =
-    data.moments.length === 0
-      ? html`<p class="muted">This run has no bookmarks.</p>`
-      : html`${data.moments.map((moment, at) => renderBookmark(moment, at + 1, data.info, choice))}`;
+export function renderBookmarksSection(data: ReportData<TimelineImage>): Markup | false {
+  if (data.moments.length === 0) return false;
   return html`<section aria-labelledby="moments">
     <h2 id="moments">Bookmarks</h2>
-    ${content}
+    ${data.moments.map((moment, at) => renderBookmark(moment, at + 1, data))}
   </section>`;
 }
 
 function renderBookmark(
-  { bookmark, event, state, picture }: ReportBookmark,
+  { bookmark, event, state, picture }: ReportBookmark<TimelineImage>,
   number: number,
-  info: TraceInfo,
-  { redacted }: ReportOptions,
+  data: ReportData,
 ): Markup {
+  const { info } = data;
   const words = getVocabulary(info.protocol, info.coverage);
   const when = formatRunTime(info, bookmark.atNs);
-  const sentence = event !== null && !(redacted && WRITTEN_KINDS.has(event.event.kind)) && event.text;
   return html`<article class="moment" aria-labelledby="moment-${number}">
     <header>
       <h3 id="moment-${number}">${number}. ${bookmark.title}</h3>
       <span class="when mono">${when}</span
-      >${renderRunLink(info, bookmark.atNs, bookmark.event === null ? undefined : `event:${bookmark.event}`)}
+      >${renderRunLink(data, bookmark.atNs, bookmark.event === null ? undefined : `event:${bookmark.event}`)}
     </header>
     ${bookmark.note !== '' && html`<p class="note"><span>${bookmark.note}</span></p>`}
-    ${sentence !== false && html`<p><span class="muted">Event:</span> ${sentence}</p>`}
-    ${picture !== null && renderImageFigure(picture)}
+    ${event !== null && html`<p><span class="muted">Event:</span> ${event.text}</p>`}
+    ${renderImageFigure(picture)}
     <div class="scroll states">
       <table>
         <caption>

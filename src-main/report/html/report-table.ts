@@ -1,50 +1,42 @@
 /** Helpers for the tables of a report. */
-import type { TraceInfo } from '../../../src-main/api/index.ts';
-import { formatLink } from '../../../src-main/api/links.ts';
-import { formatRunTime } from '../../drawing/ruler.ts';
-import { formatCount } from '../../wording/format.ts';
+import { formatLink } from '../../api/links.ts';
+import { formatRunTime } from '../../../src-renderer/drawing/ruler.ts';
+import { formatCount } from '../../../src-renderer/wording/format.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
-import type { ReportSection } from './report-data.ts';
+import type { ReportData } from '../report-data.ts';
 
 export interface TableSection {
-  id: ReportSection;
+  id: string;
   title: string;
-  none: string;
   caption?: string;
   headings: readonly string[];
   rows: readonly Markup[];
 }
 
-/**
- * Renders a section that contains one table. If there are no rows, it shows the placeholder text from the
- * `none` field instead.
- */
-export function renderTableSection(part: TableSection): Markup {
-  const content =
-    part.rows.length === 0
-      ? html`<p class="muted">${part.none}</p>`
-      : html`<div class="scroll">
-          <table>
-            ${
-              part.caption !== undefined &&
-              html`<caption>
-                ${part.caption}
-              </caption>`
-            }
-            <thead>
-              <tr>
-                ${renderHeadingCells(...part.headings)}
-              </tr>
-            </thead>
-            <tbody>
-              ${part.rows}
-            </tbody>
-          </table>
-        </div>`;
+/** Renders a section that contains one table, or nothing if the table has no rows. */
+export function renderTableSection(part: TableSection): Markup | false {
+  if (part.rows.length === 0) return false;
   return html`<section aria-labelledby="${part.id}">
     <h2 id="${part.id}">${part.title}</h2>
-    ${content}
+    <div class="scroll">
+      <table>
+        ${
+          part.caption !== undefined &&
+          html`<caption>
+            ${part.caption}
+          </caption>`
+        }
+        <thead>
+          <tr>
+            ${renderHeadingCells(...part.headings)}
+          </tr>
+        </thead>
+        <tbody>
+          ${part.rows}
+        </tbody>
+      </table>
+    </div>
   </section>`;
 }
 
@@ -65,7 +57,8 @@ export function renderNumberCells(...values: (string | number)[]): Markup[] {
 }
 
 /** Renders a link that opens the run in Quorum Lab at this time. */
-export function renderRunLink(info: TraceInfo, atNs: number, select?: string): Markup {
+export function renderRunLink({ info, redacted }: ReportData, atNs: number, select?: string): Markup | false {
+  if (redacted) return false;
   const link = formatLink({
     runId: info.runId,
     view: 'timeline',

@@ -1,6 +1,8 @@
 /** The sections of a report that follow the bookmarks: the tables, the latency chart and the settings. */
 import {
-  COVERAGE_ASPECT_NAMES,
+  formatFileTimeRange,
+  isInferredFault,
+  readImportSummary,
   getMeasureCertainty,
   formatMilliseconds,
   getLeaderlessTimeMs,
@@ -8,27 +10,30 @@ import {
   hasClientTimes,
   formatWithCertainty,
   getVocabulary,
-} from '../../../src-main/api/index.ts';
+} from '../../api/index.ts';
 import type {
-  CoverageAspect,
   Coverage,
   ElectionRow,
-  EventDetail,
+  FileSummary,
   ProtocolVocabulary,
   RunMetricName,
-  TraceInfo,
-} from '../../../src-main/api/index.ts';
-import { formatRunTime } from '../../drawing/ruler.ts';
-import { formatElectionTerm, formatTimeToFirstCommit, formatVoters } from '../../wording/election-times.ts';
-import { formatFaultTitle, formatFaultParameterLines } from '../../wording/faults.ts';
-import { bytes, formatCount, pluralize } from '../../wording/format.ts';
+} from '../../api/index.ts';
+import { formatRunTime } from '../../../src-renderer/drawing/ruler.ts';
+import {
+  formatElectionTerm,
+  formatTimeToFirstCommit,
+  formatVoters,
+} from '../../../src-renderer/wording/election-times.ts';
+import { formatFaultTitle, formatFaultParameterLines } from '../../../src-renderer/wording/faults.ts';
+import { bytes, formatCount, pluralize } from '../../../src-renderer/wording/format.ts';
+import { isInferredStall } from '../../../src-renderer/features/summary/fault-sentences.ts';
 import { renderLatencyChart } from './latency-chart.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
-import type { ReportOptions, ReportData } from './report-data.ts';
+import type { ReportData } from '../report-data.ts';
 import { renderHeadingCells, renderRunLink, renderNumberCells, renderTableSection } from './report-table.ts';
 
-export function renderElectionsSection(data: ReportData): Markup {
+export function renderElectionsSection(data: ReportData): Markup | false {
   const { elections: rows, info } = data;
   const words = getVocabulary(info.protocol, info.coverage);
   if (!words.isLed) return ballots(data);
@@ -36,7 +41,6 @@ export function renderElectionsSection(data: ReportData): Markup {
   return renderTableSection({
     id: 'elections',
     title: 'Elections',
-    none: emptyText('roles', coverage, 'No leader was elected.'),
     headings: [
       'leader',
       `#${words.term}`,
@@ -59,7 +63,7 @@ export function renderElectionsSection(data: ReportData): Markup {
           <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
           ${renderNumberCells(formatRunTime(info, row.electedNs), ...electionTimes(row, words, coverage))}
           <td>${formatVoters(row, coverage)}</td>
-          <td>${renderRunLink(info, row.startedNs, `election:${row.number}`)}</td>
+          <td>${renderRunLink(data, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,
     ),
   });
@@ -83,24 +87,11 @@ function msText(measure: RunMetricName, coverage: Coverage, ms: number | null): 
   );
 }
 
-/**
- * Returns the text for a report section that has no rows. The `absent` text claims that nothing happened, so
- * it is used only if the trace fully records this kind of data.
- */
-function emptyText(aspect: CoverageAspect, coverage: Coverage, absent: string): string {
-  if (coverage[aspect] === 'full') return absent;
-  const name = COVERAGE_ASPECT_NAMES[aspect];
-  return coverage[aspect] === 'none'
-    ? `Unknown: the trace does not record ${name}.`
-    : `Unknown: none were recorded, but the trace records ${name} only partially.`;
-}
-
 /** Renders the ballots table, which replaces the elections table for basic Paxos. */
-function ballots({ totals }: ReportData): Markup {
+function ballots({ totals }: ReportData): Markup | false {
   return renderTableSection({
     id: 'elections',
     title: 'Ballots',
-    none: 'No value was proposed.',
     headings: ['proposer', '#chosen', '#preempted'],
     rows: (totals.ballots ?? []).map(
       ({ node, chosen, outbid }) =>
@@ -112,13 +103,12 @@ function ballots({ totals }: ReportData): Markup {
   });
 }
 
-export function renderMetricsSection(data: ReportData): Markup {
-  const { coverage } = data.info;
-  const unknown = (aspect: CoverageAspect): Markup | false =>
-    coverage[aspect] === 'none' && html`<p class="muted">${emptyText(aspect, coverage, '')}</p>`;
+export function renderMetricsSection(data: ReportData): Markup | false {
+  const { operations, messages } = data.totals;
+  if (operations.invoked + messages.sent === 0) return false;
   return html`<section aria-labelledby="figures">
     <h2 id="figures">Operations and messages</h2>
-    ${unknown('clients') || operationsTable(data)} ${unknown('messages') || messagesTable(data)}
+    ${operations.invoked > 0 && operationsTable(data)} ${messages.sent > 0 && messagesTable(data)}
   </section>`;
 }
 
@@ -184,85 +174,92 @@ export function renderLatencySection({
   elections: held,
   faults: injected,
   info,
-}: ReportData): Markup {
+}: ReportData): Markup | false {
   const { coverage, durationNs: endNs } = info;
-  const isTimed = hasClientTimes(coverage);
-  const chart = isTimed ? renderLatencyChart({ buckets, elections: held, faults: injected, endNs }) : null;
-  const none = isTimed
-    ? emptyText('clients', coverage, 'No client operation was acknowledged.')
-    : 'Unknown: the source has no timestamps.';
-  const content =
-    chart === null
-      ? html`<p class="muted">${none}</p>`
-      : html`<figure>
-          ${chart}
-          <figcaption>
-            Top: latency of acknowledged operations on a log scale (p50 in blue, p99 in violet). Bottom:
-            acknowledged operations per second (green). Shaded areas are
-            faults.${getVocabulary(info.protocol).isLed && ' Vertical lines mark new leaders.'}
-          </figcaption>
-        </figure>`;
+  const chart =
+    hasClientTimes(coverage) && renderLatencyChart({ buckets, elections: held, faults: injected, endNs });
+  if (!chart) return false;
   return html`<section aria-labelledby="latency">
     <h2 id="latency">Latency over time</h2>
-    ${content}
+    <figure>
+      ${chart}
+      <figcaption>
+        Top: latency of acknowledged operations on a log scale (p50 in blue, p99 in violet). Bottom:
+        acknowledged operations per second (green). Shaded areas are
+        faults.${getVocabulary(info.protocol).isLed && ' Vertical lines mark new leaders.'}
+      </figcaption>
+    </figure>
   </section>`;
 }
 
-export function renderFaultsSection({ faults: rows, exits, info }: ReportData): Markup {
-  if (exits.length > 0) return processExits(exits, info);
+export function renderFaultsSection(data: ReportData): Markup | false {
+  const { faults: rows, exits, info } = data;
+  if (exits.length > 0) return processExits(data);
   return renderTableSection({
     id: 'faults',
     title: 'Faults',
-    none: emptyText('faults', info.coverage, 'No faults were injected.'),
     headings: ['fault', '#from', '#to', 'parameters', ''],
     rows: rows.map(
       (row) =>
         html`<tr>
           <th scope="row">${formatFaultTitle(row)}</th>
-          ${renderNumberCells(formatRunTime(info, row.fromNs), row.toNs === null ? 'the end' : formatRunTime(info, row.toNs))}
-          <td>${formatFaultParameterLines(row.parameters).join(', ') || '–'}</td>
-          <td>${renderRunLink(info, row.fromNs, `fault:${row.id}`)}</td>
+          ${renderNumberCells(`${isInferredStall(row) ? 'before ' : ''}${formatRunTime(info, row.fromNs)}`, row.toNs === null ? 'the end' : formatRunTime(info, row.toNs))}
+          <td>${(!isInferredFault(row) && formatFaultParameterLines(row.parameters).join(', ')) || '–'}</td>
+          <td>${renderRunLink(data, row.fromNs, `fault:${row.id}`)}</td>
         </tr>`,
     ),
   });
 }
 
 /** Lists process exits in place of the faults, for a trace that does not record faults. */
-function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
+function processExits(data: ReportData): Markup | false {
   return renderTableSection({
     id: 'faults',
     title: 'Faults',
-    none: '',
     caption:
       'The trace does not record faults. It shows the following server crashes and stops, and there may have been others.',
     headings: ['event', '#at', ''],
-    rows: exits.map(
+    rows: data.exits.map(
       ({ id, text, event }) =>
         html`<tr>
           <th scope="row">${text}</th>
-          ${renderNumberCells(formatRunTime(info, event.atNs))}
-          <td>${renderRunLink(info, event.atNs, `event:${id}`)}</td>
+          ${renderNumberCells(formatRunTime(data.info, event.atNs))}
+          <td>${renderRunLink(data, event.atNs, `event:${id}`)}</td>
         </tr>`,
     ),
   });
 }
 
-export function renderSettingsSection(
-  { options, scenario, coverage }: TraceInfo,
-  { redacted }: ReportOptions,
-): Markup {
-  const script =
-    scenario === null
-      ? coverage.setup !== 'none' &&
-        html`<p class="muted">This run was controlled manually, without a scenario.</p>`
-      : redacted
-        ? html`<p class="muted">The scenario is redacted.</p>`
-        : html`<h3>Scenario</h3>
-            <pre>${scenario}</pre>`;
+export function renderSettingsSection(data: ReportData): Markup | false {
+  const { options, scenario, coverage } = data.info;
+  const files = readImportSummary(options)?.files;
+  if (files) return renderImportedFiles(files);
   return html`<section aria-labelledby="settings">
     <h2 id="settings">Settings and scenario</h2>
     <h3>${coverage.setup === 'none' ? 'Source of the trace' : 'Replica options'}</h3>
     <pre>${JSON.stringify(options, null, 2)}</pre>
-    ${script}
+    ${
+      scenario !== null &&
+      !data.redacted &&
+      html`<h3>Scenario</h3>
+        <pre>${scenario}</pre>`
+    }
   </section>`;
+}
+
+function renderImportedFiles(files: readonly FileSummary[]): Markup | false {
+  return renderTableSection({
+    id: 'settings',
+    title: 'Log files',
+    headings: ['file', 'system', '#lines read', '#understood', 'time range'],
+    rows: files.map(
+      (one) =>
+        html`<tr>
+          <th scope="row">${one.file}</th>
+          <td>${one.system} ${one.version ?? ''}</td>
+          ${renderNumberCells(one.linesRead, one.linesUnderstood)}
+          <td>${formatFileTimeRange(one)}</td>
+        </tr>`,
+    ),
+  });
 }

@@ -2,7 +2,7 @@
  * Safe HTML templates. Titles and notes are untrusted, so every interpolated value is escaped unless it is
  * `Markup`.
  */
-import { escapeMarkup } from '../../../src-main/api/index.ts';
+import { escapeMarkup } from '../../api/index.ts';
 
 /** A piece of trusted HTML, normally created by {@link html}. */
 export class Markup {

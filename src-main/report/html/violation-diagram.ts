@@ -2,9 +2,15 @@
  * Draws a linearizability violation as a static SVG for the report, with the same layout as in the Checks
  * view.
  */
-import type { ViolationExplanation } from '../../../src-main/api/index.ts';
-import { OPERATION_BAR_HEIGHT_PX, layoutViolationDiagram } from '../checks/violation-diagram-layout.ts';
-import type { OperationBar, ViolationDiagramLayout } from '../checks/violation-diagram-layout.ts';
+import type { ViolationExplanation } from '../../api/index.ts';
+import {
+  OPERATION_BAR_HEIGHT_PX,
+  layoutViolationDiagram,
+} from '../../../src-renderer/features/checks/violation-diagram-layout.ts';
+import type {
+  OperationBar,
+  ViolationDiagramLayout,
+} from '../../../src-renderer/features/checks/violation-diagram-layout.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 

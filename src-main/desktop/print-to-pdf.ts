@@ -1,13 +1,5 @@
-/**
- * Saves reports that the UI generated. The user chooses the file, and the page never sees its path. PDFs are
- * printed here from the same HTML.
- */
-import { writeFile } from 'node:fs/promises';
-import path from 'node:path';
+/** Prints a report to a PDF. */
 import { BrowserWindow, session, type Session } from 'electron';
-import { parseReport } from '../api/schemas.ts';
-import { chooseReportFile } from './dialogs.ts';
-import type { RecentFolderStore } from './last-folders.ts';
 
 /** A separate in-memory session that serves only the report page. */
 const PARTITION = 'report';
@@ -18,32 +10,8 @@ const POLICY =
   "default-src 'none'; img-src data:; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
 const MARGIN_INCHES = 0.55;
 
-/**
- * Asks for a file and writes the report to it. `saved` is false if the user cancelled. Throws an error with a
- * message for the user.
- */
-export async function saveReport(
-  window: BrowserWindow,
-  folders: RecentFolderStore,
-  given: unknown,
-): Promise<{ saved: boolean }> {
-  const { name, format, html } = parseReport(given);
-  const file = await chooseReportFile(window, folders, `${name}.${format}`, format);
-  if (file === undefined) return { saved: false };
-  const content = format === 'pdf' ? await printToPdf(html) : html;
-  try {
-    await writeFile(file, content);
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : String(error);
-    throw new Error(`Cannot write ${path.basename(file)} (${code}). Choose another folder.`, {
-      cause: error,
-    });
-  }
-  return { saved: true };
-}
-
 /** Prints the HTML to a PDF in a hidden window with scripts disabled. */
-async function printToPdf(html: string): Promise<Uint8Array> {
+export async function printToPdf(html: string): Promise<Uint8Array> {
   const pages = session.fromPartition(PARTITION);
   serveOnly(pages, html);
   const hidden = new BrowserWindow({

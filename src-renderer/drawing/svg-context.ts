@@ -1,8 +1,8 @@
 /**
- * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same chart code
- * can draw on screen and export a vector image. It implements only what the charts use.
+ * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same code can
+ * draw on screen and export a vector image. It implements only what the charts and views use.
  */
-import { escapeMarkup } from '../../../src-main/api/index.ts';
+import { escapeMarkup } from '../../src-main/api/index.ts';
 
 /** A 2D transform (a, b, c, d, e, f), as in the canvas API. */
 type Matrix = readonly [number, number, number, number, number, number];
@@ -100,6 +100,9 @@ export class SvgContext {
   setTransform(...matrix: Matrix): void {
     this.#matrix = matrix;
   }
+  getTransform(): { a: number } {
+    return { a: this.#matrix[0] };
+  }
   resetTransform(): void {
     this.#matrix = FIRST.matrix;
   }
@@ -137,6 +140,16 @@ export class SvgContext {
   rect(x: number, y: number, width: number, height: number): void {
     const [right, bottom] = [x + width, y + height];
     this.#path += `M${this.#place(x, y)}L${this.#place(right, y)}L${this.#place(right, bottom)}L${this.#place(x, bottom)}Z`;
+  }
+  roundRect(x: number, y: number, width: number, height: number, wanted: number): void {
+    const radius = Math.max(Math.min(wanted, width / 2, height / 2), 0);
+    const [right, bottom] = [x + width, y + height];
+    const corner = (toX: number, toY: number): string =>
+      `A${short(radius)} ${short(radius)} 0 0 1 ${this.#place(toX, toY)}`;
+    this.#path += `M${this.#place(x + radius, y)}L${this.#place(right - radius, y)}${corner(right, y + radius)}`;
+    this.#path += `L${this.#place(right, bottom - radius)}${corner(right - radius, bottom)}`;
+    this.#path += `L${this.#place(x + radius, bottom)}${corner(x, bottom - radius)}`;
+    this.#path += `L${this.#place(x, y + radius)}${corner(x + radius, y)}Z`;
   }
   /** Draws the arc in two halves, because a single SVG arc cannot form a full circle. */
   arc(x: number, y: number, radius: number, from: number, to: number): void {
@@ -190,6 +203,18 @@ export class SvgContext {
   }
   /** Accepts numbers too, as a real canvas does, because Chart.js passes numeric tick labels unconverted. */
   fillText(text: string | number, x: number, y: number): void {
+    this.#write(String(text), x, y, `fill="${escapeMarkup(this.fillStyle)}"`);
+  }
+  strokeText(text: string, x: number, y: number): void {
+    this.#write(
+      text,
+      x,
+      y,
+      `fill="none" stroke="${escapeMarkup(this.strokeStyle)}" stroke-width="${short(this.lineWidth)}"`,
+    );
+  }
+
+  #write(text: string, x: number, y: number, paint: string): void {
     if (text === '') return;
     const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 10);
     const below = (BASELINES[this.textBaseline] ?? 0) * size;
@@ -198,9 +223,9 @@ export class SvgContext {
     const place = isTurned
       ? `transform="matrix(${this.#matrix.map(short).join(' ')})" x="${short(x)}" y="${short(y + below)}"`
       : `x="${short(x + this.#matrix[4])}" y="${short(y + below + this.#matrix[5])}"`;
-    const look = `style="font:${escapeMarkup(this.font)}" fill="${escapeMarkup(this.fillStyle)}"`;
+    const look = `style="font:${escapeMarkup(this.font)}" ${paint}`;
     this.#parts.push(
-      `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escapeMarkup(String(text))}</text>`,
+      `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escapeMarkup(text)}</text>`,
     );
   }
 

@@ -1,0 +1,37 @@
+/** Runs an import, an export or a report in its own process, with progress and Ctrl+C. */
+import type { ImportExportTask } from '../cluster/exchange-process.ts';
+import { ChildProcessReaper } from '../cluster/reaper.ts';
+import type { ImportExportProgress } from '../trace/exchange/exchange-messages.ts';
+import { ExchangeError } from '../trace/exchange/output-file.ts';
+import { onInterrupt } from './interruptible.ts';
+import { printProgress, UsageError } from './output.ts';
+
+const REPORT_MS = 1_000;
+
+export async function runHelperProcess<T>(
+  begin: (reaper: ChildProcessReaper) => ImportExportTask<T>,
+): Promise<T> {
+  const reaper = new ChildProcessReaper();
+  let begun: ImportExportTask<T> | undefined;
+  const stopListening = onInterrupt(() => begun?.cancel());
+  try {
+    begun = begin(reaper);
+    return await begun.outcome;
+  } catch (error) {
+    throw error instanceof ExchangeError ? new UsageError(error.message) : error;
+  } finally {
+    stopListening();
+    reaper.close();
+  }
+}
+
+/** Returns a listener that prints progress to standard error once per second. */
+export function createProgressPrinter(): (at: ImportExportProgress) => void {
+  let reportedMs = performance.now();
+  return ({ phase, done, total }) => {
+    if (performance.now() - reportedMs < REPORT_MS) return;
+    reportedMs = performance.now();
+    const share = total === 0 ? 0 : Math.floor((done / total) * 100);
+    printProgress(`${phase} ${share}%`);
+  };
+}

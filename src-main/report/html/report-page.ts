@@ -1,0 +1,121 @@
+/**
+ * Renders a report as a single self-contained HTML page, with no scripts, external files or network requests.
+ */
+import type { ReportSection } from '../../api/index.ts';
+import {
+  getMeasureCertainty,
+  formatTimestamp,
+  formatMeasure,
+  formatWithCertainty,
+  getVocabulary,
+} from '../../api/index.ts';
+import type { TimelineImage } from '../../../src-renderer/features/timeline/picture/timeline-image.ts';
+import { bytes, formatCount, pluralize } from '../../../src-renderer/wording/format.ts';
+import { LIGHT_TOKENS } from '../light-tokens.ts';
+import { html, Markup } from './markup.ts';
+import { renderChecksSection } from './report-checks.ts';
+import { describeReportOrigin, formatUtcSeconds, type ReportData } from '../report-data.ts';
+import { renderBookmarksSection } from './report-bookmarks.ts';
+import {
+  renderIncidentDetails,
+  renderIncidentsTable,
+  renderUnknowns,
+  renderWholeRun,
+} from './report-incidents.ts';
+import {
+  renderElectionsSection,
+  renderFaultsSection,
+  renderMetricsSection,
+  renderLatencySection,
+  renderSettingsSection,
+} from './report-sections.ts';
+import { buildReportCss } from './report-style.ts';
+
+export function renderReportPage(data: ReportData<TimelineImage>): string {
+  const { info } = data;
+  // If there are violations, the Checks section comes before the details of the incidents.
+  const isBroken = data.findings.length > 0;
+  const part = (
+    section: ReportSection,
+    render: (data: ReportData<TimelineImage>) => Markup | false,
+  ): Markup | false => data.sections.has(section) && render(data);
+  const page = html`<!doctype html>
+    <html lang="en">
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta
+          http-equiv="Content-Security-Policy"
+          content="default-src 'none'; img-src data:; style-src 'unsafe-inline'"
+        />
+        <meta name="generator" content="Quorum Lab" />
+        <title>${info.title} – report</title>
+        <style>
+          ${new Markup(buildReportCss(LIGHT_TOKENS))}
+        </style>
+      </head>
+      <body>
+        <main>
+          <header>
+            <h1>${info.title}</h1>
+            <p class="lead">${data.summary.summary.join(' ')}</p>
+          </header>
+          ${renderIncidentsTable(data)} ${renderWholeRun(data)} ${isBroken && renderChecksSection(data)}
+          ${renderIncidentDetails(data)} ${renderUnknowns(data)} ${part('moments', renderBookmarksSection)}
+          ${part('elections', renderElectionsSection)} ${part('figures', renderMetricsSection)}
+          ${part('latency', renderLatencySection)} ${part('faults', renderFaultsSection)}
+          ${!isBroken && part('findings', renderChecksSection)} ${part('settings', renderSettingsSection)}
+          <section aria-labelledby="run">
+            <h2 id="run">About this run</h2>
+            ${facts(data)}
+          </section>
+          <footer>
+            ${describeReportOrigin(data)}
+            ${!data.redacted && 'The links open in Quorum Lab on any machine that has this trace.'}
+          </footer>
+        </main>
+      </body>
+    </html> `;
+  return page.text;
+}
+
+function facts({ info, figures: run, elections: held }: ReportData): Markup {
+  const { machine, versions, coverage } = info;
+  const words = getVocabulary(info.protocol, info.coverage);
+  const hasSetup = coverage.setup !== 'none';
+  const rows: [string, string, wide?: boolean][] = [
+    ['started', coverage.times === 'none' ? 'unknown' : formatUtcSeconds(info.startedAt)],
+    ['duration', formatMeasure('duration', coverage, info.durationNs, (ns) => formatTimestamp(ns))],
+    ['nodes', formatWithCertainty(info.nodes.join(', '), getMeasureCertainty('nodes', coverage))],
+    ['seed', hasSetup ? String(info.seed) : 'unknown'],
+    ...(words.isLed
+      ? [['elections', formatMeasure('elections', coverage, held.length, formatCount)] as [string, string]]
+      : []),
+    [`highest ${words.term}`, formatMeasure('highestTerm', coverage, run.termMax, words.number)],
+    ['events', formatCount(info.events)],
+    ['messages', formatMeasure('messages', coverage, info.messages, formatCount)],
+    ['recording', info.status],
+    ['gaps', formatCount(info.gaps)],
+    ['trace', bytes(info.fileBytes)],
+    ['schema', `version ${info.schemaVersion}`],
+    [
+      'machine',
+      hasSetup ? `${machine.os}, ${machine.cpu}, ${pluralize(machine.cores, 'core')}` : 'unknown',
+      true,
+    ],
+    [
+      'versions',
+      Object.entries(versions)
+        .map(([name, version]) => `${name} ${version}`)
+        .join(', '),
+      true,
+    ],
+    ['run', info.runId, true],
+  ];
+  return html`<dl>
+    ${rows.map(
+      ([name, value, wide]) =>
+        html`<dt>${name}</dt><dd${wide === true && new Markup(' class="wide"')}>${value}</dd>`,
+    )}
+  </dl>`;
+}

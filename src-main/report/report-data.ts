@@ -1,0 +1,161 @@
+/** Gathers the data for a report from the trace of a run. */
+import { computeAlignedTimeBuckets } from '../../src-renderer/drawing/ticks.ts';
+import { getCloseUpRange } from '../../src-renderer/features/summary/close-up.ts';
+import { loadSummary } from '../../src-renderer/features/summary/load-summary.ts';
+import { readImportNotes } from '../../src-renderer/features/summary/unknowns.ts';
+import type { TraceQueryFunction } from '../../src-renderer/features/timeline/picture/load-timeline.ts';
+import type { TimelineImageRange } from '../../src-renderer/features/timeline/picture/timeline-image.ts';
+import type {
+  BookmarkRow,
+  ClusterState,
+  ElectionRow,
+  EventDetail,
+  FaultRow,
+  IncidentSummary,
+  OperationBucket,
+  ReportSection,
+  RunMetrics,
+  TraceCheckResult,
+  TraceInfo,
+  TraceTotals,
+} from '../api/index.ts';
+import { gatherReportFindings, type ReportFinding } from './report-findings.ts';
+
+export interface ReportOptions {
+  readonly sections: ReadonlySet<ReportSection>;
+  /** True if the trace is a redacted copy. The report says so, and has no links, because the copy has a new id. */
+  readonly redacted: boolean;
+}
+
+export interface ReportBookmark<Picture> {
+  readonly bookmark: BookmarkRow;
+  /** The event that was selected when the bookmark was created. */
+  readonly event: EventDetail | null;
+  readonly state: ClusterState;
+  readonly picture: Picture;
+}
+
+/** The result of checking the whole trace, or the error that prevented it. */
+export type ReportCheckResult =
+  | { readonly check: TraceCheckResult; readonly error?: undefined }
+  | { readonly check?: undefined; readonly error: string };
+
+/** `Picture` is a picture of the Timeline, in the form that the report's format can show. */
+export interface ReportData<Picture = unknown> extends ReportOptions {
+  readonly info: TraceInfo;
+  /** When the report was created, in ISO 8601 format. */
+  readonly madeAt: string;
+  readonly summary: IncidentSummary;
+  readonly wholeRun: Picture;
+  /** The close-ups of the incidents that are described in detail, by the number of the incident. */
+  readonly closeUps: ReadonlyMap<number, Picture>;
+  readonly moments: readonly ReportBookmark<Picture>[];
+  readonly elections: readonly ElectionRow[];
+  readonly faults: readonly FaultRow[];
+  /**
+   * The events in which a server crashed or stopped. They are loaded only if the trace does not record
+   * injected faults.
+   */
+  readonly exits: readonly EventDetail[];
+  readonly figures: RunMetrics;
+  readonly totals: TraceTotals;
+  readonly checked: ReportCheckResult;
+  /** The findings in time order. Empty if the Checks section was not requested. */
+  readonly findings: readonly ReportFinding<Picture>[];
+  /** The run's client operations, aggregated into time buckets for the latency chart. */
+  readonly buckets: readonly OperationBucket[];
+}
+
+export interface ReportContext<Picture> {
+  readonly ask: TraceQueryFunction;
+  paint(range: TimelineImageRange, info: TraceInfo): Promise<Picture>;
+  readonly checked: ReportCheckResult;
+  readonly madeAt: string;
+}
+
+const EXITS_MAX = 1_000;
+const BUCKETS = 160;
+/** The minimum length of a time bucket. Shorter buckets hold too few operations for a meaningful p99. */
+const BUCKET_NS_MIN = 20_000_000;
+/** The time to show before and after a bookmark if the time range saved with it is missing or unsuitable. */
+const AROUND_NS = 1e9;
+/** The longest time range saved with a bookmark that still shows enough detail. */
+const CLOSE_NS_MAX = 4e9;
+
+/** Gathers the data for a report. Rejects if a query fails. */
+export async function gatherReportData<Picture>(
+  context: ReportContext<Picture>,
+  options: ReportOptions,
+): Promise<ReportData<Picture>> {
+  const { ask, paint, checked, madeAt } = context;
+  const { sections } = options;
+  const info = await ask('info', {});
+  const all = { fromNs: 0, toNs: Math.max(1, Math.ceil(info.durationNs)) };
+  const summary = await loadSummary(ask, checked.check ?? null);
+  const closeUps = new Map<number, Picture>();
+  for (const incident of summary.incidents)
+    if (incident.evidence.length > 0)
+      closeUps.set(incident.number, await paint(getCloseUpRange(incident, info), info));
+  const exits = {
+    ...all,
+    toNs: all.toNs + 1,
+    limit: EXITS_MAX,
+    filter: { kinds: ['process-exited' as const] },
+  };
+  const buckets = computeAlignedTimeBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN));
+  return {
+    ...options,
+    info,
+    madeAt,
+    summary,
+    wholeRun: await paint(all, info),
+    closeUps,
+    moments: sections.has('moments') ? await gatherBookmarks(context, info) : [],
+    elections: (await ask('elections', {})).elections,
+    faults: (await ask('faults', {})).faults,
+    exits: info.coverage.faults === 'none' ? (await ask('events', exits)).events : [],
+    figures: await ask('figures', {}),
+    totals: await ask('totals', {}),
+    checked,
+    findings: sections.has('findings') ? await gatherReportFindings(context, info) : [],
+    buckets: sections.has('latency') ? (await ask('operationBuckets', buckets)).buckets : [],
+  };
+}
+
+async function gatherBookmarks<Picture>(
+  { ask, paint }: ReportContext<Picture>,
+  info: TraceInfo,
+): Promise<ReportBookmark<Picture>[]> {
+  // An import turns each of its notes into a bookmark. The summary already lists them.
+  const notes = new Set(readImportNotes(info));
+  const moments: ReportBookmark<Picture>[] = [];
+  for (const bookmark of (await ask('bookmarks', {})).bookmarks) {
+    const { atNs, title, note } = bookmark;
+    if (notes.has(`${title} ${note}`.trim()) || notes.has(note)) continue;
+    moments.push({
+      bookmark,
+      event: bookmark.event === null ? null : await ask('event', { id: bookmark.event }),
+      state: await ask('stateAt', { atNs }),
+      picture: await paint({ ...getBookmarkRange(bookmark), cursorNs: atNs }, info),
+    });
+  }
+  return moments;
+}
+
+/** Returns the range saved with the bookmark if it contains the bookmark's time and is narrow enough. */
+function getBookmarkRange({ atNs, fromNs, toNs }: BookmarkRow): TimelineImageRange {
+  return fromNs !== null && toNs !== null && fromNs <= atNs && atNs <= toNs && toNs - fromNs <= CLOSE_NS_MAX
+    ? { fromNs, toNs }
+    : { fromNs: atNs - AROUND_NS, toNs: atNs + AROUND_NS };
+}
+
+/** Formats a time as `2025-11-23 09:00:00 UTC`, because a report may be read in any time zone. */
+export function formatUtcSeconds(iso: string): string {
+  return iso.replace(/^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d).*/, '$1 $2 UTC');
+}
+
+/** Returns the closing line of a report. */
+export function describeReportOrigin({ madeAt, redacted }: ReportData): string {
+  const redaction = redacted ? ' Keys, values, hosts, notes and log lines are redacted.' : '';
+  return `Generated by Quorum Lab at ${formatUtcSeconds(madeAt)}.${redaction}`;
+}

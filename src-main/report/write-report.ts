@@ -1,0 +1,155 @@
+/** Writes a report on a trace, in any format. */
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { createPalette } from '../../src-renderer/drawing/palette.ts';
+import { loadSummary } from '../../src-renderer/features/summary/load-summary.ts';
+import type { TraceQueryFunction } from '../../src-renderer/features/timeline/picture/load-timeline.ts';
+import { renderTimelineImage } from '../../src-renderer/features/timeline/picture/timeline-image.ts';
+import { getVocabulary, type IncidentSummary, type TraceInfo } from '../api/index.ts';
+import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
+import { checkTrace } from '../checks/trace/check-trace.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
+import type {
+  ExportOptions,
+  ImportExportProgress,
+  ReportOutcome,
+  ReportRequest,
+} from '../trace/exchange/exchange-messages.ts';
+import {
+  ExchangeError,
+  rejectExistingFile,
+  rejectSourceAsOutput,
+  writeExportAtomically,
+  writeStandardOutput,
+} from '../trace/exchange/output-file.ts';
+import type { ExportOutput } from '../trace/exchange/output-file.ts';
+import { getImportScratchFolder } from '../trace/exchange/partial-output.ts';
+import { copyTrace } from '../trace/exchange/trace-copy.ts';
+import { openTrace } from '../trace/reader/open.ts';
+import { renderReportPage } from './html/report-page.ts';
+import { LIGHT_TOKENS } from './light-tokens.ts';
+import { renderMarkdownReport } from './markdown-report.ts';
+import { checkReplayPageSize, renderReplayPage } from './replay-page.ts';
+import { gatherReportData, type ReportCheckResult } from './report-data.ts';
+import { renderTextTimeline } from './text-timeline.ts';
+
+type Progress = (at: ImportExportProgress) => void;
+
+/** Even the most repetitive run takes this many bytes per event in a replay page. */
+const PAGE_BYTES_PER_EVENT_MIN = 20;
+
+/**
+ * Writes the report. A redacted report is made from a redacted copy of the trace, so it cannot contain anything
+ * that redaction removes.
+ *
+ * @throws ExchangeError or TraceOpenError with a message for the user. No partial output is left behind.
+ */
+export async function writeReport(request: ReportRequest, progress: Progress): Promise<ReportOutcome> {
+  const { traceFile, out, part, force } = request;
+  if (out !== null && out !== '-') {
+    rejectExistingFile(out, force);
+    rejectSourceAsOutput(out, traceFile);
+  }
+  // The supervisor removes this folder if the process is killed.
+  const folder = getImportScratchFolder(part);
+  try {
+    createFolder(folder, out);
+    const { text, ...outcome } = await render(request, folder, progress);
+    const write = (output: ExportOutput): ExportOutput => {
+      output.write(text);
+      return output;
+    };
+    if (out === null) return { ...outcome, bytes: 0 };
+    const { bytes } =
+      out === '-' ? writeStandardOutput(write) : writeExportAtomically(out, part, force, write);
+    return { ...outcome, bytes };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function createFolder(folder: string, out: string | null): void {
+  try {
+    mkdirSync(folder, { mode: 0o700 });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new ExchangeError(`Cannot write ${out ?? folder} (${code}). Choose another folder.`, {
+      cause: error,
+    });
+  }
+}
+
+async function render(
+  request: ReportRequest,
+  folder: string,
+  progress: Progress,
+): Promise<{ text: string; events: number; summary: IncidentSummary }> {
+  const { format, redact, range, title, foreign = false } = request;
+  const copy = async (name: string, options: Partial<ExportOptions>): Promise<string> => {
+    const out = path.join(folder, name);
+    await copyTrace({ ...request, ...options, format: 'qlab', out, part: `${out}.part` }, progress);
+    return out;
+  };
+  if (format === 'replay' && range === undefined) {
+    const { events, forgotten } = await withQueries(request.traceFile, foreign, (ask) => ask('info', {}));
+    if (forgotten.length === 0) checkReplayPageSize(events * PAGE_BYTES_PER_EVENT_MIN);
+  }
+  const isCopied = redact || format === 'replay';
+  const file = isCopied ? await copy('run.qlab', {}) : request.traceFile;
+  const plainCopy = { traceFile: file, redact: false, range: undefined, title: undefined };
+  const compactTrace = format === 'replay' ? readFileSync(await copy('run.qlab.gz', plainCopy)) : undefined;
+  if (compactTrace) checkReplayPageSize((compactTrace.length * 4) / 3);
+  const checked = await check(file, foreign, progress);
+  return withQueries(file, foreign, async (query) => {
+    const stored = await query('info', {});
+    const info: TraceInfo = isCopied || title === undefined ? stored : { ...stored, title };
+    const ask: TraceQueryFunction = (name, params) =>
+      name === 'info' ? Promise.resolve(info as never) : query(name, params);
+    const { events } = info;
+    if (compactTrace) {
+      const check = checked.check ?? null;
+      return {
+        text: renderReplayPage({ compactTrace, info, check }),
+        events,
+        summary: await loadSummary(ask, check),
+      };
+    }
+    const context = { ask, checked, madeAt: new Date().toISOString() };
+    const options = { sections: new Set(request.sections), redacted: redact };
+    if (format === 'markdown') {
+      const data = await gatherReportData(
+        { ...context, paint: (view) => renderTextTimeline(ask, view, info) },
+        options,
+      );
+      return { text: renderMarkdownReport(data), events, summary: data.summary };
+    }
+    const palette = createPalette(LIGHT_TOKENS, getVocabulary(info.protocol, info.coverage), info.coverage);
+    const data = await gatherReportData(
+      { ...context, paint: (view) => renderTimelineImage(ask, palette, view, info) },
+      options,
+    );
+    return { text: renderReportPage(data), events, summary: data.summary };
+  });
+}
+
+async function withQueries<T>(
+  file: string,
+  foreign: boolean,
+  work: (ask: TraceQueryFunction) => Promise<T>,
+): Promise<T> {
+  const trace = openTrace(file, { foreign });
+  try {
+    return await work((name, params) => Promise.resolve(trace.query(name, params)));
+  } finally {
+    trace.close();
+  }
+}
+
+/** A report is still useful without verdicts, so a check that fails does not fail the report. */
+function check(file: string, foreign: boolean, progress: Progress): Promise<ReportCheckResult> {
+  const tell = ({ share }: { share: number }): void => progress({ phase: 'checking', done: share, total: 1 });
+  return checkTrace(file, { foreign, limits: BOUNDED_SEARCH_LIMITS, tell }).then(
+    (result) => ({ check: result }),
+    (error: unknown) => ({ error: getErrorMessage(error) }),
+  );
+}
