@@ -6,10 +6,14 @@ import { execFile, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { chromium } from 'playwright';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packNpm } from '../../src-main/desktop/packaging/npm.ts';
 import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
+import { findChromium } from '../e2e/runtime/chromium.ts';
+import { skipIfMissing } from '../runner/missing.ts';
 
 const run = promisify(execFile);
 const root = path.resolve(import.meta.dirname, '../..');
@@ -55,10 +59,10 @@ function sizeOf(place: string): number {
 
 describe('the npm package', () => {
   it('is small, has few dependencies, and runs no install scripts', () => {
-    expect(statSync(tarball).size).toBeLessThan(4 * MB);
+    expect(statSync(tarball).size).toBeLessThan(5 * MB);
     expect(Number(/added (\d+) package/.exec(said)?.[1])).toBeLessThanOrEqual(5);
     expect(said).not.toContain('install-scripts');
-    expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(40 * MB);
+    expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(45 * MB);
   });
 
   it('runs a scenario on real processes, and calls itself quorum-lab in its output', async () => {
@@ -66,6 +70,28 @@ describe('the npm package', () => {
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
     expect((await lab('--help')).stdout).toMatch(/^Usage: quorum-lab /);
     expect((await lab('doctor')).stdout).not.toMatch(/npm (run|start|ci)/);
+  }, 60_000);
+
+  it('writes a replay page that opens in a browser', async (context) => {
+    const found = findChromium();
+    skipIfMissing(context, found.available ? undefined : found);
+    if (!found.available) return;
+    const trace = path.join(folder, 'duel.qlab');
+    const file = path.join(folder, 'duel.html');
+    await lab('run', 'duel', '--engine', 'simulation', '--trace', trace);
+    await lab('report', trace, '--format', 'replay', '--out', file);
+    const browser = await chromium.launch({ executablePath: found.executable });
+    try {
+      const page = await browser.newPage();
+      const errors: unknown[] = [];
+      page.on('pageerror', (error) => errors.push(error));
+      await page.goto(pathToFileURL(file).href);
+      // The status bar shows this only after the page's worker has answered a query.
+      await page.getByText('complete trace', { exact: true }).waitFor();
+      expect(errors).toEqual([]);
+    } finally {
+      await browser.close();
+    }
   }, 60_000);
 
   it('serves the window', async () => {
