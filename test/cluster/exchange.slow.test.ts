@@ -67,6 +67,31 @@ describe('a run on real processes', () => {
     }
   });
 
+  it('can be compressed to a fifth of its size, and commands read the compressed file', async () => {
+    const file = at('run.qlab.gz');
+    expect(await runCli('trace', 'export', run.traceFile, '--out', file)).toMatchObject({ code: 0 });
+    const bytes = readFileSync(file);
+    expect(bytes.length).toBeLessThanOrEqual(readFileSync(run.traceFile).length / 5);
+    const info = await runCli('trace', 'info', file, '--verify', '--json');
+    expect(JSON.parse(info.stdout)).toMatchObject({ file, verified: true });
+    const checked = await runCli('check', file, '--json');
+    expect(JSON.parse(checked.stdout)).toMatchObject({
+      trace: file,
+      linearizability: { verdict: 'linearizable' },
+    });
+    for (const command of [
+      ['check', file, '--write'],
+      ['trace', 'export', file, '--out', file, '--force'],
+      ['fork', file, '--at', '1ms', '--engine', 'simulation'],
+      ['exercise', 'grade', file],
+    ])
+      expect(await runCli(...command)).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining(file) as string,
+      });
+    expect(readFileSync(file).equals(bytes)).toBe(true);
+  });
+
   it('can be exported while it is live, and the imported trace records this', async () => {
     const imported = await runCli('trace', 'import', live, '--out', at('live.qlab'), '--json');
     expect(JSON.parse(imported.stdout)).toMatchObject({ status: 'truncated', format: 'ndjson' });
@@ -230,6 +255,29 @@ describe('the lab', () => {
       delete process.env['QUORUM_LAB_HOME'];
     }
     expect(readdirSync(home).filter((name) => /^(import|export)-/.test(name))).toEqual([]);
+  });
+
+  it('opens and uploads a compressed trace, and offers one for download', async () => {
+    const home = at('compressed-home');
+    process.env['QUORUM_LAB_HOME'] = home;
+    const stored = path.resolve(import.meta.dirname, '../golden/traces/v6.qlab.gz');
+    const bytes = readFileSync(stored);
+    const served = createAppBackend({ kind: 'browser', log: () => undefined });
+    try {
+      await expect(served.importTrace('cut.gz', chunksOf(bytes.subarray(0, 5_000)))).rejects.toThrow(
+        /^cut\.gz is incomplete/,
+      );
+      const runId = await served.openFile(stored);
+      expect(await served.importTrace('renamed', chunksOf(bytes))).toBe(runId);
+      expect(readdirSync(path.join(home, 'foreign'))).toEqual([runId]);
+      const asked = { runId, format: 'qlab', redact: false, compressed: true };
+      const answer = (await served.call('exportTrace', asked)) as { name: string; download: string };
+      expect(answer.name).toMatch(/\.qlab\.gz$/);
+      expect(await served.openFile(served.takeDownload(answer.download)?.file ?? '')).toBe(runId);
+    } finally {
+      await served.close();
+      delete process.env['QUORUM_LAB_HOME'];
+    }
   });
 
   it('merges server logs that are opened together into one run, and imports other files as separate runs', async () => {

@@ -5,6 +5,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
+import { isCompressedTrace } from '../../src-main/trace/reader/compressed-header.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { writeBookmark } from '../../src-main/trace/writer/write-bookmark.ts';
 import { withTrace } from '../unit/trace/exchange/exchange-helpers.ts';
@@ -245,6 +246,24 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       .getByRole('alert')
       .filter({ hasText: 'is not a trace or a file in a supported format' });
     await refusal.waitFor({ timeout: WAIT_MS });
+  });
+
+  it('exports a compressed trace, and opens one that is dropped', async () => {
+    const window = await look(trace);
+    const { page } = window;
+    await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
+    const out = path.join(folder, 'small.qlab.gz');
+    await answerSaveDialog(window, out);
+    await page.keyboard.press('Control+e');
+    await page.getByRole('radio', { name: 'Compressed trace' }).check();
+    // A redacted copy has its own run id, so it opens as a new run.
+    await page.getByLabel('Redact').check();
+    await page.getByRole('button', { name: 'Save…' }).click();
+    await page.getByTestId('exported').waitFor({ timeout: WAIT_MS });
+    expect(isCompressedTrace(out)).toBe(true);
+    await page.keyboard.press('Escape');
+    await drop(page, out);
+    await page.getByRole('heading', { name: 'Redacted trace' }).waitFor({ timeout: WAIT_MS });
   });
 });
 

@@ -10,11 +10,21 @@ const link = 'quorum-lab://run/019c0000-0000-7000-8000-000000000000/timeline?at=
 
 describe('a request from the system to open a trace or link', () => {
   it('is parsed from the arguments, relative to their working directory', () => {
-    const argv = ['--no-sandbox', '/apps/quorum-lab', 'runs/a.qlab', link, '/b/C.QLAB', 'notes.txt'];
+    const argv = [
+      '--no-sandbox',
+      '/apps/quorum-lab',
+      'runs/a.qlab',
+      link,
+      '/b/C.QLAB',
+      'notes.txt',
+      '/d.qlab.gz',
+      'e.gz',
+    ];
     expect(parseTracesAndLinksToOpen(argv, '/home/ada')).toEqual([
       { kind: 'trace', file: path.resolve('/home/ada/runs/a.qlab') },
       { kind: 'link', link },
       { kind: 'trace', file: path.resolve('/b/C.QLAB') },
+      { kind: 'trace', file: path.resolve('/d.qlab.gz') },
     ]);
   });
 
