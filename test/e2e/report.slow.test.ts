@@ -92,10 +92,10 @@ inOneWindow('desktop', 'a report', (look) => {
     const bytes = readFileSync(pdf);
     expect(bytes.subarray(0, 5).toString('latin1')).toBe('%PDF-');
     expect(bytes.subarray(-8).toString('latin1')).toContain('%%EOF');
-    const { pages, images, titles } = structureOf(bytes);
+    const { pages, titles } = structureOf(bytes);
     expect(pages).toBeGreaterThanOrEqual(2);
-    expect(images).toBeGreaterThanOrEqual(2);
     // The PDF outline lists the headings, which include the bookmark titles.
+    expect(titles.join()).toMatch(/Incident 1: Leader n\d was killed/);
     expect(titles).toContain('1. Kill & silence');
     expect(titles).toContain('2. A new leader');
     expect(window.electron?.windows()).toHaveLength(1);
@@ -110,12 +110,12 @@ inOneWindow('desktop', 'a report', (look) => {
     await page.keyboard.press('Enter');
     const refusal = page.getByRole('dialog', { name: 'Report' }).getByRole('alert');
     await refusal.waitFor({ timeout: WAIT_MS });
-    expect(await refusal.textContent()).toMatch(/Cannot write report\.html \(ENOENT\)/);
+    expect(await refusal.textContent()).toMatch(/Cannot write .*report\.html \(ENOENT\)/);
   });
 });
 
 inWindow('browser', 'a report', (open) => {
-  it('is downloaded in a browser, opens as a standalone page, and has no serious accessibility problems', async () => {
+  it('is downloaded in a browser, opens as a standalone page, and agrees with the Summary view', async () => {
     const window = await open({ open: [crash] });
     const page = await openWithTwoMarks(window);
     await page.keyboard.press('Shift+R');
@@ -134,37 +134,49 @@ inWindow('browser', 'a report', (open) => {
     await shown.goto(`file://${file}`);
     expect(await shown.title()).toBe('Leader crash – report');
     const pictures = shown.locator('figure img');
-    expect(await pictures.count()).toBe(2);
-    for (const picture of await pictures.all()) {
-      const size = await picture.evaluate((image: HTMLImageElement) => [image.naturalWidth, image.width]);
-      // The image has at least twice as many pixels across as the width at which it is displayed.
-      expect(size[0]).toBeGreaterThanOrEqual(2 * (size[1] ?? Infinity) - 2);
-    }
+    // The whole run, the incident and the two bookmarks each have an image that the browser can decode.
+    expect(
+      await pictures.evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth)),
+    ).toEqual([896, 896, 896, 896]);
     const wide = await shown.evaluate(
       () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
     );
     expect(wide).toBeLessThanOrEqual(0);
     await expectAccessible(shown);
     await takePageScreenshot(shown, 'report-page');
+    const lead = await shown.locator('.lead').textContent();
+    const cells = (await shown.locator('[aria-labelledby=incidents] td').allTextContents()).map((text) =>
+      text.trim(),
+    );
     await shown.close();
+
+    await page.getByRole('button', { name: 'Summary' }).click();
+    const summary = page.getByTestId('summary');
+    await summary.getByText(lead ?? '', { exact: true }).waitFor({ timeout: WAIT_MS });
+    expect(await summary.getByRole('cell').allTextContents()).toEqual(cells);
+    await expect.poll(() => summary.getByRole('img').count()).toBe(2);
+    await expectAccessible(page);
+    await takeScreenshot(window, 'summary');
+    await summary.getByRole('button', { name: /^1\. Leader/ }).click();
+    await expect.poll(() => page.url()).toContain('view=timeline');
+    expect(await page.getByTestId('cursor').textContent()).toContain(cells[0]);
   });
 });
 
 describe('the PDF parser of these tests', () => {
   it('finds nothing in a file that has no PDF objects', () => {
-    expect(structureOf(Buffer.from('%PDF-1.4 nothing'))).toEqual({ pages: 0, images: 0, titles: [] });
+    expect(structureOf(Buffer.from('%PDF-1.4 nothing'))).toEqual({ pages: 0, titles: [] });
   });
 });
 
-/** Returns the number of pages and images and the outline titles, read from the objects in the PDF. */
-function structureOf(pdf: Buffer): { pages: number; images: number; titles: string[] } {
+/** Returns the number of pages and the outline titles, read from the objects in the PDF. */
+function structureOf(pdf: Buffer): { pages: number; titles: string[] } {
   const text = pdf.toString('latin1');
   const titles = [...text.matchAll(/\/Title\s*(?:\(((?:[^()\\]|\\.)*)\)|<([0-9A-Fa-f]+)>)/g)].map(
     ([, plain, hex]) => (hex === undefined ? plainText(plain ?? '') : utf16(hex)),
   );
   return {
     pages: text.match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0,
-    images: text.match(/\/Subtype\s*\/Image\b/g)?.length ?? 0,
     titles,
   };
 }

@@ -108,7 +108,9 @@ const crashFollowers: Step = async (cluster, leader) => {
   await Promise.all(followers.map((follower) => cluster.startAgain(follower)));
   await cluster.leader(term);
   const names = followers.map(({ name }) => name);
-  const cause = new RegExp(`: ${names.join(' and ')} crashed, so ${leader.name} lost its quorum\\.$`);
+  const cause = new RegExp(
+    `: ${names.join(' and ')} probably crashed, so ${leader.name} lost its quorum\\.$`,
+  );
   return {
     loss: { what: 'the loss of both followers', cause },
     outages: names.map((name) => `crash ${name}`),

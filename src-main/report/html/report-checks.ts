@@ -40,7 +40,8 @@ function verdicts(check: TraceCheckResult): Markup {
       <caption>
         ${pluralize(check.events, 'event')} and
         ${pluralize(check.linearizability.operations, 'client operation')} were
-        checked${check.isToldLive && ' while the run was live'}.
+        checked${check.isToldLive && ' while the run was live'}. Only events that a rule can use are counted.
+        A rule holds only for what the trace records.
       </caption>
       <thead>
         <tr>

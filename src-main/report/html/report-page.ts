@@ -87,15 +87,19 @@ function facts({ info, figures: run, elections: held }: ReportData): Markup {
     ['started', coverage.times === 'none' ? 'unknown' : formatUtcSeconds(info.startedAt)],
     ['duration', formatMeasure('duration', coverage, info.durationNs, (ns) => formatTimestamp(ns))],
     ['nodes', formatWithCertainty(info.nodes.join(', '), getMeasureCertainty('nodes', coverage))],
-    ['seed', hasSetup ? String(info.seed) : 'unknown'],
+    ...(hasSetup
+      ? ([
+          ['seed', String(info.seed)],
+          ['recording', info.status],
+          ['gaps', formatCount(info.gaps)],
+        ] satisfies [string, string][])
+      : []),
     ...(words.isLed
       ? [['elections', formatMeasure('elections', coverage, held.length, formatCount)] as [string, string]]
       : []),
     [`highest ${words.term}`, formatMeasure('highestTerm', coverage, run.termMax, words.number)],
     ['events', formatCount(info.events)],
     ['messages', formatMeasure('messages', coverage, info.messages, formatCount)],
-    ['recording', info.status],
-    ['gaps', formatCount(info.gaps)],
     ['trace', bytes(info.fileBytes)],
     ['schema', `version ${info.schemaVersion}`],
     [

@@ -8,6 +8,7 @@ import {
   getLeaderlessTimeMs,
   formatMeasure,
   hasClientTimes,
+  hasServerClocks,
   formatWithCertainty,
   getVocabulary,
 } from '../../api/index.ts';
@@ -38,6 +39,8 @@ export function renderElectionsSection(data: ReportData): Markup | false {
   const words = getVocabulary(info.protocol, info.coverage);
   if (!words.isLed) return ballots(data);
   const { coverage } = info;
+  // Server logs are too coarse to time the phases of an election.
+  const hasPhases = !hasServerClocks(coverage);
   return renderTableSection({
     id: 'elections',
     title: 'Elections',
@@ -46,12 +49,16 @@ export function renderElectionsSection(data: ReportData): Markup | false {
       `#${words.term}`,
       'previous leader',
       '#elected at',
-      '#detection',
-      '#campaign',
-      `#${words.firstCommit}`,
-      '#leaderless',
-      '#client downtime',
-      `#${words.splitVotes}`,
+      ...(hasPhases
+        ? [
+            '#detection',
+            '#campaign',
+            `#${words.firstCommit}`,
+            '#leaderless',
+            '#client downtime',
+            `#${words.splitVotes}`,
+          ]
+        : []),
       `${words.votes} from`,
       '',
     ],
@@ -61,7 +68,7 @@ export function renderElectionsSection(data: ReportData): Markup | false {
           <th scope="row">${row.leader}</th>
           ${renderNumberCells(formatElectionTerm(row, words))}
           <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
-          ${renderNumberCells(formatRunTime(info, row.electedNs), ...electionTimes(row, words, coverage))}
+          ${renderNumberCells(formatRunTime(info, row.electedNs), ...(hasPhases ? electionTimes(row, words, coverage) : []))}
           <td>${formatVoters(row, coverage)}</td>
           <td>${renderRunLink(data, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,

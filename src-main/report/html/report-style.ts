@@ -32,9 +32,9 @@ table{width:100%;border-collapse:collapse;font-size:.92em}
 caption{padding:.5rem 0;color:var(--t2);text-align:left}
 th,td{padding:.3rem .55rem;border-bottom:1px solid var(--line);text-align:left;vertical-align:top}
 th{color:var(--t2);font-weight:500}
-thead th{white-space:nowrap}
 tbody th{color:var(--t1);font-weight:600}
-td.number,th.number{text-align:right;white-space:nowrap}
+td.number,th.number{text-align:right}
+td.number{white-space:nowrap}
 .down{color:var(--fault)}
 .leader{color:var(--leader);font-weight:600}
 .candidate{color:var(--candidate)}

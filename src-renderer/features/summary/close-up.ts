@@ -26,7 +26,7 @@ export function describeTimelineLegend({ protocol, coverage }: TraceInfo): strin
     return 'Red bars are faults, and the clients row shows acknowledged operations.';
   const words = getVocabulary(protocol, coverage);
   const roles = words.isLed
-    ? `A tall bar is a leader, a thin bar is a follower, and each ${words.term} has its own colour.`
-    : `Each ${words.term} has its own colour.`;
-  return `Each node has a row. ${roles} Lines between rows are messages, and red marks a fault.`;
+    ? `A tall bar is a leader. A thin bar is a follower, a candidate if it is hatched, or a paused or stalled node if it is striped. Colours tell neighbouring ${words.terms} apart.`
+    : `Boxes are ${words.terms}.`;
+  return `Each node has a row. ${roles} Lines between rows are messages, diamonds are membership changes, and red marks a fault or a lost message.`;
 }

@@ -68,7 +68,7 @@ export async function loadEvidence(
         await load(ns - RESTARTS_WITHIN_NS, ns + RESTARTS_WITHIN_NS, PROCESS_KINDS, nodes);
     }
   }
-  const events = dropRepeatedCandidacies([...found.values()].sort((a, b) => a.event.atNs - b.event.atNs));
+  const events = dropUninformativeRoles([...found.values()].sort((a, b) => a.event.atNs - b.event.atNs));
   if (events.length > SHOWN_MAX) events.splice(SHOWN_MAX / 2, events.length - SHOWN_MAX);
   const quoted = new Set<string>();
   return events.map(({ id, text, event }) => ({
@@ -84,10 +84,12 @@ export async function loadEvidence(
 }
 
 /** Keeps only the first of a node's consecutive candidacies, of which a long outage has hundreds. */
-function dropRepeatedCandidacies(events: readonly EventDetail[]): EventDetail[] {
+function dropUninformativeRoles(events: readonly EventDetail[]): EventDetail[] {
   const candidates = new Set<string>();
   return events.filter(({ event }) => {
     if (event.kind !== 'role') return true;
+    // The import demotes a silent leader once it is replaced. The server itself did no such thing.
+    if (event.via === 'derived' && event.to === 'follower') return false;
     const isCandidate = event.to === 'candidate' || event.to === 'pre-candidate';
     const isRepeated = isCandidate && candidates.has(event.source);
     if (isCandidate) candidates.add(event.source);

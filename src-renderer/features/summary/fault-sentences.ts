@@ -1,5 +1,10 @@
 /** Describes in sentences how the faults of an incident began and ended. */
-import { formatDuration, hasClientTimes, isInferredFault } from '../../../src-main/api/index.ts';
+import {
+  formatDuration,
+  formatEstimatedDuration,
+  hasClientTimes,
+  isInferredFault,
+} from '../../../src-main/api/index.ts';
 import type { FaultRow, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatFaultTitle } from '../../wording/faults.ts';
@@ -31,6 +36,8 @@ const GROUPS_MAX = 4;
 interface FaultGroup {
   readonly first: FaultRow;
   readonly nodes: string[];
+  /** True if the times of the faults differ, so that the time of the first is only approximate for the others. */
+  isSpread: boolean;
   readonly words: OutageWords | undefined;
 }
 
@@ -53,8 +60,10 @@ function groupFaults(faults: readonly FaultRow[], time: 'fromNs' | 'toNs'): Faul
         words === other &&
         Math.abs((first[time] ?? -SAME_TIME_NS) - (fault[time] ?? -SAME_TIME_NS)) < SAME_TIME_NS,
     );
-    if (same) same.nodes.push(...fault.targets);
-    else groups.push({ first: fault, nodes: [...fault.targets], words });
+    if (same) {
+      same.nodes.push(...fault.targets);
+      same.isSpread ||= Math.abs((same.first[time] ?? 0) - (fault[time] ?? 0)) >= 1e6;
+    } else groups.push({ first: fault, nodes: [...fault.targets], isSpread: false, words });
   }
   return groups;
 }
@@ -85,18 +94,18 @@ export function isInferredStall(fault: FaultRow): boolean {
 }
 
 export function describeFaultStarts(faults: readonly FaultRow[], info: TraceInfo): string[] {
-  return describeGroups(groupFaults(faults, 'fromNs'), ({ first, nodes, words }) => {
+  return describeGroups(groupFaults(faults, 'fromNs'), ({ first, nodes, isSpread, words }) => {
     const what = words ? conjugate(words.began, nodes) : `The fault “${formatFaultTitle(first)}” started`;
-    return `${what}${formatWhen(first, first.fromNs, info, isInferredStall(first) ? 'before' : 'at')}.`;
+    return `${what}${formatWhen(first, first.fromNs, info, isInferredStall(first) ? 'before' : isSpread ? 'at about' : 'at')}.`;
   });
 }
 
 export function describeFaultEnds(faults: readonly FaultRow[], info: TraceInfo): string[] {
-  return describeGroups(groupFaults(faults, 'toNs'), ({ first, nodes, words }) => {
+  return describeGroups(groupFaults(faults, 'toNs'), ({ first, nodes, isSpread, words }) => {
     const name = `The fault “${formatFaultTitle(first)}”`;
     if (first.toNs === null)
       return `${words ? conjugate(`% still ${words.state}`, nodes) : `${name} was still active`} at the end of the run.`;
-    return `${words ? conjugate(words.ended, nodes) : `${name} ended`}${formatWhen(first, first.toNs, info, 'at')}.`;
+    return `${words ? conjugate(words.ended, nodes) : `${name} ended`}${formatWhen(first, first.toNs, info, isSpread ? 'at about' : 'at')}.`;
   });
 }
 
@@ -110,8 +119,11 @@ export function describeFaultDurations(faults: readonly FaultRow[], info: TraceI
         ? `${formatList(nodes)} ${words.state}`
         : `${first.type.replaceAll('-', ' ')} active`;
       if (first.toNs === null) return `${what} until the end`;
-      const bound = isInferredStall(first) ? 'at least ' : isInferredFault(first) ? 'about ' : '';
-      return `${what} for ${bound}${formatDuration(first.toNs - first.fromNs)}`;
+      const ns = first.toNs - first.fromNs;
+      if (!isInferredFault(first))
+        return `${what} for ${nodes.length > 1 && words ? 'about ' : ''}${formatDuration(ns)}`;
+      const rounded = ns < 1e9 ? formatDuration(ns) : formatEstimatedDuration(ns);
+      return `${what} for about ${rounded}${isInferredStall(first) ? ' or more' : ''}`;
     });
 }
 

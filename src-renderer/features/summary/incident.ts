@@ -109,12 +109,14 @@ async function explainLoss(
   return describeLoss({ period, triggers, won, events: events.map(({ event }) => event) }, run);
 }
 
-/** Returns `184 ms without a leader`, with the certainty that the trace allows. */
-export function describeLeaderlessTime(ns: number, { coverage }: TraceInfo): string {
+/** Returns `184 ms with no leader able to commit`, with the certainty that the trace allows. */
+export function describeLeaderlessTime(ns: number, { coverage, protocol }: TraceInfo): string {
   const certainty = getMeasureCertainty('leaderless', coverage, ns / 1e6);
-  return certainty === 'unknown'
-    ? 'leaderless time unknown'
-    : `${formatWithCertainty(formatDuration(ns), certainty)} without a leader`;
+  if (certainty === 'unknown') return 'leaderless time unknown';
+  // A lower bound must not be rounded up. Long durations are shown in coarser units.
+  const stepNs = ns >= 3_600e9 ? 60e9 : ns >= 60e9 ? 1e9 : ns >= 10e9 ? 1e8 : 1e6;
+  const time = formatDuration(certainty === 'exact' ? ns : ns - (ns % stepNs));
+  return `${formatWithCertainty(time, certainty)} with no leader able to ${getVocabulary(protocol).toCommit}`;
 }
 
 function getWaitNs({ unanswered }: ClientImpact): number {

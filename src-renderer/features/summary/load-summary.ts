@@ -123,7 +123,7 @@ function describeIncidents(
       );
   } else if (getMeasureCertainty('leaderless', coverage, leaderlessNs / 1e6) !== 'unknown')
     sentences.push(
-      `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs, info)} that could commit, not counting the time before the first election.`,
+      `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs, info)}, not counting the time before the first election.`,
     );
   if (count > incidents.length)
     sentences.push(`Only the ${incidents.length} incidents with the most leaderless time are listed.`);
@@ -152,7 +152,7 @@ function describeFindings(
     if (check === null) return [];
     const { unknown } = countOutcomes(buildRuleStatusRows(check, null));
     return [
-      `The checks found no violation${unknown > 0 ? `, but ${pluralize(unknown, 'rule')} could not be checked completely` : ''}.`,
+      `The checks found no violation${unknown > 0 ? `, but ${pluralize(unknown, 'rule')} could not be decided from this trace` : ''}.`,
     ];
   }
   const rules = [...new Set(findings.map(({ rule }) => `“${getRuleName(rule)}”`))];

@@ -31,13 +31,13 @@ export function listUnknowns(
     forgotten.length > 0 &&
       'Only some time ranges were kept in detail. Elections, faults and totals cover the whole run, but individual messages and operations do not.',
     faults.some((fault) => isInferredFault(fault) && fault.type === 'crash') &&
-      'A crash is inferred from a log that stops with no shutdown message. The logs do not show why the process ended: a kill, a lack of memory and a power loss all look the same.',
+      'A crash is inferred from a log that stops with no shutdown message. It is dated from when another server lost its connection, so it may have happened earlier. The logs do not show why the process ended: a kill, a lack of memory and a power loss all look the same.',
     faults.some(isInferredStall) &&
       'A stall is inferred from a leader that logged nothing while it was replaced. It is dated from when another server noticed it, so it began earlier. The logs do not show why the server stalled.',
     ...(hasServerClocks(coverage) ? describeServerLogs(info) : []),
     ...describeMissingCoverage(coverage),
     ...readImportNotes(info).slice(0, NOTES_MAX),
-    unknown.length > 0 && `These rules could not be checked completely: ${unknown.join(', ')}.`,
+    unknown.length > 0 && `These rules could not be decided from this trace: ${unknown.join(', ')}.`,
   ].filter((sentence) => sentence !== false);
 }
 
@@ -45,13 +45,16 @@ function describeServerLogs({ options }: TraceInfo): string[] {
   const files = readImportSummary(options)?.files ?? [];
   const local = files.filter(({ isLocalTime }) => isLocalTime).map(({ file }) => file);
   const sentences = [
+    'The run ends with the last log line. The logs do not show what happened after it.',
     'The logs cannot show a network fault directly, or a stalled follower.',
-    'Each time comes from a server’s own clock, and is only as precise as its log line. Some formats log whole seconds.',
+    'Times come from the servers’ own clocks. If a line gives only whole seconds, its milliseconds are estimated from the lines around it, so times and durations can be off by up to a second.',
   ];
   if (local.length > 0 && local.length === files.length)
     sentences.push('The logs state no time zone, so the times marked UTC are the servers’ local time.');
   else if (local.length > 0 && local.length <= NOTES_MAX)
-    sentences.push(`${formatList(local)} ${local.length === 1 ? 'states' : 'state'} no time zone.`);
+    sentences.push(
+      `${formatList(local)} ${local.length === 1 ? 'states' : 'state'} no time zone. Such times are read as UTC, and then aligned with the other logs.`,
+    );
   return sentences;
 }
 

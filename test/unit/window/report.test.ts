@@ -1,29 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import type { BookmarkRow, EventDetail, QueryName, RunMetrics } from '../../../src-main/api/index.ts';
-import { parseReport } from '../../../src-main/api/schemas.ts';
-import type { DesignTokens } from '../../../src-renderer/drawing/tokens.ts';
-import { html } from '../../../src-renderer/features/report/markup.ts';
-import { escapeMarkup } from '../../../src-main/api/index.ts';
-import { gatherReportData, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
-import type {
-  ReportTraceQueryFunction,
-  ReportCheckResult,
-  ReportSection,
-} from '../../../src-renderer/features/report/report-data.ts';
-import { renderReportPage } from '../../../src-renderer/features/report/report-page.ts';
+import { REPORT_SECTION_NAMES, escapeMarkup } from '../../../src-main/api/index.ts';
+import type { BookmarkRow, QueryName, ReportSection, RunMetrics } from '../../../src-main/api/index.ts';
+import { html } from '../../../src-main/report/html/markup.ts';
+import { renderReportPage } from '../../../src-main/report/html/report-page.ts';
+import { gatherReportData, type ReportCheckResult } from '../../../src-main/report/report-data.ts';
+import type { TraceQueryFunction } from '../../../src-renderer/features/timeline/picture/load-timeline.ts';
 import { rule, staleRead, traceCheck } from './check-fixtures.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 import { getImportFormatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 const HOSTILE = `</title><script>alert(1)</script><img src=x onerror="alert(2)">'"&\u202egnp`;
-const TOKENS: DesignTokens = {
-  colour: { s0: '#fff' } as DesignTokens['colour'],
-  term: () => '#000',
-  curve: () => '#000',
-  rem: 16,
-};
-const PIXEL = 'data:image/png;base64,iVBORw0KGgo=';
+const PICTURE = { svg: '<svg/>', widthPx: 8, heightPx: 4, text: 'the Timeline' };
+const PIXEL = btoa(PICTURE.svg);
 
 function bookmark(atNs: number, title: string, note = ''): BookmarkRow {
   return { id: RUN, atNs, event: null, title, note, fromNs: null, toNs: null, createdAt: '' };
@@ -40,7 +29,7 @@ const figures: RunMetrics = {
   ],
 };
 
-function trace(changes: Partial<Record<QueryName, unknown>> = {}): ReportTraceQueryFunction {
+function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFunction {
   const answers: Partial<Record<QueryName, unknown>> = {
     info: {
       runId: RUN,
@@ -86,6 +75,10 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): ReportTraceQu
       ],
     },
     figures,
+    leaderless: { leaderless: [] },
+    keyMoments: { unanswered: null },
+    clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
+    events: { events: [] },
     totals: {
       messages: { sent: 10, delivered: 8, dropped: 2 },
       operations: { invoked: 6, acknowledged: 5, failed: 0, unknown: 1 },
@@ -109,26 +102,21 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): ReportTraceQu
     },
     ...changes,
   };
-  return ((query: QueryName) => Promise.resolve(answers[query])) as ReportTraceQueryFunction;
+  return ((query: QueryName) => Promise.resolve(answers[query])) as TraceQueryFunction;
 }
 
 async function page(
   changes: Partial<Record<QueryName, unknown>> = {},
-  choice: { sections?: ReportSection[]; redacted?: boolean } = {},
+  sections: readonly ReportSection[] = REPORT_SECTION_NAMES,
   checked: ReportCheckResult = { check: traceCheck() },
 ): Promise<string> {
-  const sections = new Set(choice.sections ?? REPORT_SECTIONS.map(({ name }) => name));
-  const chosen = { sections, redacted: choice.redacted ?? false };
-  const data = await gatherReportData(
-    {
-      ask: trace(changes),
-      paint: () => Promise.resolve({ dataUrl: PIXEL, widthPx: 8, heightPx: 4, text: 'the Timeline' }),
-      check: () => Promise.resolve(checked),
-      madeAt: '2025-11-24T10:00:00.000Z',
-    },
-    chosen,
-  );
-  return renderReportPage(data, chosen, TOKENS);
+  const context = {
+    ask: trace(changes),
+    paint: () => Promise.resolve(PICTURE),
+    checked,
+    madeAt: '2025-11-24T10:00:00.000Z',
+  };
+  return renderReportPage(await gatherReportData(context, { sections: new Set(sections), redacted: false }));
 }
 
 describe('the report page', () => {
@@ -158,19 +146,18 @@ describe('the report page', () => {
       faults: { faults: [] },
       events: { events: [crash] },
       operationBuckets: { buckets: [] },
+      totals: { messages: { sent: 10, delivered: 8 }, operations: { invoked: 0 } },
     });
     const text = markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
-    expect(text).toContain(
-      '09:00:04.400 UTC unknown 900 ms unknown at least 900 ms unknown unknown at least n1',
-    );
-    expect(text).toContain('Unknown: the trace does not record client operations.');
+    expect(text).toContain('09:00:04.400 UTC at least n1');
+    expect(text).toContain('The trace does not record clients');
     expect(text).toContain('n2 has crashed');
     expect(text).not.toMatch(/never completed|\b0 ms|\d B\b|No faults were injected|No client operation/);
   });
 
   it('shows a rule that checked nothing as not exercised', async () => {
     const check = traceCheck(null, [rule('configuration', { checked: 0 })]);
-    expect(await page({}, {}, { check })).toMatch(
+    expect(await page({}, undefined, { check })).toMatch(
       /Membership change safety<\/th>\s*<td class="muted">not exercised/,
     );
   });
@@ -203,7 +190,8 @@ describe('the report page', () => {
     });
     expect(text.indexOf('1. First')).toBeLessThan(text.indexOf('2. Second'));
     expect(text).toContain('<span>two\n  lines</span>');
-    expect(text.split(PIXEL).length - 1).toBe(2);
+    // One more image shows the whole run.
+    expect(text.split(PIXEL).length - 1).toBe(3);
     expect(text).toContain(`href="quorum-lab://run/${RUN}/timeline?at=1250000000`);
     expect(text).toMatch(/All nodes at\s+1\.250 s/);
     expect(text).toMatch(/<td class="leader">\s*leader\s*<\/td>/);
@@ -228,15 +216,12 @@ describe('the report page', () => {
   });
 
   it('includes the verdicts of all rules, the findings and the diagram of a linearizability violation', async () => {
-    const text = await page({}, {}, { check: traceCheck(staleRead()) });
+    const text = await page({}, undefined, { check: traceCheck(staleRead()) });
     expect(text).toMatch(/Election safety<\/th>\s*<td class="holds">\s*holds/);
     expect(text).toMatch(/Linearizability<\/th>\s*<td class="violated">\s*violated/);
     expect(text).toContain('no valid order from here');
     expect(text).toMatch(/<text[^>]*>\s*write off\s*<\/text/);
     expect(text).toContain(`select=operation%3Ac2%2F7`);
-    const redacted = await page({}, { redacted: true }, { check: traceCheck(staleRead()) });
-    expect(redacted).toContain('violated');
-    expect(redacted).not.toContain('write off');
   });
 
   it('starts with the violations, each described and shown in an image', async () => {
@@ -244,72 +229,28 @@ describe('the report page', () => {
     const shown = { id: 'load/1/9', text: 'the read ends', event: { kind: 'complete', atNs: 2e9 } };
     const found = [stale, { ...stale, atNs: 3e9 }].map((one) => ({ ...one, events: ['load/1/9'] }));
     const text = await page({ findings: { findings: found }, event: shown });
-    expect(text).toContain('Checks found 2 violations: Lease and ReadIndex.');
-    expect(text.indexOf('id="findings"')).toBeLessThan(text.indexOf('id="elections"'));
+    expect(text).toContain('The checks found 2 violations of “Lease and ReadIndex”, the first at 2.000 s.');
+    expect(text.indexOf('id="findings"')).toBeLessThan(text.indexOf('id="figures"'));
     expect(text.match(/id="findings"/g)).toHaveLength(1);
     expect(text).toContain('the read ends');
-    // Only one image per rule is included, because more would add nothing.
-    expect(text.split(PIXEL).length - 1).toBe(1);
-  });
-
-  it('redacts every finding and reason that could reveal what clients wrote', async () => {
-    const telling = ['linearizability', 'lease-and-read-index', 'state-machine-safety', 'a-rule-of-tomorrow'];
-    const found = [...telling, 'election-safety'].map((rule, at) => ({
-      ...{ rule, atNs: at, event: null, events: [] },
-      text: `${rule}: read c1.4 of door returned "4711"`,
-    }));
-    const doubt = { verdict: 'unknown' as const, reason: 'key door could not be fully checked' };
-    const check = traceCheck();
-    const checked = { check: { ...check, linearizability: { ...check.linearizability, ...doubt } } };
-    const findings = { findings: { findings: found } };
-    expect(await page(findings, {}, checked)).toMatch(/linearizability: read .* key door/s);
-    const redacted = await page(findings, { redacted: true }, checked);
-    for (const rule of telling) expect(redacted).not.toContain(`${rule}: read`);
-    expect(redacted).not.toContain('key door');
-    expect(redacted).toContain('election-safety: read');
-  });
-
-  it('shows UTC for server logs, and hides their file names if it is redacted', async () => {
-    const skipped = [{ file: 'site-7.log', reason: 'site-7.log has no timestamps.' }];
-    const summary = { files: [], fileCount: 0, skipped, skippedCount: 1 };
-    const imported = {
-      info: {
-        ...(await trace({})('info', {})),
-        title: 'site-7.log (imported)',
-        startedAt: '2026-05-01T10:00:00.000Z',
-        coverage: getImportFormatCoverage('server-logs', true),
-        options: { imported: { format: 'server-logs', summary } },
-      },
-      events: { events: [] },
-      bookmarks: { bookmarks: [bookmark(1e9, 'site-7.log has no timestamps.', 'See site-7.log')] },
-    };
-    expect(await page(imported)).toMatch(/site-7\.log.*10:00:01\.000 UTC/s);
-    expect(await page(imported, { redacted: true })).not.toContain('site-7');
+    // Besides the whole run, only one image per rule is included, because more would add nothing.
+    expect(text.split(PIXEL).length - 1).toBe(2);
   });
 
   it('explains why there are no verdicts', async () => {
-    expect(await page({}, {}, { error: 'It took too much.' })).toContain(
+    expect(await page({}, undefined, { error: 'It took too much.' })).toContain(
       'The run could not be checked: It took too much.',
     );
   });
 
-  it('omits deselected sections, and redacts what clients wrote', async () => {
-    const invoked: EventDetail = {
-      id: 'load/1/4',
-      text: 'client c1 begins c1.1: put secret 42',
-      event: { kind: 'invoke', source: 'load', incarnation: 1, seq: 4, atNs: 1e9, step: 0 } as never,
-    };
-    const marked = {
-      bookmarks: { bookmarks: [{ ...bookmark(1e9, 'Marked'), event: invoked.id }] },
-      event: invoked,
-    };
-    expect(await page(marked)).toContain('put secret 42');
-    expect(await page(marked)).toContain('put lamp on');
-    const redacted = await page(marked, { redacted: true });
-    expect(redacted).not.toMatch(/put secret 42|put lamp on/);
-    expect(redacted).toContain('are redacted');
-    const few = await page(marked, { sections: ['faults'] });
-    expect(few.match(/<h2 id="[a-z]+">/g)).toEqual(['<h2 id="faults">']);
+  it('omits deselected sections, but never the opening', async () => {
+    const text = await page({ bookmarks: { bookmarks: [bookmark(1e9, 'Marked')] } }, ['faults']);
+    expect([...text.matchAll(/<h2 id="(.*?)"/g)].map(([, id]) => id)).toEqual([
+      'incidents',
+      'timeline',
+      'faults',
+      'run',
+    ]);
   });
 });
 
@@ -319,20 +260,5 @@ describe('text in an HTML template', () => {
     expect(html`<p title="${'"'}">${inner}${[1, '&']}${null}</p>`.text).toBe(
       '<p title="&quot;"><b>&lt;i&gt;</b>1&amp;</p>',
     );
-  });
-});
-
-describe('the desktop’s validation of reports', () => {
-  it('accepts a plain file name, and rejects paths and other invalid fields', () => {
-    const report = { name: 'a-run-report', format: 'pdf', html: '<p>' };
-    expect(parseReport(report)).toEqual(report);
-    for (const wrong of [
-      { ...report, name: '../a' },
-      { ...report, name: 'a.html' },
-      { ...report, format: 'exe' },
-      { ...report, path: '/tmp/a' },
-      'a report',
-    ])
-      expect(() => parseReport(wrong)).toThrow('saveReport');
   });
 });

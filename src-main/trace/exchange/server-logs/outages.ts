@@ -111,7 +111,7 @@ export class OutageTracker {
   }
 
   /**
-   * Explains why a leader lost its quorum, such as `b and c crashed, so a lost its quorum`. Also records the
+   * Explains why a leader lost its quorum, such as `b and c probably crashed, so a lost its quorum`. Also records the
    * outages that the loss confirms.
    *
    * @param peers The other voters.
@@ -125,7 +125,7 @@ export class OutageTracker {
     const crashed = peers.filter((peer) => this.#typeOf(peer) === 'crash');
     const stopped = peers.filter((peer) => this.#typeOf(peer) === 'stop');
     const outages = [
-      ...(crashed.length > 0 ? [`${listNames(crashed)} crashed`] : []),
+      ...(crashed.length > 0 ? [`${listNames(crashed)} probably crashed`] : []),
       ...(stopped.length > 0 ? [`${listNames(stopped)} ${stopped.length > 1 ? 'were' : 'was'} stopped`] : []),
     ].join(' and ');
     if (crashed.length + stopped.length > tolerated) return `${outages}, so ${leader.id} lost its quorum`;

@@ -91,7 +91,7 @@ describe('a leader that lost its quorum', () => {
 
   it('names both followers if they crashed', async () => {
     const { cause, faults } = await importRun({ a, b: starts(30, 'b'), c: starts(30, 'c') });
-    expect(cause).toBe('a stepped down at 10 s: b and c crashed, so a lost its quorum.');
+    expect(cause).toBe('a stepped down at 10 s: b and c probably crashed, so a lost its quorum.');
     expect(faults).toEqual(['crash b (inferred), 10 s to 30 s', 'crash c (inferred), 10 s to 30 s']);
   });
 
@@ -101,7 +101,9 @@ describe('a leader that lost its quorum', () => {
       [29.9, 'setting up raft bolt store'],
       ...starts(30, name),
     ];
-    expect((await importRun({ a, b: slowly('b'), c: slowly('c') })).cause).toMatch(/b and c crashed, so/);
+    expect((await importRun({ a, b: slowly('b'), c: slowly('c') })).cause).toMatch(
+      /b and c probably crashed, so/,
+    );
   });
 
   it('distinguishes a stopped follower from a crashed one', async () => {
@@ -110,7 +112,7 @@ describe('a leader that lost its quorum', () => {
       b: starts(30, 'b'),
       c: [[5, 'requesting shutdown'], ...starts(30, 'c')],
     });
-    expect(cause).toBe('a stepped down at 10 s: b crashed and c was stopped, so a lost its quorum.');
+    expect(cause).toBe('a stepped down at 10 s: b probably crashed and c was stopped, so a lost its quorum.');
     expect(faults).toEqual(['stop c, 5 s to 30 s', 'crash b (inferred), 10 s to 30 s']);
   });
 
@@ -121,7 +123,7 @@ describe('a leader that lost its quorum', () => {
       c: [idles(40)],
     });
     expect(cause).toBe(
-      'a stepped down at 10 s: it did not hear from a quorum before its lease expired, after b crashed.',
+      'a stepped down at 10 s: it did not hear from a quorum before its lease expired, after b probably crashed.',
     );
   });
 
@@ -133,7 +135,7 @@ describe('a leader that lost its quorum', () => {
 
   it('names followers that never return, if their connections were refused', async () => {
     const { firstEvent, faults } = await importRun({ a: unreachable('connect: connection refused') });
-    expect(firstEvent).toMatch(/: b and c crashed, so a lost its quorum$/);
+    expect(firstEvent).toMatch(/: b and c probably crashed, so a lost its quorum$/);
     expect(faults).toEqual(['crash b (inferred), 9 s to the end', 'crash c (inferred), 9 s to the end']);
   });
 

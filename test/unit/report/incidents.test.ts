@@ -1,0 +1,140 @@
+/** Tests the incidents of simulated runs and imported logs. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
+import { formatDuration } from '../../../src-main/trace/model/time-format.ts';
+import { findIncidents } from '../../../src-renderer/features/summary/find-incidents.ts';
+import { ExchangeFolder, withTrace } from '../trace/exchange/exchange-helpers.ts';
+import { etcdLog } from '../trace/exchange/server-logs/written-logs.ts';
+import { report, simulate } from './report-helpers.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+const workload = { clients: 2, perSecond: 100 };
+const end = { after: '1s', end: 'run' };
+const summarize = async (...steps: object[]) => {
+  const file = await simulate(folder, { workload, steps: [...steps, end] });
+  return { file, ...(await report(folder, file)) };
+};
+
+describe('the incidents of a lab run', () => {
+  it('give a killed leader the same numbers as its election', async () => {
+    const { file, incidents, summary } = await summarize(
+      { after: '300ms', kill: 'leader' },
+      { after: '1s', restart: 'killed' },
+    );
+    const [first, second] = withTrace(file, (trace) => trace.query('elections', {}).elections);
+    const { unanswered } = withTrace(file, (trace) => trace.query('keyMoments', {}));
+    if (!first || !second || !unanswered) throw new Error('The run has no failover.');
+    const leaderlessNs = (second.firstCommitNs ?? NaN) - second.startedNs;
+    const waitNs = unanswered.toNs - unanswered.fromNs;
+    expect(incidents).toMatchObject([
+      {
+        title: `Leader ${first.leader} was killed`,
+        atNs: second.lostNs,
+        duration: `${formatDuration(leaderlessNs)} with no leader able to commit; ${first.leader} down for 1,000 ms`,
+        leaderless: { ms: leaderlessNs / 1e6, certainty: 'exact' },
+        clients: { failed: 0, longestWaitMs: waitNs / 1e6 },
+      },
+    ]);
+    expect(incidents[0]?.recovery).toMatch(
+      new RegExp(`^${second.leader} won term 2 .* ${first.leader} restarted at`),
+    );
+    expect(incidents[0]?.effect).toContain(`No operation was acknowledged for ${formatDuration(waitNs)}.`);
+    expect(summary.join(' ')).toContain(`the longest client downtime was ${formatDuration(waitNs)}`);
+  });
+
+  it('blame the second follower for a lost quorum, and say that the first was already down', async () => {
+    const { incidents } = await summarize(
+      { after: '300ms', kill: 'follower' },
+      { after: '500ms', kill: 'follower' },
+    );
+    expect(incidents.map(({ title }) => title.replace(/n\d/g, 'N'))).toEqual([
+      'N was killed',
+      'Leader N lost its quorum: N was killed',
+    ]);
+    expect(incidents[0]).toMatchObject({ leaderless: null, lostLeader: null });
+    expect(incidents[1]).toMatchObject({ toNs: null });
+    expect(incidents[1]?.cause).toMatch(/without a quorum\. The fault “kill n\d” was already active\.$/);
+    expect(incidents[1]?.recovery).toMatch(/^No leader could commit again before the end of the run\./);
+    expect(incidents[1]?.clients?.unknown).toBeGreaterThan(0);
+  });
+
+  it('name a transfer and a partition', async () => {
+    const { incidents } = await summarize(
+      { after: '300ms', transfer: 'follower' },
+      { after: '500ms', partition: { isolate: 'leader' }, for: '700ms' },
+    );
+    expect(incidents.slice(0, 2).map(({ title }) => title.replace(/n\d/g, 'N'))).toEqual([
+      'Leader N transferred its leadership',
+      'Leader N lost its quorum: partition N isolated',
+    ]);
+  });
+
+  it('are absent from a calm run, as are the sections that would be empty', async () => {
+    const { summary, incidents, unknowns, text } = await summarize();
+    expect([incidents, unknowns]).toEqual([[], []]);
+    expect(summary).toContain('No fault was injected, and no leader was lost.');
+    expect([...text.matchAll(/<h2 id="(.*?)"/g)].map(([, id]) => id)).toEqual([
+      ...['timeline', 'elections', 'figures', 'latency', 'findings', 'settings', 'run'],
+    ]);
+  });
+});
+
+describe('the incidents of server logs', () => {
+  it('have UTC times, bounds and source lines, and say what is unknown', async () => {
+    const logs = folder.file('logs');
+    mkdirSync(logs);
+    for (const name of ['ada', 'bob', 'eve'])
+      writeFileSync(path.join(logs, `${name}.log`), etcdLog({ name }));
+    const { incidents, unknowns, text, images } = await report(folder, (await folder.imported(logs)).out);
+    const [crash] = incidents;
+    expect(crash).toMatchObject({
+      title: 'Leader ada probably crashed',
+      time: `${crash?.utc?.slice(11, 23)} UTC`,
+      leaderless: { certainty: 'at-least' },
+      faults: [{ type: 'crash', targets: ['ada'], inferred: true }],
+      clients: null,
+    });
+    expect(crash?.effect).toMatch(/^Unknown/);
+    expect(text).toMatch(/bob\.log:\d+<\/b>[^<]*became leader at term 3/);
+    expect(unknowns.join(' ')).toContain('do not show why the process ended');
+    expect(images).toHaveLength(1 + incidents.length);
+    expect(images[1]).toContain('crash ada (inferred)');
+  });
+});
+
+describe('grouping', () => {
+  const period = (fromMs: number, toMs: number) =>
+    ({ leader: 'n1', fromNs: fromMs * 1e6, toNs: toMs * 1e6, endedBy: 'election', election: 2 }) as const;
+  const fault = (type: string, fromMs: number) => ({
+    ...{
+      id: type,
+      type,
+      targets: ['n1'],
+      parameters: {},
+      event: 'lab/1/1',
+      fromNs: fromMs * 1e6,
+      toNs: null,
+    },
+  });
+
+  it('joins two losses only if the leader between them hardly lasted', () => {
+    const sizes = (...periods: ReturnType<typeof period>[]) =>
+      findIncidents(periods, [], FULL_COVERAGE).map((one) => one.periods.length);
+    expect(sizes(period(0, 500), period(510, 900))).toEqual([2]);
+    expect(sizes(period(0, 5), period(500, 505))).toEqual([1, 1]);
+    expect(sizes(period(0, 9_000), period(11_000, 11_500))).toEqual([1, 1]);
+  });
+
+  it('takes as a cause only a fault that blocks, begins with the loss and is on the same clock', () => {
+    const triggers = (one: ReturnType<typeof fault>, coverage = FULL_COVERAGE) =>
+      findIncidents([period(5_000, 5_500)], [one], coverage).flatMap((rows) => rows.triggers);
+    expect(triggers(fault('kill', 5_000))).toHaveLength(1);
+    expect(triggers(fault('kill', 3_000))).toEqual([]);
+    expect(triggers(fault('delay', 5_000))).toEqual([]);
+    expect(triggers(fault('kill', 5_000), { ...FULL_COVERAGE, alignment: 'estimated' })).toEqual([]);
+  });
+});

@@ -1,0 +1,50 @@
+/** Makes runs and reports in the test's own process. */
+import { mkdirSync, readFileSync } from 'node:fs';
+import { writeReport } from '../../../src-main/report/write-report.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
+import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
+import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import type { ReportRequest } from '../../../src-main/trace/exchange/exchange-messages.ts';
+import { REPORT_SECTION_NAMES } from '../../../src-main/trace/model/report-formats.ts';
+import { FRESH_ID, type ExchangeFolder } from '../trace/exchange/exchange-helpers.ts';
+
+/** Simulates a scenario of three nodes, and returns its trace. */
+export async function simulate(folder: ExchangeFolder, fields: object): Promise<string> {
+  const cluster = { nodes: 3, profile: 'raft-paper' };
+  const text = JSON.stringify({
+    format: 'quorum-lab/scenario',
+    version: 1,
+    title: 'A run',
+    cluster,
+    ...fields,
+  });
+  const scenario = parseScenario('scenario.yaml', text);
+  const { options } = resolveClusterSetup(scenario, {});
+  const header = createRunHeader({
+    title: scenario.title,
+    protocol: 'raft',
+    ...cluster,
+    options,
+    seed: 5,
+    scenario: text,
+  });
+  const place = { folder: folder.file('run'), traceFile: folder.file('qlab') };
+  mkdirSync(place.folder);
+  await recordSimulatedScenario({ scenario, header, options, ...place });
+  return place.traceFile;
+}
+
+export async function report(folder: ExchangeFolder, traceFile: string, more: Partial<ReportRequest> = {}) {
+  const out = folder.file('report');
+  const asked = { traceFile, out, part: `${out}.part`, force: false, freshId: FRESH_ID, redact: false };
+  const { summary } = await writeReport(
+    { ...asked, format: 'html', sections: REPORT_SECTION_NAMES, ...more },
+    () => undefined,
+  );
+  const text = readFileSync(out, 'utf8');
+  const images = [...text.matchAll(/svg\+xml;base64,([^"]+)/g)].map(([, data = '']) =>
+    Buffer.from(data, 'base64').toString(),
+  );
+  return { ...summary, text, images };
+}
