@@ -81,7 +81,8 @@ async function drop(page: Page, ...files: string[]): Promise<void> {
 async function exportFrom(page: Page, format: string, redact: boolean): Promise<void> {
   await page.keyboard.press('Control+e');
   const dialog = page.getByRole('dialog');
-  if (format !== 'qlab') {
+  if (format === 'qlab') await dialog.getByRole('radio', { name: 'The full run' }).check();
+  else {
     await dialog.getByRole('radio', { name: 'Another format' }).check();
     await dialog.getByRole('combobox', { name: /^Format/ }).selectOption(format);
   }
@@ -305,6 +306,7 @@ inWindow('browser', 'exporting', (open) => {
     const whole = path.join(folder, 'downloaded.qlab');
     const second = page.waitForEvent('download', { timeout: WAIT_MS });
     await page.keyboard.press('Control+e');
+    await page.getByRole('radio', { name: 'The full run' }).check();
     await page.getByLabel('Redact').uncheck();
     await page.getByRole('button', { name: 'Download', exact: true }).click();
     await (await second).saveAs(whole);
