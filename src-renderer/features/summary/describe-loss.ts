@@ -41,7 +41,14 @@ export interface LossOfLeader {
 const EXITS_WITHIN_NS = 100e6;
 const ACTIVE_FAULTS_MAX = 3;
 
-export function describeLoss(loss: LossOfLeader, run: RunRows): { title: string; cause: string[] } {
+export interface LossDescription {
+  readonly title: string;
+  readonly cause: readonly string[];
+  /** When the leader stepped down, if it did so by the start of the leaderless period. */
+  readonly steppedDownNs?: number;
+}
+
+export function describeLoss(loss: LossOfLeader, run: RunRows): LossDescription {
   const { period, triggers, won, events } = loss;
   const { info } = run;
   const time = (atNs: number): string => formatRunTime(info, atNs);
@@ -65,9 +72,9 @@ export function describeLoss(loss: LossOfLeader, run: RunRows): { title: string;
     const cause = (isOwnEvent && fromEvents) || describeFaultStarts(own, info);
     return { title: titleOwnOutage(own, leader), cause: [...cause, ...describeFaultStarts(others, info)] };
   }
+  const steppedDown = event?.kind === 'role' && event.atNs <= period.fromNs ? event : undefined;
   const wasOusted =
-    (event?.kind === 'role' && event.atNs <= period.fromNs) ||
-    (election !== undefined && election.firstCandidacyNs < period.fromNs);
+    steppedDown !== undefined || (election !== undefined && election.firstCandidacyNs < period.fromNs);
   if (triggers.length > 0 && !wasOusted)
     return {
       title: `${leader} lost its quorum: ${formatFaultsHeading(triggers)}`,
@@ -90,7 +97,8 @@ export function describeLoss(loss: LossOfLeader, run: RunRows): { title: string;
     describeUnpromptedLoss(loss, election, info),
   ];
   return {
-    title: `${leader} ${isReplaced ? 'was replaced' : wasOusted ? 'lost its leadership' : 'lost its quorum'}`,
+    ...(steppedDown && { steppedDownNs: steppedDown.atNs }),
+    title: `${leader} ${steppedDown && steppedDown.via !== 'derived' ? 'stepped down' : isReplaced ? 'was replaced' : wasOusted ? 'lost its leadership' : 'lost its quorum'}`,
     cause: [...describeFaultStarts(triggers, info), ...cause, ...earlier],
   };
 }

@@ -15,7 +15,7 @@ import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { CLIENT_DOWNTIME_NS_MIN } from '../ending/describe-key-events.ts';
 import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
-import { describeLoss, describeRecovery, type RunRows } from './describe-loss.ts';
+import { describeLoss, describeRecovery, type LossDescription, type RunRows } from './describe-loss.ts';
 import {
   describeFaultDurations,
   describeFaultEnds,
@@ -33,12 +33,13 @@ export async function describeIncident(
   number: number,
   run: RunRows,
 ): Promise<Incident> {
-  const { atNs, periods, triggers, faults } = rows;
+  const { periods, triggers, faults } = rows;
   const { info } = run;
   const { coverage, durationNs } = info;
   const ends = (periods.length > 0 ? periods : faults).map(({ toNs }) => toNs);
   const toNs = ends.includes(null) ? null : Math.max(...(ends as number[]));
   const loss = periods[0] && (await explainLoss(ask, periods[0], rows, run));
+  const atNs = Math.min(rows.atNs, loss?.steppedDownNs ?? Infinity);
   const meanwhile = faults.filter((fault) => !triggers.includes(fault));
   const endedFirst = faults.filter((fault) => fault.toNs !== null && fault.toNs <= (toNs ?? Infinity));
   const leaderlessNs = sumLeaderlessNs(periods, durationNs);
@@ -95,7 +96,7 @@ async function explainLoss(
   period: LeaderlessPeriodRow,
   { triggers }: IncidentRows,
   run: RunRows,
-): Promise<ReturnType<typeof describeLoss>> {
+): Promise<LossDescription> {
   const won = run.elections.findLast(
     ({ leader, electedNs }) => leader === period.leader && electedNs <= period.fromNs,
   );

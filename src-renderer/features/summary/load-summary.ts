@@ -102,6 +102,7 @@ function describeIncidents(
 ): string[] {
   const { coverage } = info;
   if (worst === undefined) {
+    if (isClientHistory(coverage)) return ['It shows no fault.'];
     const isComplete = coverage.faults === 'full' && coverage.roles === 'full';
     return [
       isComplete
