@@ -51,7 +51,7 @@ export const useViewStore = defineStore('view', () => {
   }
   /** Returns from Help to the previous view. */
   function back(): void {
-    show(isViewName(before.value) ? before.value : RUN_VIEWS[0]);
+    show(isViewName(before.value) ? before.value : 'summary');
   }
   return {
     name,

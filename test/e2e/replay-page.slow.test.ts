@@ -22,7 +22,7 @@ import { listQueryExamples } from './harness/query-examples.ts';
 import { openReplayPage, writeReplayPage, type OpenReplayPage } from './harness/replay-page.ts';
 
 const MB = 1e6;
-const VIEWS = ['Cluster', 'Timeline', 'Latency', 'Checks'];
+const VIEWS = ['Cluster', 'Timeline', 'Latency', 'Checks', 'Summary'];
 const MARKUP = '</script></title><img src=x id=injected><!--';
 
 const folder = new ExchangeFolder();
@@ -75,6 +75,9 @@ async function importedTrace(edit = (log: string): string => log): Promise<strin
   return (await importLogs(folder, logs)).out;
 }
 
+/** A page contains a copy of the trace without its unused space, so only the file size may differ. */
+const withoutFileSize = (json: string): string => json.replace(/"fileBytes":\d+/, '');
+
 describe('a replay page', () => {
   it.each([
     ['Raft', sampleTrace],
@@ -86,6 +89,7 @@ describe('a replay page', () => {
     const file = await create();
     const examples = withTrace(file, listQueryExamples);
     const page = await open(file);
+    await page.waitForURL(/view=summary/);
     for (const query of Object.keys(queryHandlers) as QueryName[]) {
       expect(examples[query], `add examples of "${query}" to query-examples.ts`).toBeDefined();
       const asked: object[] = examples[query];
@@ -99,7 +103,7 @@ describe('a replay page', () => {
       const expected = withTrace(file, (trace) =>
         asked.map((params) => JSON.stringify(trace.query(query, params as never))),
       );
-      expect(answers, query).toEqual(expected);
+      expect(answers.map(withoutFileSize), query).toEqual(expected.map(withoutFileSize));
     }
     for (const view of VIEWS) {
       await show(page, view);

@@ -45,19 +45,17 @@ function runLab(...args: string[]): void {
   execFileSync(process.execPath, [path.join(root, 'src-main/cli/main.ts'), ...args], { stdio: 'inherit' });
 }
 
+/** Simulates a scenario with a fixed seed, so that every build publishes the same run. */
+function simulate(scenario: string, trace: string): void {
+  const file = path.join(root, 'resources/scenarios', scenario);
+  runLab('run', file, '--engine', 'simulation', '--seed', '1', '--trace', trace);
+}
+
 /** Writes the replay page of a run, and returns its entry for the index page. */
 async function writePage(run: DemoRun, folder: string, scratch: string): Promise<string> {
   const trace = path.join(scratch, `${run.name}.qlab`);
   if (run.scenario === undefined) writeFileSync(trace, await readSampleTrace());
-  else
-    runLab(
-      'run',
-      path.join(root, 'resources/scenarios', run.scenario),
-      '--engine',
-      'simulation',
-      '--trace',
-      trace,
-    );
+  else simulate(run.scenario, trace);
   const page = path.join(folder, `${run.name}.html`);
   rmSync(page, { force: true });
   runLab('report', trace, '--format', 'replay', '--out', page);

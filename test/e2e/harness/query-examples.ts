@@ -37,6 +37,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     stateAt: times.map((atNs) => ({ atNs })),
     logs: times.map((atNs) => ({ atNs, count: 20 })),
     lanes: ranges,
+    clientImpact: ranges,
     operationTaking: [{ fromNs: 0, toNs: 1e10 }],
     operations: limited,
     ballots: limited.map((range) => ({ ...range, buckets: 10 })),

@@ -1,13 +1,12 @@
 /** Writes replay pages and opens them from `file://`. */
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
+import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright';
-import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { renderReplayPage } from '../../../src-main/report/replay-page.ts';
-import { compactTrace } from '../../../src-main/trace/compact.ts';
-import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { watchProblems, type Problems } from './problems.ts';
+
+const CLI = path.resolve(import.meta.dirname, '../../../out/main/cli.js');
 
 export interface OpenReplayPage {
   readonly page: Page;
@@ -18,15 +17,13 @@ export interface OpenReplayPage {
 
 /** Writes the replay page of a closed trace next to it, and returns the page's path. */
 export async function writeReplayPage(traceFile: string): Promise<string> {
-  const compact = `${traceFile}.compact`;
-  copyFileSync(traceFile, compact);
-  compactTrace(compact);
-  const trace = openTrace(traceFile);
-  const info = trace.query('info', {});
-  trace.close();
-  const check = await checkTrace(traceFile);
   const file = `${traceFile}.html`;
-  writeFileSync(file, renderReplayPage({ compactTrace: gzipSync(readFileSync(compact)), info, check }));
+  const env = { ...process.env, QUORUM_LAB_HOME: `${traceFile}.home` };
+  await promisify(execFile)(
+    process.execPath,
+    [CLI, 'report', traceFile, '--format', 'replay', '--out', file],
+    { env },
+  );
   return file;
 }
 
