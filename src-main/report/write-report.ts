@@ -94,15 +94,19 @@ async function render(
     const { events, forgotten } = await withQueries(request.traceFile, foreign, (ask) => ask('info', {}));
     if (forgotten.length === 0) checkReplayPageSize(events * PAGE_BYTES_PER_EVENT_MIN);
   }
-  const isCopied = redact || format === 'replay';
-  const file = isCopied ? await copy('run.qlab', {}) : request.traceFile;
-  const plainCopy = { traceFile: file, redact: false, range: undefined, title: undefined };
-  const compactTrace = format === 'replay' ? readFileSync(await copy('run.qlab.gz', plainCopy)) : undefined;
+  const whole = redact ? await copy('redacted.qlab', { range: undefined }) : request.traceFile;
+  const asItIs = { redact: false, title: undefined };
+  const file =
+    format === 'replay' ? await copy('shown.qlab', { traceFile: whole, ...(redact && asItIs) }) : whole;
+  const compactTrace =
+    format === 'replay' &&
+    readFileSync(await copy('shown.qlab.gz', { ...asItIs, traceFile: file, range: undefined }));
   if (compactTrace) checkReplayPageSize((compactTrace.length * 4) / 3);
-  const checked = await check(file, foreign, progress);
+  // A copy of a time range lacks the events that the checks need.
+  const checked = await check(range === undefined ? file : whole, foreign, progress);
   return withQueries(file, foreign, async (query) => {
     const stored = await query('info', {});
-    const info: TraceInfo = isCopied || title === undefined ? stored : { ...stored, title };
+    const info: TraceInfo = redact || title === undefined ? stored : { ...stored, title };
     const ask: TraceQueryFunction = (name, params) =>
       name === 'info' ? Promise.resolve(info as never) : query(name, params);
     const { events } = info;

@@ -159,7 +159,8 @@ inWindow('browser', 'a report', (open) => {
     await takeScreenshot(window, 'summary');
     await summary.getByRole('button', { name: /^1\. Leader/ }).click();
     await expect.poll(() => page.url()).toContain('view=timeline');
-    expect(await page.getByTestId('cursor').textContent()).toContain(cells[0]);
+    const cursor = await page.getByTestId('cursor').textContent();
+    expect(parseFloat(cursor ?? '').toFixed(3)).toBe(parseFloat(cells[0] ?? '').toFixed(3));
   });
 });
 
