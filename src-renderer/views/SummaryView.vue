@@ -47,7 +47,7 @@ onUnmounted(checks.stop);
           <CommandButton v-if="HAS_LAB" command="run.report">Report…</CommandButton>
         </div>
         <p v-if="store.error" role="alert" class="text-fault">{{ store.error }}</p>
-        <p v-if="store.summary" class="text-[1.15em]">{{ store.summary.summary.join(' ') }}</p>
+        <p v-if="store.summary" class="text-[1.15em] leading-normal">{{ store.summary.summary.join(' ') }}</p>
       </header>
       <template v-if="store.summary && store.info">
         <table v-if="store.summary.incidents.length > 0" class="w-full text-left" aria-label="Incidents">
@@ -78,7 +78,7 @@ onUnmounted(checks.stop);
                   {{ incident.number }}. {{ incident.title }}
                 </button>
               </th>
-              <td class="mono">{{ incident.time }}</td>
+              <td class="mono min-w-24">{{ incident.time }}</td>
               <td class="w-1/6">{{ incident.duration }}</td>
               <td>{{ incident.cause }}</td>
               <td class="w-1/5">{{ incident.effect }}</td>

@@ -131,13 +131,19 @@ function describeIncidents(
   return sentences;
 }
 
-async function describeClients(ask: TraceQueryFunction, { coverage }: TraceInfo): Promise<string[]> {
+async function describeClients(
+  ask: TraceQueryFunction,
+  { coverage, forgotten }: TraceInfo,
+): Promise<string[]> {
   if (coverage.clients === 'none')
     return ['The trace does not record clients, so the effect on them is unknown.'];
   const { invoked, acknowledged } = (await ask('totals', {})).operations;
   if (invoked === 0) return [];
   const { unanswered } = await ask('keyMoments', {});
-  const waitNs = unanswered && hasClientTimes(coverage) ? unanswered.toNs - unanswered.fromNs : 0;
+  const waitNs =
+    unanswered && hasClientTimes(coverage) && forgotten.length === 0
+      ? unanswered.toNs - unanswered.fromNs
+      : 0;
   const wait =
     waitNs >= CLIENT_DOWNTIME_NS_MIN ? `, and the longest client downtime was ${formatDuration(waitNs)}` : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
