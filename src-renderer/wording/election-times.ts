@@ -21,18 +21,27 @@ import type {
   ProtocolVocabulary,
 } from '../../src-main/api/index.ts';
 
-/** Formats an election's leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. */
-export function formatLeaderlessTime(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  return formatMeasure('leaderless', coverage, getLeaderlessTimeMs(election), (ms) =>
-    formatDuration(ms * 1e6),
+/** Formats a leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. A lower bound is never rounded up. */
+function formatLeaderlessMs(ms: number, coverage: Coverage): string {
+  const isExact = getMeasureCertainty('leaderless', coverage, ms) === 'exact';
+  const stepMs = ms >= 3_600_000 ? 60_000 : ms >= 60_000 ? 1_000 : ms >= 10_000 ? 100 : 1;
+  return formatMeasure('leaderless', coverage, ms, () =>
+    formatDuration((isExact ? ms : ms - (ms % stepMs)) * 1e6),
   );
 }
 
-/** Returns the headline for an election: `493 ms without a leader`. */
+export function formatLeaderlessTime(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
+  return formatLeaderlessMs(getLeaderlessTimeMs(election), coverage);
+}
+
+/** Returns `493 ms without a working leader`. A node may still call itself the leader, but it cannot commit. */
+export function describeLeaderlessTime(ms: number, coverage: Coverage): string {
+  if (getMeasureCertainty('leaderless', coverage, ms) === 'unknown') return 'leaderless time unknown';
+  return `${formatLeaderlessMs(ms, coverage)} without a working leader`;
+}
+
 export function formatElectionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  if (getMeasureCertainty('leaderless', coverage, getLeaderlessTimeMs(election)) === 'unknown')
-    return 'leaderless time unknown';
-  return `${formatLeaderlessTime(election, coverage)} without a leader`;
+  return describeLeaderlessTime(getLeaderlessTimeMs(election), coverage);
 }
 
 /**

@@ -25,6 +25,7 @@ td.time{min-width:8.5rem}
 .mono,td.number,th.number,pre{font-family:'JetBrains Mono','JetBrains Mono Variable',ui-monospace,Menlo,Consolas,monospace;font-variant-numeric:tabular-nums;font-size:.86em}
 dl{display:grid;grid-template-columns:max-content 1fr max-content 1fr;gap:.2rem 1.25rem;margin:1.25rem 0 0}
 dt{color:var(--t3)}
+dt:has(+.wide){grid-column:1}
 dd{margin:0;overflow-wrap:anywhere}
 .wide{grid-column:2/-1}
 .scroll{overflow-x:auto}

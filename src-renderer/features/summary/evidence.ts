@@ -6,6 +6,7 @@ import type {
   Incident,
   IncidentEvidence,
   NodeId,
+  TraceEvent,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
@@ -74,13 +75,18 @@ export async function loadEvidence(
   return events.map(({ id, text, event }) => ({
     id,
     atNs: event.atNs,
-    time: formatRunTime(info, event.atNs),
+    time: `${isDatedLate(event) ? 'before ' : ''}${formatRunTime(info, event.atNs)}`,
     text,
     sourceLines: readSourceLines(event).filter(({ file, line }) => {
       const key = `${file}:${line}`;
       return !quoted.has(key) && quoted.add(key);
     }),
   }));
+}
+
+/** True for a burst of warnings and an inferred stall, which are recorded some time after they happened. */
+function isDatedLate({ kind, via }: TraceEvent): boolean {
+  return kind === 'complaint' || (kind === 'process-paused' && via === 'derived');
 }
 
 /** Keeps only the first of a node's consecutive candidacies, of which a long outage has hundreds. */

@@ -2,7 +2,6 @@
 import {
   createLeaderLossQuery,
   formatDuration,
-  formatWithCertainty,
   getMeasureCertainty,
   getVocabulary,
   hasClientTimes,
@@ -12,6 +11,7 @@ import {
 } from '../../../src-main/api/index.ts';
 import type { ClientImpact, Incident, LeaderlessPeriodRow, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
+import { describeLeaderlessTime } from '../../wording/election-times.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { CLIENT_DOWNTIME_NS_MIN } from '../ending/describe-key-events.ts';
 import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
@@ -60,7 +60,7 @@ export async function describeIncident(
     time: hasTime ? time : 'unknown',
     duration:
       [
-        ...(loss ? [describeLeaderlessTime(leaderlessNs, info)] : []),
+        ...(loss ? [describeLeaderlessTime(leaderlessNs / 1e6, coverage)] : []),
         ...describeFaultDurations(loss ? triggers : faults, info),
       ].join('; ') || 'unknown',
     cause: [...(loss?.cause ?? []), ...describeFaultStarts(meanwhile, info)].join(' '),
@@ -108,16 +108,6 @@ async function explainLoss(
     ? await ask('events', { ...query, fromNs: Math.max(query.fromNs, recoveredNs) })
     : { events: [] };
   return describeLoss({ period, triggers, won, events: events.map(({ event }) => event) }, run);
-}
-
-/** Returns `184 ms with no leader able to commit`, with the certainty that the trace allows. */
-export function describeLeaderlessTime(ns: number, { coverage, protocol }: TraceInfo): string {
-  const certainty = getMeasureCertainty('leaderless', coverage, ns / 1e6);
-  if (certainty === 'unknown') return 'leaderless time unknown';
-  // A lower bound must not be rounded up. Long durations are shown in coarser units.
-  const stepNs = ns >= 3_600e9 ? 60e9 : ns >= 60e9 ? 1e9 : ns >= 10e9 ? 1e8 : 1e6;
-  const time = formatDuration(certainty === 'exact' ? ns : ns - (ns % stepNs));
-  return `${formatWithCertainty(time, certainty)} with no leader able to ${getVocabulary(protocol).toCommit}`;
 }
 
 function getWaitNs({ unanswered }: ClientImpact): number {

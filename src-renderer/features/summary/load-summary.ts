@@ -12,6 +12,7 @@ import {
 } from '../../../src-main/api/index.ts';
 import type { Incident, IncidentSummary, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
+import { describeLeaderlessTime } from '../../wording/election-times.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
 import { buildRuleStatusRows, mergeFindings } from '../checks/check-rows.ts';
@@ -20,7 +21,7 @@ import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
 import type { RunRows } from './describe-loss.ts';
 import { loadEvidence } from './evidence.ts';
 import { findIncidents, sumLeaderlessNs, type IncidentRows } from './find-incidents.ts';
-import { describeIncident, describeLeaderlessTime } from './incident.ts';
+import { describeIncident } from './incident.ts';
 import { listUnknowns } from './unknowns.ts';
 
 /** The limits on the incidents that are listed, and on those that get evidence and a close-up. */
@@ -116,7 +117,9 @@ function describeIncidents(
   const leaderlessNs = sumLeaderlessNs(periods, info.durationNs);
   const sentences = [count <= NAMED_MAX ? `${has}: ${incidents.map(name).join('; ')}.` : `${has}.`];
   if (count > NAMED_MAX && worst.leaderless !== null)
-    sentences.push(`The longest time without a leader was in incident ${worst.number}: ${name(worst)}.`);
+    sentences.push(
+      `The longest time without a working leader was in incident ${worst.number}: ${name(worst)}.`,
+    );
   if (periods.length === 0) {
     if (info.elections > 0)
       sentences.push(
@@ -124,7 +127,7 @@ function describeIncidents(
       );
   } else if (getMeasureCertainty('leaderless', coverage, leaderlessNs / 1e6) !== 'unknown')
     sentences.push(
-      `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs, info)}, not counting the time before the first election.`,
+      `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs / 1e6, coverage)} (one that has a quorum), not counting the first election.`,
     );
   if (count > incidents.length)
     sentences.push(`Only the ${incidents.length} incidents with the most leaderless time are listed.`);

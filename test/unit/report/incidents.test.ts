@@ -34,7 +34,7 @@ describe('the incidents of a lab run', () => {
       {
         title: `Leader ${first.leader} was killed`,
         atNs: second.lostNs,
-        duration: `${formatDuration(leaderlessNs)} with no leader able to commit; ${first.leader} down for 1,000 ms`,
+        duration: `${formatDuration(leaderlessNs)} without a working leader; ${first.leader} down for 1,000 ms`,
         leaderless: { ms: leaderlessNs / 1e6, certainty: 'exact' },
         clients: { failed: 0, longestWaitMs: waitNs / 1e6 },
       },

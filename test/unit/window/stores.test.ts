@@ -351,7 +351,7 @@ describe('the announcement of elections', () => {
     await openLive();
     lab.push(snapshotAt(3e9, { elections: [ELECTION] }));
     await settle();
-    expect(useAnnouncer().text).toBe('n2 elected, 260 ms without a leader; it is leader of term 3.');
+    expect(useAnnouncer().text).toBe('n2 elected, 260 ms without a working leader; it is leader of term 3.');
     useAnnouncer().announce('');
     lab.push(snapshotAt(4e9, { elections: [ELECTION] }));
     await settle();
