@@ -35,6 +35,7 @@ export type * from '../trace/model/events.ts';
 export { EVENT_KINDS } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';
 export * from '../trace/model/members.ts';
+export { readElectionTimer, type ElectionTimerReading } from '../trace/model/election-timer.ts';
 export { MAJORITY_QUORUMS, resolveQuorumSize, readQuorums, formsQuorum } from '../trace/model/quorums.ts';
 export { appendUnit, formatInteger, formatSize } from '../trace/model/amounts.ts';
 export * from '../trace/model/time-format.ts';

@@ -472,7 +472,7 @@ export type ReplicaTransition =
    * A timer was armed. The election timer is reported when the node starts an election, grants a vote or
    * becomes a follower again. The heartbeat timer is reported when the node becomes leader. These cases are
    * not reported: resets caused by a leader's message, individual heartbeats, and the first timer after
-   * startup. The replica's `deadline` is accurate in every case.
+   * startup. The replica's `deadline` is accurate in every case, and the host records resets from it.
    */
   | {
       readonly kind: 'timer';

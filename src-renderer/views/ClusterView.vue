@@ -3,9 +3,9 @@ import { Rows4, Table2 } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
-import RoleLegend from '../components/RoleLegend.vue';
-import { useHasRoomForLegend } from '../components/window-width.ts';
 import WorkPane from '../components/WorkPane.vue';
+import ClusterLegend from '../features/cluster/ClusterLegend.vue';
+import ClusterLegendRow from '../features/cluster/ClusterLegendRow.vue';
 import CompetingProposersChip from '../features/cluster/CompetingProposersChip.vue';
 import ElectionChip from '../features/cluster/ElectionChip.vue';
 import KeyValueConsole from '../features/cluster/KeyValueConsole.vue';
@@ -46,7 +46,6 @@ watch(
 const asleep = computed(
   () => displayed.nodes.length > 0 && displayed.nodes.every((node) => node.status === 'absent'),
 );
-const hasLegend = useHasRoomForLegend();
 </script>
 
 <template>
@@ -61,11 +60,10 @@ const hasLegend = useHasRoomForLegend();
         }}</CommandButton>
       </div>
       <WorkloadSwitch v-if="run.live" />
-      <RoleLegend v-if="hasLegend" class="ml-auto" />
+      <ClusterLegend class="ml-auto" />
       <button
         type="button"
         class="button button-bare h-7 text-t2"
-        :class="!hasLegend && 'ml-auto'"
         :aria-pressed="hasLogs"
         :title="`Show ${run.words.logs.toLowerCase()} below the cluster instead of operations`"
         :aria-label="`${run.words.logs} below the cluster`"
@@ -107,6 +105,7 @@ const hasLegend = useHasRoomForLegend();
           </p>
         </div>
       </div>
+      <ClusterLegendRow v-if="!asTable && !hasLogs" class="legend-row" />
       <div v-if="hasLogs" class="strip h-44 shrink-0 border-t border-line"><LogsMatrix /></div>
       <OperationsStrip v-else-if="run.hasClients" class="strip" />
       <PartitionTray />
@@ -123,7 +122,8 @@ const hasLegend = useHasRoomForLegend();
 
 <style scoped>
 @media (max-height: 36rem) {
-  .strip {
+  .strip,
+  .legend-row {
     display: none;
   }
 }

@@ -42,10 +42,10 @@ export function listNodeDetails(
     ['durable up to', formatLogIndex(node, 'durableIndex')],
     ['last fsync', node.lastSyncNs === null ? '—' : formatMilliseconds(node.lastSyncNs / 1e6)],
   );
-  // A message from the leader resets a follower's election timer, but the trace does not record the reset.
-  // The recorded deadline is therefore only a lower bound.
+  // Some traces do not record that a message from the leader resets a follower's election timer. Their deadline
+  // is only a lower bound. In the other traces, the node's box shows the timer.
   const leftNs = (node.electionDeadlineNs ?? 0) - atNs;
-  if (node.status === 'running' && node.role !== 'leader' && leftNs > 0)
+  if (node.electionTimer === undefined && node.status === 'running' && node.role !== 'leader' && leftNs > 0)
     facts.push([
       'times out',
       `in ${formatDuration(leftNs)}${node.role === 'follower' ? ' at the earliest' : ''}`,

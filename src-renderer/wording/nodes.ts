@@ -1,5 +1,5 @@
 import { formatDuration, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
-import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
+import type { ElectionTimerReading, NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { describeNodeBallot } from './ballots.ts';
 import { formatCount, pluralize } from './format.ts';
 
@@ -45,6 +45,11 @@ function task(node: NodeState): string | null {
 /** Formats a fraction as a percentage, rounded down: `64%`. */
 export function formatWholePercent(part: number, whole: number): string {
   return `${whole > 0 ? Math.floor((100 * part) / whole) : 0}%`;
+}
+
+/** Describes an election timer: `1.2 s left of 2.4 s`. */
+export function describeElectionTimer({ leftNs, timeoutNs, rate }: ElectionTimerReading): string {
+  return `${formatDuration(leftNs)} left of ${formatDuration(timeoutNs)}${rate === 0 ? ', frozen' : ''}`;
 }
 
 /** The label for a leader that cannot reach a quorum. */

@@ -84,6 +84,8 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
   /** A replica starts with its election timer running. */
   #armedTimer = 'election';
   #armedBy: EventId | undefined;
+  /** The latest reset of the election timer that the replica did not report and that is not recorded yet. */
+  #pendingReset: { deadline: Milliseconds; now: Milliseconds; cause: EventId | undefined } | undefined;
 
   constructor(parts: ReplicaRunnerOptions<P>) {
     this.#replica = parts.replica;
@@ -111,6 +113,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
         now,
         0,
         undefined,
+        true,
       );
     }
     this.#recorder.flush();
@@ -140,6 +143,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
    */
   turn(): void {
     this.#stepMessages();
+    this.#recordPendingReset();
     this.#stepRequests();
     this.#stepOperators();
     this.#stepTimer();
@@ -336,7 +340,16 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
    */
   #feed(input: ReplicaInput, step: number, cause: EventId | undefined): void {
     const now = this.#readClock();
+    const before = this.#replica.deadline;
     const effects: ReplicaEffects = this.#replica.step(input, now);
+    const { deadline } = this.#replica;
+    if (
+      input.kind === 'receive' &&
+      deadline !== undefined &&
+      deadline !== before &&
+      this.#timer === 'election'
+    )
+      this.#pendingReset = { deadline, now, cause };
     for (const transition of effects.transitions) this.#recordTransition(transition, now, step, cause);
     for (const message of effects.send) this.#outbox.stageMessage(message, step, cause);
     if (effects.persist !== undefined) this.#writes.enqueue(effects.persist, cause);
@@ -380,6 +393,17 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
   }
 
   /**
+   * Records the last reset of the election timer by the messages of this turn. Earlier resets in the same turn
+   * cannot fire, and recording each of them would slow down a busy follower.
+   */
+  #recordPendingReset(): void {
+    if (this.#pendingReset === undefined || this.#pendingReset.deadline !== this.#replica.deadline) return;
+    const { deadline, now, cause } = this.#pendingReset;
+    const timer = { kind: 'timer', timer: 'election', deadline, timeoutMs: deadline - now } as const;
+    this.#recordTimer(timer, now, this.#step, cause, true);
+  }
+
+  /**
    * Records a timer in the trace, converting its deadline from the node's own clock to the trace's time base.
    */
   #recordTimer(
@@ -387,11 +411,15 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     now: Milliseconds,
     step: number,
     cause: EventId | undefined,
+    isRoutine = false,
   ): void {
+    this.#pendingReset = undefined;
     const atNs = this.#recorder.now();
     const deadlineNs = atNs + Math.round((deadline - now) * 1e6);
     const head = this.#recorder.record(
-      { kind: 'timer-armed', timer, deadlineNs, timeoutMs },
+      isRoutine
+        ? { kind: 'timer-armed', timer, deadlineNs, timeoutMs, routine: true }
+        : { kind: 'timer-armed', timer, deadlineNs, timeoutMs },
       step,
       cause,
       atNs,

@@ -130,7 +130,12 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     reasonCode,
     logs: optional(recordOf({ candidate: logEnd, voter: logEnd })),
   },
-  'timer-armed': { timer: identifierField, deadlineNs: numberField, timeoutMs: numberField },
+  'timer-armed': {
+    timer: identifierField,
+    deadlineNs: numberField,
+    timeoutMs: numberField,
+    routine: optional(booleanField),
+  },
   'timer-fired': { timer: identifierField, lateNs: numberField },
   'process-spawned': { node: sourceField, pid: countField, port: optional(countField), of: countField },
   'process-ready': { node: sourceField, of: countField },

@@ -112,7 +112,10 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     by: 'node',
     says: 'The node rejected something. `what` is a message type, or a request from a client or operator',
   },
-  'timer-armed': { by: 'node', says: '' },
+  'timer-armed': {
+    by: 'node',
+    says: '`routine` marks the first timer of a process, and a reset of the election timer by a message from the leader. Of several resets that a node processes together, only the last is recorded',
+  },
   'timer-fired': { by: 'node', says: '' },
   'persist-begun': { by: 'node', says: 'A disk write started' },
   'persist-completed': { by: 'node', says: '' },

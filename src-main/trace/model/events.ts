@@ -62,6 +62,11 @@ type RecordedTransition =
       readonly timer: string;
       readonly deadlineNs: Nanoseconds;
       readonly timeoutMs: number;
+      /**
+       * Set for a node's first timer, and for a reset by a message from the leader. A trace without such events
+       * does not record these resets.
+       */
+      readonly routine?: boolean;
     };
 
 /** The categories of warnings that are recognized in the logs of external servers. */

@@ -2,6 +2,7 @@
 import type { VoteLogComparison } from '../../consensus/reasons.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
+import { stopElectionTimer } from './election-timer.ts';
 import type { ExitReason, TraceEvent } from './events.ts';
 import type { NodeState, NodeStatus } from './state.ts';
 
@@ -36,7 +37,7 @@ export function applyProcessEvent(node: NodeState, event: Extract<TraceEvent, { 
     case 'process-exited':
       if (event.of !== node.incarnation) break;
       node.pid = null;
-      node.electionDeadlineNs = null;
+      stopElectionTimer(node);
       node.lease = null;
       node.transfer = null;
       node.incoming = null;
@@ -115,7 +116,7 @@ export function applyNodeStartEvent(
   node.incoming = null;
   node.lease = null;
   node.transfer = null;
-  node.electionDeadlineNs = null;
+  stopElectionTimer(node);
   node.held = [];
   node.heldBehind = {};
   delete node.ownBallot;

@@ -6,6 +6,12 @@
 import { parseRecordedCommand } from './parse-recorded-command.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
+import {
+  armElectionTimer,
+  expireElectionTimer,
+  settleElectionTimers,
+  stopElectionTimer,
+} from './election-timer.ts';
 import { isNode } from './events.ts';
 import type { EventKind, TraceEvent } from './events.ts';
 import { applyMessageHoldEvent, applyMessageReleaseEvent } from './held-messages.ts';
@@ -127,10 +133,14 @@ export function reduceClusterState(state: ClusterState, event: TraceEvent): Clus
       break;
     case 'fault-started': {
       const { fault: id, type, targets, parameters, atNs: startedNs } = event;
-      state.faults.push({ id, type, targets: [...targets], parameters, startedNs });
+      const fault = { id, type, targets: [...targets], parameters, startedNs };
+      settleElectionTimers(state, fault, startedNs);
+      state.faults.push(fault);
       break;
     }
     case 'fault-ended':
+      for (const fault of state.faults)
+        if (fault.id === event.fault) settleElectionTimers(state, fault, event.atNs);
       state.faults = state.faults.filter((fault) => fault.id !== event.fault);
       break;
     default: {
@@ -270,10 +280,12 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       applySnapshotEvent(node, event);
       break;
     case 'timer-armed':
-      if (event.timer === 'election') node.electionDeadlineNs = event.deadlineNs;
+      if (event.timer === 'election') armElectionTimer(node, event);
       break;
     case 'timer-fired':
-      if (event.timer === 'election') node.electionDeadlineNs = null;
+      if (event.timer !== 'election') break;
+      node.electionDeadlineNs = null;
+      expireElectionTimer(node);
       break;
     case 'hold':
       applyMessageHoldEvent(node, event);
@@ -306,10 +318,14 @@ function enterRole(node: NodeState, role: Role, term: Term, atNs: number): void 
   }
   if (role === 'leader') {
     node.leader = node.id;
-    node.electionDeadlineNs = null;
+    stopElectionTimer(node);
   } else {
     node.votes = [];
-    if (role === 'candidate' || role === 'pre-candidate') node.leader = null;
+    if (role === 'candidate' || role === 'pre-candidate') {
+      node.leader = null;
+      expireElectionTimer(node);
+    }
+    if (role === 'learner' && node.electionTimer) stopElectionTimer(node);
     countOwnVote(node);
   }
 }

@@ -79,6 +79,13 @@ export interface NodeBallot {
   pauseMs?: number;
 }
 
+/** An election timer that had `leftNs` left on the node's own clock at the time `sinceNs`. */
+export interface ElectionTimer {
+  timeoutNs: Nanoseconds;
+  leftNs: Nanoseconds;
+  sinceNs: Nanoseconds;
+}
+
 export interface NodeState {
   id: NodeId;
   status: NodeStatus;
@@ -122,6 +129,11 @@ export interface NodeState {
   /** The peers that this node is connected to. */
   connectedTo: NodeId[];
   electionDeadlineNs: Nanoseconds | null;
+  /**
+   * Null while no election timer is running, and absent if the trace does not record the timer's resets. For
+   * display use `readElectionTimer`.
+   */
+  electionTimer?: ElectionTimer | null;
   /** The duration of the node's last disk write. */
   lastSyncNs: Nanoseconds | null;
   /**

@@ -16,8 +16,9 @@ import { describeNodeBallot } from '../../wording/ballots.ts';
 import { capitalize, formatCount } from '../../wording/format.ts';
 import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
-import { CANNOT_COMMIT_LABEL, getRoleOrStatusLabel } from '../../wording/nodes.ts';
+import { CANNOT_COMMIT_LABEL, describeElectionTimer, getRoleOrStatusLabel } from '../../wording/nodes.ts';
 import { usePartitionSidesStore } from '../faults/sides-store.ts';
+import { useNodeModels } from './node-models.ts';
 import { collectLinkFaults } from './topology/links.ts';
 
 /**
@@ -29,6 +30,7 @@ const run = useRunStore();
 const sides = usePartitionSidesStore();
 const selection = useSelectionStore();
 const cursor = useCursorStore();
+const models = useNodeModels();
 const configuration = computed(() => getClusterConfiguration(displayed.nodes));
 /** Returns the node's membership status (`voter`, `learner`, `joining`…), and whether it holds a lease. */
 function describeMembership(node: NodeState): string {
@@ -71,6 +73,8 @@ const links = computed(() => {
           <th scope="col" class="text-right">{{ capitalize(run.words.term) }}</th>
           <th scope="col">{{ capitalize(run.words.vote) }}</th>
           <th scope="col">{{ run.words.isLed ? 'Leader' : 'Own ballot' }}</th>
+          <th v-if="run.words.isLed" scope="col">Election timer</th>
+          <th scope="col">Log tail ({{ run.words.terms }})</th>
           <th scope="col" class="text-right">Snapshot</th>
           <th scope="col" class="text-right">First index</th>
           <th scope="col" class="text-right">Last index</th>
@@ -80,7 +84,11 @@ const links = computed(() => {
         </tr>
       </thead>
       <tbody>
-        <tr v-for="node in displayed.nodes" :key="node.id" :class="selection.nodeId === node.id && 'bg-s2'">
+        <tr
+          v-for="{ node, timer, votes, log } in models"
+          :key="node.id"
+          :class="selection.nodeId === node.id && 'bg-s2'"
+        >
           <td>
             <button
               type="button"
@@ -96,9 +104,13 @@ const links = computed(() => {
           </td>
           <td>{{ describeMembership(node) }}</td>
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>
-          <td class="mono">{{ node.votedFor ?? '—' }}</td>
+          <td class="mono">{{ node.votedFor ?? '—' }}{{ votes ? ` (${votes.text})` : '' }}</td>
           <td v-if="run.words.isLed" class="mono">{{ node.leader ?? '—' }}</td>
           <td v-else>{{ node.ownBallot ? describeNodeBallot(node.ownBallot, run.words) : '—' }}</td>
+          <td v-if="run.words.isLed" class="mono">{{ timer ? describeElectionTimer(timer) : '—' }}</td>
+          <td class="mono">
+            {{ log?.map(({ term }) => (term === null ? '·' : run.words.number(term))).join(' ') || '—' }}
+          </td>
           <td class="mono text-right">{{ node.snapshot ? formatCount(node.snapshot.index) : '—' }}</td>
           <td class="mono text-right">
             {{ node.lastIndex > node.compacted ? formatCount(node.compacted + 1) : '—' }}

@@ -4,6 +4,7 @@ import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vu
 import { parseLinkName, formatLinkName } from '../../../src-main/api/index.ts';
 import type { LinkName } from '../../../src-main/api/index.ts';
 import { getDesynchronizedCanvasContext } from '../../components/surface.ts';
+import { createPalette } from '../../drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -17,6 +18,7 @@ import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import { useLinkMessageRates } from './link-rates.ts';
 import { useMessagesInFlight } from './messages-in-flight.ts';
 import { useNodeDrag } from './node-drag.ts';
+import { useNodeModels, useTimerLead } from './node-models.ts';
 import NodeBox from './NodeBox.vue';
 import { drawTopology } from './topology/draw.ts';
 import type { MessageInFlight } from './topology/message-animation.ts';
@@ -47,15 +49,9 @@ const votes = new LiveVoteAnimator();
 const FRAME_MS_MIN = 32;
 
 const nodes = computed(() => displayed.nodes);
-/**
- * The log index at which a node's progress bar is full. If there is a leader, this is the last index of the
- * leader with the highest term, so that extra entries on a crashed node do not affect the scale.
- */
-const highestIndex = computed(() => {
-  const leaders = nodes.value.filter(({ role, status }) => role === 'leader' && status === 'running');
-  const [newest] = leaders.toSorted((a, b) => b.term - a.term);
-  return newest?.lastIndex ?? Math.max(0, ...nodes.value.map((node) => node.lastIndex));
-});
+const models = useNodeModels();
+const aheadNs = useTimerLead();
+const palette = computed(() => createPalette(appearance.tokens, run.words, run.coverage));
 const configuration = computed(() => getClusterConfiguration(nodes.value));
 const outsiders = computed(
   () => new Set(nodes.value.filter((node) => isNonMember(node, configuration.value)).map(({ id }) => id)),
@@ -72,13 +68,6 @@ const placed = computed(() =>
   ),
 );
 const linkFaults = computed(() => collectLinkFaults(displayed.faults, nodes.value));
-/** The active faults that target nodes rather than links. */
-const nodeFaults = computed(() =>
-  displayed.faults.filter(
-    // A clock freeze that affects the whole cluster is shown once, instead of on every node.
-    ({ type, targets }) => !targets[0]?.includes('>') && !(faults.frozen && type === 'clock-freeze'),
-  ),
-);
 const hovered = ref<LinkName | null>(null);
 const rates = useLinkMessageRates();
 let frame = 0;
@@ -246,28 +235,27 @@ onUnmounted(() => cancelAnimationFrame(frame));
     ></canvas>
     <div role="group" aria-label="Cluster nodes">
       <NodeBox
-        v-for="(node, at) in nodes"
-        :key="node.id"
-        :node="node"
-        :number="Number(node.id.replace(/\D/g, '')) || at + 1"
-        :configuration="configuration"
+        v-for="(model, at) in models"
+        :key="model.node.id"
+        :model="model"
+        :number="Number(model.node.id.replace(/\D/g, '')) || at + 1"
         :form="layout.form"
-        :highest-index="highestIndex"
-        :at-ns="displayed.atNs"
-        :selected="selection.nodeId === node.id"
-        :tabindex="tabStop === node.id ? 0 : -1"
+        :palette="palette"
+        :ahead-ns="aheadNs"
+        :selected="selection.nodeId === model.node.id"
+        :tabindex="tabStop === model.node.id ? 0 : -1"
         :style="{
+          width: `${layout.box.width}px`,
+          height: `${layout.box.height}px`,
           left: `${(layout.centres[at]?.x ?? 0) - layout.box.width / 2}px`,
           top: `${(layout.centres[at]?.y ?? 0) - layout.box.height / 2}px`,
-          ...(moved && faults.dragged?.node === node.id
+          ...(moved && faults.dragged?.node === model.node.id
             ? { transform: `translate(${moved.x}px, ${moved.y}px)`, zIndex: 20 }
             : {}),
         }"
-        :faults="nodeFaults"
-        :cut-off="sides.cutOff.has(node.id)"
-        :beside="faults.dragged?.over?.kind === 'apart' && faults.dragged.over.with === node.id"
-        @click="onNode(node.id)"
-        @pointerdown="drag.press($event, node.id)"
+        :beside="faults.dragged?.over?.kind === 'apart' && faults.dragged.over.with === model.node.id"
+        @click="onNode(model.node.id)"
+        @pointerdown="drag.press($event, model.node.id)"
         @keydown.left="moveFocus($event, at)"
         @keydown.right="moveFocus($event, at)"
         @keydown.up="moveFocus($event, at)"

@@ -2,6 +2,7 @@ import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { MessageRow } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { readTimerValues } from '../timers/timers.ts';
 import {
   getMessagesInFlightAtTime,
   getAnimatedMessagesAtTime,
@@ -12,10 +13,13 @@ import type { MessageAnimation, MessageInFlight } from './topology/message-anima
 /** Messages are loaded in chunks, each of which covers this many milliseconds of playback. */
 const CHUNK_MS = 2_000;
 const ROWS_MAX = 400;
-/**
- * Heartbeats are drawn only up to this playback speed. At higher speeds they are too frequent to tell apart.
- */
-const HEARTBEATS_RATE_MAX = 1 / 50;
+/** Heartbeats that follow each other faster than this on screen are not drawn, because they would blur. */
+const HEARTBEAT_INTERVAL_MS_MIN = 400;
+
+/** True if heartbeats can be told apart at the playback speed `rate`, given the run's options. */
+export function areHeartbeatsDrawn(options: object, rate: number): boolean {
+  return readTimerValues(options).heartbeat / rate >= HEARTBEAT_INTERVAL_MS_MIN;
+}
 
 interface Chunk {
   key: string;
@@ -70,7 +74,7 @@ export function useMessagesInFlight(): {
           fromNs: Math.max(0, missing * widthNs - widthNs),
           toNs: (missing + 1) * widthNs + 1,
           limit: ROWS_MAX,
-          heartbeats: rate <= HEARTBEATS_RATE_MAX,
+          heartbeats: areHeartbeatsDrawn(run.info?.options ?? {}, rate),
         });
         chunks.set(key, { key, rows: answer.rows, plan: planMessageAnimations(answer.rows, rate) });
         for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);

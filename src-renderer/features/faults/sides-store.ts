@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { ActiveFault, LinkName, NodeId, NodeState } from '../../../src-main/api/index.ts';
-import { canCommit, MAJORITY_QUORUMS, readQuorums, blocksLink } from '../../../src-main/api/index.ts';
+import type { ActiveFault, Coverage, LinkName, NodeId, NodeState } from '../../../src-main/api/index.ts';
+import { canCommit, readQuorums, blocksLink } from '../../../src-main/api/index.ts';
 import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -37,29 +37,36 @@ export function findLeadersWithoutQuorum(
   );
 }
 
+/**
+ * Returns the groups of nodes on each side of the partition. Empty if all nodes can still reach each other, at
+ * least indirectly.
+ */
+export function findPartitionSides(nodes: readonly NodeState[], faults: readonly ActiveFault[]): NodeGroups {
+  const inForce = getClusterConfiguration(nodes);
+  const members = nodes.filter((node) => !isNonMember(node, inForce)).map(({ id }) => id);
+  const groups = findConnectedGroups(members, findBlockedLinks(faults));
+  return isSingleGroup(groups) ? [] : groups;
+}
+
+/** Like `findLeadersWithoutQuorum`, with the quorum and the coverage of a run. */
+export function findCutOffLeaders(
+  nodes: readonly NodeState[],
+  faults: readonly ActiveFault[],
+  options: object,
+  coverage: Coverage,
+): Set<NodeId> {
+  // The faults of an unaligned history may not have been active at the displayed time.
+  const active = coverage.alignment === undefined ? faults : [];
+  return findLeadersWithoutQuorum(nodes, active, readQuorums(options).accept);
+}
+
 /** The sides of the current partition, and the leaders that can no longer commit, at the displayed time. */
 export const usePartitionSidesStore = defineStore('sides', () => {
   const displayed = useThrottledClusterStateStore();
   const run = useRunStore();
-  const stopped = computed(() => findBlockedLinks(displayed.faults));
-  const inForce = computed(() => getClusterConfiguration(displayed.nodes));
-  /**
-   * The groups of nodes on each side of the partition. Empty if all nodes can still reach each other, at
-   * least indirectly.
-   */
-  const sides = computed<NodeGroups>(() => {
-    const members = displayed.nodes.filter((node) => !isNonMember(node, inForce.value));
-    const groups = findConnectedGroups(
-      members.map(({ id }) => id),
-      stopped.value,
-    );
-    return isSingleGroup(groups) ? [] : groups;
-  });
-  const cutOff = computed(() => {
-    const { accept } = run.info ? readQuorums(run.info.options) : MAJORITY_QUORUMS;
-    // The faults of an unaligned history may not have been active at the displayed time.
-    const faults = run.coverage.alignment === undefined ? displayed.faults : [];
-    return findLeadersWithoutQuorum(displayed.nodes, faults, accept);
-  });
+  const sides = computed(() => findPartitionSides(displayed.nodes, displayed.faults));
+  const cutOff = computed(() =>
+    findCutOffLeaders(displayed.nodes, displayed.faults, run.info?.options ?? {}, run.coverage),
+  );
   return { sides, cutOff };
 });

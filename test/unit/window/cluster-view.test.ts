@@ -95,8 +95,10 @@ describe('messages in flight', () => {
   it('are labelled by their meaning', () => {
     expect(formatMessageLabel(REPLY)).toBe('vote');
     expect(formatMessageLabel({ ...REPLY, granted: false })).toBe('no vote');
-    expect(formatMessageLabel(vote({ type: 'AppendEntries', entries: 12 }))).toBe('12 entries');
-    expect(formatMessageLabel(vote({ type: 'AppendEntries', entries: 0 }))).toBe('');
+    expect(formatMessageLabel(vote({ type: 'AppendEntries', entries: 12 }))).toBe(
+      'AppendEntries, 12 entries',
+    );
+    expect(formatMessageLabel(vote({ type: 'AppendEntries', entries: 0 }))).toBe('heartbeat');
   });
 });
 

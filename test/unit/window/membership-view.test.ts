@@ -16,6 +16,9 @@ import RoleGlyph from '../../../src-renderer/components/RoleGlyph.vue';
 import { createClusterCommands } from '../../../src-renderer/features/cluster/cluster-commands.ts';
 import { parseConsoleLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import { useConsoleStore } from '../../../src-renderer/features/cluster/console-store.ts';
+import { createPalette } from '../../../src-renderer/drawing/palette.ts';
+import { createDesignTokens } from '../../../src-renderer/drawing/tokens.ts';
+import { buildNodeModels } from '../../../src-renderer/features/cluster/topology/node-model.ts';
 import NodeBox from '../../../src-renderer/features/cluster/NodeBox.vue';
 import {
   formatMessageLabel,
@@ -144,18 +147,16 @@ describe('a node', () => {
   });
 
   it('shows in its box that it is leaving, holds a lease, transfers leadership or receives a snapshot', async () => {
-    const box = async (changes: Parameters<typeof node>[1]): Promise<string> =>
-      textOf(
-        await render(NodeBox, {
-          node: node('n1', changes),
-          number: 1,
-          configuration: inForce(JOINT),
-          form: 'full',
-          highestIndex: 10,
-          atNs: 1e9,
-          selected: false,
-        }),
+    const box = async (changes: Parameters<typeof node>[1]): Promise<string> => {
+      const nodes = [node('n1', { configuration: inForce(JOINT), ...changes })];
+      const palette = createPalette(createDesignTokens(() => '#888888', 16));
+      const [model] = buildNodeModels(
+        { nodes: [...nodes, ...['n2', 'n3', 'n4', 'n5'].map((id) => node(id, {}))], faults: [] },
+        1e9,
+        { ...palette, options: {} },
       );
+      return textOf(await render(NodeBox, { model, number: 1, form: 'full', palette, selected: false }));
+    };
     expect(await box({ lastIndex: 10, votedFor: 'n2' })).toContain('follower · leaving');
     expect(
       await box({ role: 'leader', lastIndex: 10, commit: 9, lease: { sinceNs: 0, forMs: 90 } }),

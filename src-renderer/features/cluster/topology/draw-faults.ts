@@ -2,9 +2,10 @@
  * Draws the network links that have a fault or are selected. While the user drags a node to create a
  * partition, it also draws the links that the partition would block.
  */
-import { formatLinkName } from '../../../../src-main/api/index.ts';
+import { formatLinkName, type LinkName } from '../../../../src-main/api/index.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
 import type { TopologyDrawingData } from './draw.ts';
+import type { LabelPlacer } from './label-placer.ts';
 import type { Point } from './layout.ts';
 import type { PositionedLink } from './links.ts';
 import { strokeLine } from './links.ts';
@@ -17,17 +18,30 @@ const LABELS_MAX = 4;
 /** The maximum number of held messages that are drawn individually. */
 const QUEUE_MAX = 6;
 
+/** With faults on more links than this, as in a large frozen cluster, their lines would hide everything else. */
+const FAULTY_LINKS_MAX = 20;
+
+/**
+ * True if the link is drawn in the fault colour. If very many links have faults, this applies only to blocked
+ * links and links with held messages.
+ */
+export function isDrawnAsFaulty({ troubles }: TopologyDrawingData, link: LinkName): boolean {
+  const trouble = troubles.get(link);
+  return trouble !== undefined && (troubles.size <= FAULTY_LINKS_MAX || trouble.stopped || trouble.held > 0);
+}
+
 export function drawLinkFaults(
   context: CanvasRenderingContext2D,
   scene: TopologyDrawingData,
   tokens: DesignTokens,
+  placer: LabelPlacer,
 ): void {
   const { colour } = tokens;
   for (const link of scene.links) {
     const trouble = scene.troubles.get(link.name);
     const threatened = scene.threatened.has(link.name);
     const chosen = scene.chosen.has(link.name);
-    if (trouble || threatened) {
+    if (isDrawnAsFaulty(scene, link.name) || threatened) {
       context.strokeStyle = colour.fault;
       context.lineWidth = threatened ? 2.5 : 1.5;
       context.setLineDash(threatened ? [2, 4] : trouble?.stopped ? [3, 6] : [8, 3]);
@@ -45,7 +59,7 @@ export function drawLinkFaults(
     if (trouble?.stopped || threatened) drawCross(context, link, tokens);
     if (trouble && trouble.held > 0) drawQueue(context, link, trouble.held, tokens);
   }
-  drawLabels(context, scene, tokens);
+  drawLabels(context, scene, tokens, placer);
 }
 
 /** Returns the point at the fraction `share` along a link, and the link's unit direction vector. */
@@ -107,7 +121,7 @@ function drawQueue(
   }
   if (held <= QUEUE_MAX) return;
   const { x, y } = along(link, 1 - (0.5 * rem + shown * size * 1.35) / length);
-  write(context, `${held}`, { x, y }, tokens, false);
+  write(context, `${held}`, { x, y }, tokens);
 }
 
 /** Labels links with their faults. If both directions have the same faults, they share one label. */
@@ -115,6 +129,7 @@ function drawLabels(
   context: CanvasRenderingContext2D,
   scene: TopologyDrawingData,
   tokens: DesignTokens,
+  placer: LabelPlacer,
 ): void {
   const labels: { link: PositionedLink; text: string; near: boolean }[] = [];
   for (const link of scene.links) {
@@ -132,17 +147,18 @@ function drawLabels(
   for (const { link, text, near } of labels) {
     if (all || near) {
       const waits = (scene.troubles.get(link.name)?.held ?? 0) > 0;
-      write(context, text, along(link, waits ? 0.35 : 0.5), tokens, true);
+      write(context, text, along(link, waits ? 0.35 : 0.5), tokens, placer);
     }
   }
 }
 
+/** Writes a label at `wanted`. With a `placer`, the label is framed and moved clear of the node boxes. */
 function write(
   context: CanvasRenderingContext2D,
   text: string,
-  at: Point,
+  wanted: Point,
   tokens: DesignTokens,
-  framed: boolean,
+  placer?: LabelPlacer,
 ): void {
   const { rem, colour } = tokens;
   context.font = `${0.75 * rem}px 'Inter Variable', sans-serif`;
@@ -150,11 +166,12 @@ function write(
   context.textBaseline = 'middle';
   const width = context.measureText(text).width + rem;
   const height = 1.375 * rem;
+  const at = placer?.placeNear(wanted, { width, height }) ?? wanted;
   context.fillStyle = colour.s0;
   context.beginPath();
   context.roundRect(at.x - width / 2, at.y - height / 2, width, height, height / 2);
   context.fill();
-  if (framed) {
+  if (placer) {
     context.strokeStyle = colour.fault;
     context.lineWidth = 1;
     context.stroke();

@@ -4,10 +4,12 @@ import {
   type NodeId,
   type NodeState,
 } from '../../../../src-main/api/index.ts';
+import { formatColour, GREY, mixColours, parseColour } from '../../../drawing/colour.ts';
 import { MESSAGE_COLOURS } from '../../../drawing/message-colours.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
-import { drawLinkFaults } from './draw-faults.ts';
+import { drawLinkFaults, isDrawnAsFaulty } from './draw-faults.ts';
 import { drawPartitionRegions, computePartitionRegions } from './draw-partition.ts';
+import { LabelPlacer } from './label-placer.ts';
 import type { MessageInFlight } from './message-animation.ts';
 import { formatMessageLabel, isHeartbeat } from './message-animation.ts';
 import type { Point, Size, TopologyLayout } from './layout.ts';
@@ -39,7 +41,11 @@ export interface TopologyDrawingData {
   sides: readonly (readonly NodeId[])[];
 }
 
-const LABELS_MAX = 8;
+/** Messages are labelled with their type if at most this many are in flight. */
+const LABELS_MAX = 10;
+
+/** How much of the text colour an idle link has. The rest is the background colour. */
+const IDLE_LINK_SHARE = 0.6;
 
 /** Draws the links and messages. The nodes are DOM elements on top of this canvas. */
 export function drawTopology(
@@ -56,14 +62,17 @@ export function drawTopology(
     }),
   );
   drawPartitionRegions(context, computePartitionRegions(scene.sides, centre, layout.box), tokens);
+  const labels = new LabelPlacer(layout, size);
   drawLinks(context, scene, tokens);
-  drawLinkFaults(context, scene, tokens);
+  drawLinkFaults(context, scene, tokens, labels);
   for (const flight of scene.flights) {
     const from = centre.get(flight.from);
     const to = centre.get(flight.to);
     if (from && to)
-      drawFlight(context, flight, from, to, layout.box, tokens, scene.flights.length <= LABELS_MAX);
+      drawFlight(context, flight, from, to, layout.box, tokens, scene.flights.length <= LABELS_MAX, labels);
   }
+  for (const { from, to, line } of scene.links)
+    if (from < to) drawRate(context, scene, from, to, line, tokens, labels);
 }
 
 function carries(node: NodeState): boolean {
@@ -77,6 +86,9 @@ function drawLinks(
 ): void {
   const { nodes, rates } = scene;
   const { colour } = tokens;
+  const idleColour = formatColour(
+    mixColours(parseColour(colour.t3) ?? GREY, parseColour(colour.s0) ?? GREY, IDLE_LINK_SHARE),
+  );
   const byId = new Map(nodes.map((node) => [node.id, node]));
   for (const { name, from, to, line } of scene.links) {
     const [a, b] = [byId.get(from), byId.get(to)];
@@ -86,12 +98,12 @@ function drawLinks(
     const rate = rates.get(name) ?? 0;
     if (!part && rate === 0) continue;
     const led = a.role === 'leader' || b.role === 'leader';
-    context.strokeStyle = rate > 0 || (open && led && rates.size === 0) ? colour.t3 : colour.s3;
-    context.lineWidth = 1;
+    const isBusy = rate > 0 || (open && led && rates.size === 0);
+    context.strokeStyle = isBusy ? colour.t2 : idleColour;
+    context.lineWidth = isBusy ? 1.5 : 1;
     context.setLineDash(open ? [] : [2, 5]);
     // Skip links that have faults, because `drawLinkFaults` draws them.
-    if (!scene.troubles.has(name)) strokeLine(context, line);
-    if (from < to) drawRate(context, scene, from, to, line, tokens);
+    if (!isDrawnAsFaulty(scene, name)) strokeLine(context, line);
   }
   context.setLineDash([]);
 }
@@ -107,6 +119,7 @@ function drawRate(
   b: NodeId,
   line: { from: Point; to: Point },
   tokens: DesignTokens,
+  labels: LabelPlacer,
 ): void {
   if (scene.selected && scene.selected !== a && scene.selected !== b) return;
   const there = scene.rates.get(`${a}>${b}`) ?? 0;
@@ -128,6 +141,7 @@ function drawRate(
     (Math.abs(dy / length) * width + Math.abs(dx / length) * 0.75 * rem) / 2;
   const x = line.from.x + dx * 0.5 + (-dy / length) * aside;
   const y = line.from.y + dy * 0.5 + (dx / length) * aside;
+  if (!labels.claim({ x, y }, { width, height: 0.75 * rem })) return;
   context.textAlign = 'center';
   context.fillStyle = tokens.colour.t3;
   context.fillText(text, x, y);
@@ -149,12 +163,13 @@ function drawFlight(
   box: Size,
   tokens: DesignTokens,
   labelled: boolean,
+  labels: LabelPlacer,
 ): void {
   const rem = tokens.rem;
   const line = computeLinkLine(from, to, box, LINK_OFFSET_REM * rem, LINK_GAP_REM * rem);
   const x = line.from.x + (line.to.x - line.from.x) * flight.progress;
   const y = line.from.y + (line.to.y - line.from.y) * flight.progress;
-  const radius = (isHeartbeat(flight.row) ? 0.1875 : 0.3125) * rem;
+  const radius = (isHeartbeat(flight.row) ? 0.25 : 0.375) * rem;
   const colour = flightColour(flight, tokens);
   context.beginPath();
   if (flight.lost) {
@@ -173,11 +188,15 @@ function drawFlight(
   const label = flight.count > 1 ? `${flight.count} waiting` : labelled ? formatMessageLabel(flight.row) : '';
   if (!label) return;
   context.font = `${0.75 * rem}px 'Inter Variable', sans-serif`;
-  context.textAlign = 'left';
+  const size = { width: context.measureText(label).width, height: rem };
+  const at = labels.placeBeside({ x, y }, size, 0.625 * rem);
+  if (!at) return;
+  context.textAlign = 'center';
+  context.lineJoin = 'round';
   context.textBaseline = 'middle';
   context.lineWidth = 3;
   context.strokeStyle = tokens.colour.s0;
-  context.strokeText(label, x + 0.625 * rem, y);
+  context.strokeText(label, at.x, at.y);
   context.fillStyle = tokens.colour.t1;
-  context.fillText(label, x + 0.625 * rem, y);
+  context.fillText(label, at.x, at.y);
 }

@@ -11,8 +11,8 @@ export interface Point {
   y: number;
 }
 /**
- * The size of a node's box. `full` has separate lines for the role, vote and commit index; `compact` has two
- * lines; `mini` is the smallest readable size.
+ * The form of a node's box. `full` has separate lines for the role and a detail; `compact` has one line for
+ * both; `mini` is the smallest readable form, and shows the log without numbers.
  */
 export type NodeBoxSize = 'full' | 'compact' | 'mini';
 
@@ -23,43 +23,65 @@ export interface TopologyLayout {
   centres: Point[];
 }
 
-const BOX_REM: Record<NodeBoxSize, Size> = {
-  full: { width: 9, height: 5.25 },
-  compact: { width: 7.5, height: 2.875 },
-  mini: { width: 5.5, height: 2.875 },
+/** The size of each form before it is enlarged, in units of 1/16 rem. */
+export const BOX_SIZES: Readonly<Record<NodeBoxSize, Size>> = {
+  full: { width: 184, height: 96 },
+  compact: { width: 140, height: 62 },
+  mini: { width: 96, height: 46 },
 };
-/**
- * The margin around the ellipse, which leaves room for the nodes' keyboard shortcut badges, and the minimum
- * gap between boxes. Both are in rem.
- */
-const MARGIN_REM = 1.25;
-const GAP_REM = 0.75;
-/** The maximum radius in rem. On a larger ellipse, the nodes would no longer look like one cluster. */
-const RADIUS_REM_MAX = 21;
+/** The boxes to try, largest first. `gapRem` is the space that must remain between boxes for the links. */
+const CANDIDATES: readonly { form: NodeBoxSize; scale: number; gapRem: number }[] = [
+  { form: 'full', scale: 1.5, gapRem: 8 },
+  { form: 'full', scale: 1.25, gapRem: 5 },
+  { form: 'full', scale: 1.125, gapRem: 4 },
+  { form: 'full', scale: 1, gapRem: 1.5 },
+  { form: 'compact', scale: 1.125, gapRem: 1.5 },
+  { form: 'compact', scale: 1, gapRem: 0.75 },
+  { form: 'mini', scale: 1, gapRem: 0.25 },
+];
+/** The margin around the boxes in rem, which leaves room for their shortcut badges and fault labels. */
+const MARGIN_REM = { x: 1.25, top: 0.5, bottom: 1.625 };
+/** The maximum distance between two nodes in rem. Further apart, they would not look like one cluster. */
+const SPAN_REM_MAX = 46;
 
 export function layoutTopology(count: number, room: Size, rem: number): TopologyLayout {
-  for (const form of ['full', 'compact'] as const) {
-    const layout = place(count, room, rem, form);
-    if (!overlaps(layout.centres, layout.box, GAP_REM * rem) && fits(layout, room)) return layout;
+  const ellipse = Array.from({ length: count }, (_, at): Point => {
+    const angle = (2 * Math.PI * at) / count - Math.PI / 2;
+    return { x: Math.cos(angle), y: Math.sin(angle) };
+  });
+  for (const { form, scale, gapRem } of CANDIDATES) {
+    const layout = place(ellipse, room, rem, form, scale);
+    if (!overlaps(layout.centres, layout.box, gapRem * rem) && fits(layout, room)) return layout;
   }
-  return place(count, room, rem, 'mini');
+  // The pane is too low for an ellipse. Two rows, still in clockwise order, need the least height.
+  const upper = Math.ceil(count / 2);
+  const rows = ellipse.map((_, at) =>
+    at < upper ? { x: at, y: 0 } : { x: count - 1 - at + (count % 2) / 2, y: 1 },
+  );
+  return place(rows, room, rem, 'mini', 1);
 }
 
-function place(count: number, room: Size, rem: number, form: NodeBoxSize): TopologyLayout {
-  const box = { width: BOX_REM[form].width * rem, height: BOX_REM[form].height * rem };
-  const reach = (length: number, side: number): number =>
-    Math.max(0, Math.min((length - side) / 2 - MARGIN_REM * rem, RADIUS_REM_MAX * rem));
-  const radius = { x: reach(room.width, box.width), y: reach(room.height, box.height) };
-  const middle = { x: room.width / 2, y: room.height / 2 };
-  const centres = Array.from({ length: count }, (_, at): Point => {
-    if (count === 1) return middle;
-    const angle = (2 * Math.PI * at) / count - Math.PI / 2;
-    return {
-      x: Math.round(middle.x + radius.x * Math.cos(angle)),
-      y: Math.round(middle.y + radius.y * Math.sin(angle)),
-    };
-  });
-  return { form, box, centres };
+/** Stretches the points of `shape` so that boxes centred on them fill the room. */
+function place(shape: Point[], room: Size, rem: number, form: NodeBoxSize, scale: number): TopologyLayout {
+  const unit = (scale * rem) / 16;
+  const box = { width: BOX_SIZES[form].width * unit, height: BOX_SIZES[form].height * unit };
+  const stretch = (axis: keyof Point, from: number, to: number): ((point: Point) => number) => {
+    const values = shape.map((point) => point[axis]);
+    const [least, most] = [Math.min(...values), Math.max(...values)];
+    const span = Math.max(0, Math.min(to - from, SPAN_REM_MAX * rem));
+    return (point) =>
+      Math.round(
+        (from + to) / 2 + (most - least < 1e-6 ? 0 : span * ((point[axis] - least) / (most - least) - 0.5)),
+      );
+  };
+  const side = MARGIN_REM.x * rem + box.width / 2;
+  const x = stretch('x', side, room.width - side);
+  const y = stretch(
+    'y',
+    MARGIN_REM.top * rem + box.height / 2,
+    room.height - MARGIN_REM.bottom * rem - box.height / 2,
+  );
+  return { form, box, centres: shape.map((point) => ({ x: x(point), y: y(point) })) };
 }
 
 function overlaps(centres: readonly Point[], box: Size, gap: number): boolean {

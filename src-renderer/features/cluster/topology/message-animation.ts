@@ -124,14 +124,14 @@ function flight(row: MessageRow, progress: number): MessageInFlight {
 }
 
 /**
- * Returns the label of a message in flight, such as `RequestVote`, `vote`, `no vote`, `12 entries` or `ok`.
+ * Returns the label of a message in flight, such as `RequestVote`, `vote`, `no vote`, `heartbeat` or `ok`.
  */
 export function formatMessageLabel({ type, granted, entries }: MessageRow): string {
   const { mark, answers } = getMessageTypeInfo(type) ?? {};
   switch (mark) {
     case 'entries':
-      if (entries === 0) return '';
-      return `${entries} ${entries === 1 ? 'entry' : 'entries'}`;
+      if (entries === 0) return 'heartbeat';
+      return `${type}, ${entries} ${entries === 1 ? 'entry' : 'entries'}`;
     case 'snapshot':
       return 'snapshot';
     case 'snapshot-reply':
