@@ -3,6 +3,13 @@ import { formatEventId, type EventId, type Nanoseconds } from '../../trace/model
 import { TraceConnection } from '../../trace/reader/connection.ts';
 
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, body';
+/**
+ * Older traces do not record routine timer resets, so a replay numbers its events differently. Such a trace is
+ * compared without these resets and without event ids.
+ */
+const COLUMNS_WITHOUT_IDS =
+  "source, incarnation, at_ns, step, kind, json_remove(body, '$.message', '$.routine')";
+const IS_ROUTINE = "kind = 'timer-armed' AND body ->> '$.routine' IS 1";
 
 /**
  * Thrown if this version of the app cannot reproduce the recorded run. The message says where the replay
@@ -35,13 +42,19 @@ function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): numb
   try {
     // The replayed trace is attached read-only, like the recorded trace.
     database.prepare('ATTACH ? AS replayed').run(replayed);
-    const here = `SELECT ${COLUMNS} FROM replayed.event WHERE at_ns <= :atNs`;
-    const there = `SELECT ${COLUMNS} FROM main.event WHERE at_ns <= :atNs AND source <> 'recorder'`;
+    const isOlder =
+      database.prepare(`SELECT 1 FROM main.event WHERE ${IS_ROUTINE} LIMIT 1`).get() === undefined;
+    const columns = isOlder ? COLUMNS_WITHOUT_IDS : COLUMNS;
+    const compared = `at_ns <= :atNs AND source <> 'recorder'${isOlder ? ` AND NOT (${IS_ROUTINE} AND step > 0)` : ''}`;
+    const here = `SELECT ${columns} FROM replayed.event WHERE ${compared}`;
+    const there = `SELECT ${columns} FROM main.event WHERE ${compared}`;
     const row = database
       .prepare(
         `SELECT source, incarnation, seq FROM (
-          SELECT * FROM (${there} EXCEPT ${here})
-          UNION ALL SELECT * FROM (${here} EXCEPT ${there}))
+          SELECT source, incarnation, seq, at_ns FROM main.event
+            WHERE (source, at_ns, kind) IN (SELECT source, at_ns, kind FROM (${there} EXCEPT ${here}))
+          UNION ALL SELECT source, incarnation, seq, at_ns FROM replayed.event
+            WHERE (source, at_ns, kind) IN (SELECT source, at_ns, kind FROM (${here} EXCEPT ${there})))
         ORDER BY at_ns, source, incarnation, seq LIMIT 1`,
       )
       .get({ atNs }) as { source: string; incarnation: number; seq: number } | undefined;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
 import type { EventKind, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
-const EVENTS = 60_000;
+const EVENTS = 120_000;
 
 function run(seed: number): { kinds: Map<EventKind, number>; last: TraceEvent | undefined; events: number } {
   const kinds = new Map<EventKind, number>();
