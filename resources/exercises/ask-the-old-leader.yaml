@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Ask the old leader
-group: Clients
+group: Reads, snapshots and members
 order: 100
 minutes: 10
+summary: Read a value from a leader that has been cut off.
 goal: A read is up to date only if the node that answers it proves that it is still the leader.
 misconception: The leader always has the latest value, so reads need no consensus.
 source: Raft §8, dissertation §6.4
@@ -103,6 +104,24 @@ explain: |
   and n1 no longer has one. A linearizable read therefore needs proof of leadership: a log entry, a round of
   heartbeats (ReadIndex), or a lease, which depends on clocks. No check fails here, because the first read
   explicitly allowed stale data.
+
+quiz:
+  ask: >-
+    A leader’s process is paused for a minute. When it resumes, a read request is waiting. What must it do to
+    be sure that its answer is up to date?
+  choices:
+    - say: Have a majority confirm that it still leads
+      right: true
+      why: >-
+        Another leader may have committed writes during the pause. Only fresh replies from a majority rule
+        that out.
+    - say: Read the value from its disk, not from memory
+      why: Its disk is as old as its memory. Newer writes would be on other nodes.
+    - say: Check that its own role is still leader
+      why: >-
+        Its role changes only when it hears of a newer term. A replaced leader still believes that it leads.
+    - say: Apply all the entries in its own log first
+      why: Its own log cannot contain writes that another leader committed during the pause.
 
 solution:
   - partition: { isolate: n1 }

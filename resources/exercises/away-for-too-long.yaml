@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Away for too long
-group: Logs
+group: Reads, snapshots and members
 order: 110
 minutes: 8
+summary: Isolate a follower while hundreds of writes are committed.
 goal: The cluster does not wait for its slowest node. A snapshot helps that node catch up.
 misconception: The log is kept forever, or a slow follower slows down writes.
 source: Raft §7
@@ -26,6 +27,7 @@ questions:
     choices:
       - { say: Entry by entry, when: $away is caught up, for: 3s }
       - { say: 'From a snapshot, plus the entries after it', when: snapshot installed on $away }
+      - { say: Only after an operator copies the data to it }
 
 objectives:
   - id: too-long
@@ -54,6 +56,25 @@ explain: |
   covers. This is called log compaction. The follower needed entries that the leader no longer had, so the
   leader sent the snapshot instead. Meanwhile the other two nodes formed a majority and kept committing
   writes.
+
+quiz:
+  ask: >-
+    The leader has a snapshot up to entry 500, and its log holds entries 491 to 560. A follower with the same
+    entries up to 495 reconnects. What does it need?
+  choices:
+    - say: The snapshot, then entries 501 to 560
+      why: >-
+        A snapshot is sent only if the leader has discarded an entry that the follower lacks. Check where its
+        log begins.
+    - say: The snapshot, and no entries at all
+      why: The snapshot ends at entry 500, so it cannot bring the follower up to entry 560.
+    - say: Entries 1 to 560, and no snapshot
+      why: The leader has discarded the entries before 491, and the follower already has them.
+    - say: Entries 496 to 560, and no snapshot
+      right: true
+      why: >-
+        The leader still has every entry that the follower lacks. A snapshot is needed only for entries that
+        were discarded.
 
 solution:
   - let: { $slow: follower }

@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Duelling proposers
-group: Ballots
+group: Paxos
 order: 130
 minutes: 8
+summary: Let two Paxos proposers compete for the same slot.
 goal: Two proposers can preempt each other forever unless one of them backs off.
 misconception: Paxos always reaches a decision when all nodes are up.
 source: Paxos Made Simple §2.4
@@ -44,6 +45,7 @@ questions:
     choices:
       - { say: 'One wins immediately, and the other takes the next slot', when: both is acknowledged }
       - { say: They preempt each other again and again, when: ballot 501 reached }
+      - { say: Each node keeps the value that reaches it first }
 
 objectives:
   - id: duel
@@ -75,7 +77,29 @@ explain: |
   phase fail. Each does this to the other, so no value is chosen even though no node crashes and no message is
   lost. This is a livelock. Random backoff fixes it: sooner or later one proposer runs alone for long enough
   to finish. Raft's random election timeouts work the same way, and a stable leader makes duels rare. The
-  winning value appears in slot 1 of the “chosen” row below the cluster.
+  winning value, in slot 1 of the “chosen” row, may be that of the preempted proposer. If an acceptor reports a
+  value that it has already accepted, the new ballot must propose that value, because it might have been chosen.
+
+quiz:
+  ask: >-
+    Two proposers keep preempting each other for a whole hour, and some of their messages are lost. What is
+    the worst possible result?
+  choices:
+    - say: Two values were chosen for the slot
+      why: >-
+        A proposer must adopt the latest accepted value that its quorum reports, so a second value cannot be
+        chosen.
+    - say: A value chosen earlier was lost
+      why: >-
+        A chosen value is stored on a quorum, and every later ballot for that slot finds it and proposes it
+        again.
+    - say: The nodes applied different values
+      why: Nodes apply only chosen values, and preempting a ballot does not choose anything.
+    - say: No value was chosen for the slot
+      right: true
+      why: >-
+        A duel stops progress but never breaks safety. At most one value is chosen for a slot, however long
+        the duel lasts.
 
 solution:
   - offer: both

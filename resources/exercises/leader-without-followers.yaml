@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: A leader without a majority
-group: Partitions
+group: Writes and the log
 order: 40
 minutes: 10
+summary: Cut the leader off from most of the cluster, then send it a write.
 goal: >-
   Only the majority side of a partition can commit. A leader in the minority keeps running but makes no
   progress.
@@ -73,6 +74,24 @@ explain: |
   of five nodes are not a majority, so it could not commit the entry. When the partition healed, n1 saw the
   newer term, stepped down, and overwrote the entry with the new leader's. There were two leaders but no split
   brain, because only one of them could commit.
+
+quiz:
+  ask: >-
+    A partition leaves the leader of five nodes with two followers. The other two nodes are cut off. The
+    leader receives a write. What happens to that write?
+  choices:
+    - say: It waits until the partition has healed
+      why: >-
+        That happens to a leader in the minority. Count the nodes on this leader’s side, including the leader.
+    - say: It is committed now and is never lost
+      right: true
+      why: >-
+        The leader’s side has three of five nodes, so it commits. The other two nodes receive the entry after
+        the partition heals.
+    - say: It is committed now and discarded later
+      why: Only uncommitted entries can be discarded. Every later leader has all committed entries.
+    - say: It is rejected by the leader at once
+      why: The leader does not need to reach every node, so it has no reason to reject the write.
 
 solution:
   - { say: Two nodes on one side and three on the other }

@@ -5,6 +5,7 @@ title: The disk that lies
 group: Disks
 order: 125
 minutes: 12
+summary: Cut the power to nodes whose disks only pretend to have stored the data.
 goal: A node must fsync data to disk before it acknowledges the data.
 misconception: With several replicas, there is no need to wait for the disk.
 source: Raft Figure 2, dissertation §11.7.3
@@ -51,6 +52,7 @@ questions:
     choices:
       - { say: 'Yes', when: ask gives on, while: write-off is acknowledged }
       - { say: 'No, there are three copies', when: ask gives off }
+      - { say: 'No, the leader restores it from its log' }
 
 objectives:
   - id: kept
@@ -105,6 +107,21 @@ explain: |
   destroyed all three copies at once. Replication protects against machines that fail one at a time. To
   survive a shared failure, each node must wait for fsync before it acknowledges anything. The status bar
   counts the findings: the guarantees that were violated.
+
+quiz:
+  ask: >-
+    To speed up writes, a team turns off fsync on all five nodes of a cluster in one rack. Which event is most
+    likely to lose acknowledged writes?
+  choices:
+    - say: The whole rack loses power
+      right: true
+      why: Recent writes exist only in memory on all five machines, so every copy disappears at once.
+    - say: The leader’s process crashes
+      why: The machines keep their caches, and the new leader has every committed write.
+    - say: The rack’s network switch fails
+      why: Writes stop until the network is back, but no node loses what it has in memory.
+    - say: One follower’s disk fills up
+      why: That stops one node. The other four still have their copies, and they are a majority.
 
 solution:
   - offer: write-on

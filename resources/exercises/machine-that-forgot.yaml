@@ -5,6 +5,7 @@ title: The machine that forgot
 group: Disks
 order: 122
 minutes: 10
+summary: Start a node whose disk has been replaced by an empty one.
 goal: A cluster member is identified by the data on its disk, not by its name.
 misconception: A new machine with the old name can simply take the old member's place.
 source: Raft dissertation §4.1, §11.7.2
@@ -59,6 +60,25 @@ explain: |
   machine simply rejoined under the old name, it could vote twice in one term, and a majority could form that
   lacks a committed write. So an operator must add it again as a learner, which copies the log before it is
   promoted to a voter.
+
+quiz:
+  ask: >-
+    The disk of n2 fails. An operator wants to restore last week’s backup of it and start n2 as a voter. Is
+    that safe?
+  choices:
+    - say: 'Yes: the leader resends what n2 lacks'
+      why: >-
+        The leader may crash first. Until n2 has caught up, it votes without the writes that it once
+        acknowledged.
+    - say: 'Yes: the backup belongs to the same node'
+      why: The other nodes rely on everything that n2 has promised, including its promises of the last week.
+    - say: 'No: n2 would forget votes and writes'
+      right: true
+      why: >-
+        An old disk is as dangerous as an empty one: n2 could vote twice in a term, or help elect a leader
+        that lacks a committed write.
+    - say: 'No: n2 would undo the week on all nodes'
+      why: A follower cannot overwrite other logs. The danger lies in the promises that n2 itself has made.
 
 solution:
   - restart: n3

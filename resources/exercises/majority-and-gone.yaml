@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Stored on a majority, and still lost
-group: Logs
+group: Writes and the log
 order: 60
 minutes: 10
+summary: Take over a cluster in which an old entry is on three of five disks.
 goal: A leader commits an entry from an earlier term only by committing an entry from its own term.
 misconception: An entry that is stored on a majority is committed.
 source: Raft §5.4.2, Figure 8
@@ -98,6 +99,7 @@ questions:
     choices:
       - { say: 'No, because a majority has it', when: write is acknowledged, while: n1 is leader }
       - { say: 'Yes, until an entry from term 4 is committed', when: n2 truncates }
+      - { say: 'Only if one of those three disks is destroyed' }
 
 objectives:
   - id: replaced
@@ -140,6 +142,26 @@ explain: |
   newer term, and it then overwrote entry 2. That is why a leader never commits an entry from an earlier term
   by counting replicas. Instead it commits an entry from its own term, which also commits all earlier entries.
   After that, n5 could not have won an election.
+
+quiz:
+  ask: >-
+    The leader of term 7 has copied entry 10, from term 5, to four of five nodes. Its own entry 11, from term
+    7, is on two nodes. When does it commit entry 10?
+  choices:
+    - say: When entry 11 is on a third node
+      right: true
+      why: >-
+        Entry 11 is from the leader’s own term, so a majority commits it. That also commits every entry before
+        it.
+    - say: Now, because four nodes have entry 10
+      why: A leader never commits an entry from an earlier term by counting its copies.
+    - say: When entry 10 is on the fifth node
+      why: >-
+        Raft counts copies only for entries of the leader’s own term. A fifth copy does not change that rule.
+    - say: Never, because its term is over
+      why: >-
+        Entries from earlier terms do get committed, but indirectly. Think about what entry 11 can do for
+        entry 10.
 
 solution:
   - kill: n1

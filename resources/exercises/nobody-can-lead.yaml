@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: One broken link disrupts the cluster
-group: Partitions
+group: Elections that go wrong
 order: 90
 minutes: 10
+summary: Cut a single link between two nodes that both keep running.
 goal: A partial partition keeps deposing leaders unless followers ignore disruptive candidates.
 misconception: Raft is stable as long as all nodes are up and a majority is connected.
 source: Raft dissertation §4.2.3, §6.2
@@ -76,6 +77,23 @@ explain: |
   election, the cluster is stable, because n3 can reach both other nodes. If n1 or n2 wins, the other one
   deposes it again. This is how Cloudflare lost a cluster for hours on 2 November 2020. With CheckQuorum and
   PreVote, a node that is receiving heartbeats from a leader does not vote for another node.
+
+quiz:
+  ask: >-
+    Five nodes run without PreVote and CheckQuorum. Follower n5 stops receiving messages, but the messages
+    that it sends still arrive. What happens?
+  choices:
+    - say: n5 wins an election and stays the leader
+      why: To win, n5 must receive votes, and no message reaches it.
+    - say: Nothing, because four nodes are healthy
+      why: Four nodes are a majority, but they still receive what n5 sends when its election timer expires.
+    - say: n5 deposes one leader after another
+      right: true
+      why: >-
+        n5 gets no heartbeats, so it keeps starting elections. Each request carries a higher term, which makes
+        the current leader step down.
+    - say: The leader removes n5 from the cluster
+      why: Raft never removes a member on its own. Only an operator changes the membership.
 
 solution:
   - partition: { links: [n1>n2, n2>n1] }

@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Four nodes are no safer than three
-group: Membership
+group: Reads, snapshots and members
 order: 120
 minutes: 10
+summary: Grow a cluster from three voters to four, and test what it survives.
 goal: A cluster of four voters tolerates no more failures than a cluster of three.
 misconception: Every additional node lets the cluster tolerate more failures.
 source: Raft §6, dissertation §4
@@ -57,6 +58,21 @@ explain: |
   A majority of three is two, and a majority of four is three. Both clusters therefore stop when a second node
   fails, and that is more likely with four nodes. This is why clusters have three, five or seven voters. The
   new node started as a learner because, as a voter without the log, it could only have delayed commits.
+
+quiz:
+  ask: >-
+    Your cluster has five voters. It must keep working when any three nodes are down. What is the smallest
+    change that achieves this?
+  choices:
+    - say: Add one voter
+      why: Six voters have a quorum of four, but only three remain when three are down.
+    - say: Add two voters
+      right: true
+      why: Seven voters have a quorum of four, and four remain when three are down.
+    - say: Add two learners
+      why: Learners do not count towards the quorum, so three of the five voters would still have to be up.
+    - say: Add three voters
+      why: Eight voters survive three failures, but a smaller cluster does too. An even number gains nothing.
 
 solution:
   - add: { node: n4, as: learner }

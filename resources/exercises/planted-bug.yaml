@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Find the planted bug
-group: Bugs
+group: Debugging
 order: 140
 minutes: 15
+summary: Trace a violated guarantee back to the first event that broke a rule.
 goal: Trace a violated guarantee back to the Raft rule that a node broke.
 misconception: The node that shows the wrong result is the one with the bug.
 source: Help, Planted bugs
@@ -73,7 +74,7 @@ objectives:
     text: >-
       This cluster has violated a guarantee, because its nodes ignore one Raft rule. The Checks view (the
       shield icon on the left) shows the consequences and links to the events. Select the first event that
-      breaks a Raft rule, then click “Submit”.
+      breaks a Raft rule, then click “Submit”. A wrong pick gives you a clue.
     moments:
       - did: point
   - id: rule
@@ -90,6 +91,26 @@ hints:
 explain: >-
   A check finds the consequence of a bug. The bug itself occurred earlier, often on another node that followed
   all the other rules.
+
+quiz:
+  ask: >-
+    In another run, a check reports that n1 and n3 both lead term 6. Each of them received the vote of n2,
+    which had restarted in between. Where do you look for the bug first?
+  choices:
+    - say: At how n3 counts its votes
+      why: The violation shows on n3, but n3 really did receive a majority of the votes.
+    - say: At how n2 stores its vote
+      right: true
+      why: >-
+        n1 and n3 only counted the votes that they received. n2 voted twice in one term, so its first vote
+        probably did not survive the restart.
+    - say: At why n1 did not step down
+      why: >-
+        A leader steps down when it sees a higher term. Both leaders are in term 6, so the mistake happened
+        earlier.
+    - say: At the election timeouts
+      why: >-
+        Timing can cause extra elections, but never two leaders in one term if every node follows the rules.
 
 solution:
   - point: right

@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: When is a write safe?
-group: Logs
+group: Writes and the log
 order: 30
 minutes: 8
+summary: Hold back the messages of a write, and see when the client gets its reply.
 goal: A leader commits a new entry once a majority has it on disk.
 misconception: A write is safe once the leader has it, or only once every follower has it.
 source: Raft §5.3, Figure 2
@@ -27,6 +28,7 @@ setup:
 
 logs: true
 tools: [release]
+oneAtATime: true
 offers:
   write:
     { label: Write lamp = on, do: { put: { key: lamp, value: 'on', node: n1, only: true, awaited: false } } }
@@ -74,6 +76,23 @@ explain: |
   next leader needs two votes, and at least one must come from a node that has the entry. So the leader does
   not need to wait for the third node.
 
+quiz:
+  ask: >-
+    In a five-node cluster, the leader and one follower have a new write on disk. What is the earliest time at
+    which the leader may acknowledge the write?
+  choices:
+    - say: Now, because two nodes have stored it
+      why: >-
+        Two copies are a majority of three, but not of five. The other three nodes could elect a leader that
+        lacks the write.
+    - say: When two more followers have stored it
+      why: That is safe, but later than necessary. The leader’s own copy counts too.
+    - say: When all the followers have stored it
+      why: Then one slow or crashed follower would block every write. Fewer copies are enough.
+    - say: When one more follower has stored it
+      right: true
+      why: The leader and two followers are three of five. Every future majority includes one of them.
+
 solution:
   - offer: write
   - after: 4s
@@ -91,3 +110,10 @@ decoys:
     steps:
       - heal: door
       - { after: 3s, say: Nothing was written }
+  - name: Deliver all
+    unmet: [safe]
+    steps:
+      - offer: write
+      - { after: 4s, release: { on: n2 } }
+      - release: { on: n3 }
+      - { after: 2s, say: Both followers have the entry }

@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: See an election
-group: Elections
+group: Leaders and majorities
 order: 10
 minutes: 6
+summary: Kill the leader and watch how the other nodes react.
 goal: Missing heartbeats start an election, and a majority of votes ends it.
 misconception: Something notifies the followers that the leader has crashed, or appoints the next leader.
 source: Raft §5.2
@@ -49,6 +50,25 @@ explain: |
   heartbeat arrives in that time, the follower starts a new term and asks the other nodes for their votes.
   Three of five votes make it the leader, which completes the failover. No node was notified that the old
   leader had crashed. When the old leader restarted, it saw the newer term and became a follower.
+
+quiz:
+  ask: >-
+    The leader of a five-node cluster keeps running, but a broken cable cuts it off from all four followers.
+    What do the followers do?
+  choices:
+    - say: Keep waiting, because the leader is alive
+      why: >-
+        The followers cannot know that the leader is alive. All they can see is whether its heartbeats arrive.
+    - say: Elect a new leader after a timeout
+      right: true
+      why: >-
+        The followers see only that the heartbeats have stopped, just as after a crash. One of them times out,
+        and four nodes are enough for a majority.
+    - say: Wait for the leader to name a successor
+      why: No message from the leader can reach them, and a failover never depends on the old leader.
+    - say: Elect a new leader immediately
+      why: >-
+        Nothing tells the followers that the cable broke. Think about how they notice that something is wrong.
 
 solution:
   - { say: The leader crashes }

@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: The server that came back
-group: Elections
+group: Elections that go wrong
 order: 80
 minutes: 8
+summary: Isolate a follower for a while, then let it rejoin.
 goal: A node that rejoins does not have to disrupt a healthy leader.
 misconception: A returning node changes nothing, or the node with the highest term should be the leader.
 source: Raft dissertation §9.6
@@ -24,6 +25,7 @@ questions:
     choices:
       - { say: 'Nothing: it remains the leader', when: $away is caught up, for: 3s }
       - { say: 'It steps down, and there is an election', when: leader elected, while: $away is up }
+      - { say: It removes the follower from the cluster }
 
 objectives:
   - id: disrupted
@@ -54,6 +56,23 @@ explain: |
   When it reconnects, the other nodes see that term and the leader steps down, although it was healthy. It may
   win the next election, but until then clients get no responses. With PreVote, a node first asks whether it
   could win. An isolated node cannot, so it never increases its term.
+
+quiz:
+  ask: >-
+    PreVote is on, and the cluster stays in term 4. A follower is isolated, and its election timer expires 20
+    times. Which term is it in just before it reconnects?
+  choices:
+    - say: Term 24, one more for each timeout
+      why: That happens without PreVote. With PreVote, a timeout alone does not start a new term.
+    - say: Term 4, the same term as before
+      right: true
+      why: >-
+        It asked 20 times whether it could win and never heard from a majority. It kept its term, so it has no
+        higher term to depose the leader with.
+    - say: Term 5, from its first timeout
+      why: Even the first new term needs the agreement of a majority, which an isolated node cannot get.
+    - say: Term 0, because it was reset
+      why: A node’s term never decreases. It is stored on disk and survives isolation and restarts.
 
 solution:
   - let: { $first: follower }

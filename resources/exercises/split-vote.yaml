@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Two candidates at once
-group: Elections
+group: Elections that go wrong
 order: 70
 minutes: 8
+summary: Let two candidates compete for the votes of four nodes.
 goal: An election can end in a split vote, and a later term resolves it.
 misconception: The first candidate always wins, or every election has a winner.
 source: Raft §5.2, §9.3
@@ -67,6 +68,25 @@ explain: |
   A candidate needs three of four votes, so a two-two split elects neither. A node cannot vote twice in one
   term, so that term has no leader. In the next term, every node can vote again. Real nodes use random
   election timeouts, so usually only one of them becomes a candidate at a time.
+
+quiz:
+  ask: >-
+    An operator gives all five nodes exactly the same election timeout, with no randomness. Then the leader
+    crashes. What is the main risk?
+  choices:
+    - say: Two leaders are elected in the same term
+      why: Each node votes once per term, so two candidates cannot both get a majority, whatever the timing.
+    - say: No follower notices the crash
+      why: >-
+        The timers still expire when the heartbeats stop. Think about what happens if they all expire
+        together.
+    - say: The new leader lacks committed writes
+      why: Voters compare logs regardless of timing. Timeouts affect progress, not safety.
+    - say: Several terms in a row have no winner
+      right: true
+      why: >-
+        The followers time out together and each votes for itself. They then time out together again, so the
+        split vote can repeat.
 
 solution:
   - campaign: n1

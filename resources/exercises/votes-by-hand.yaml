@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: An election, message by message
-group: Elections
+group: Leaders and majorities
 order: 15
 minutes: 6
+summary: Deliver the messages of an election yourself, one at a time.
 goal: A candidate becomes the leader as soon as it has a majority of the votes, including its own.
 misconception: All nodes have to agree, or a coordinator counts the votes.
 source: Raft §5.2
@@ -24,6 +25,7 @@ setup:
       as: door
 
 tools: [campaign, release]
+oneAtATime: true
 
 questions:
   - id: answers
@@ -58,16 +60,33 @@ explain: |
   votes and became the leader immediately, although two nodes did not even know about the election. Only the
   candidate counts the votes, and a node cannot change its vote within a term.
 
+quiz:
+  ask: >-
+    A candidate in a seven-node cluster has the votes of two other nodes. The remaining four have not replied
+    yet. How many more votes does it need?
+  choices:
+    - say: One more vote
+      right: true
+      why: A majority of seven is four. The candidate has its own vote and two others, so one more is enough.
+    - say: No more votes
+      why: Having no rival is not enough. Three votes are a majority of five nodes, but not of seven.
+    - say: Two more votes
+      why: 'That leaves out one vote: a candidate always votes for itself.'
+    - say: Four more votes
+      why: A candidate does not wait for every node. If it did, one crashed node would block every election.
+
 solution:
   - campaign: n1
   - wait: 1 message held on n2
   - wait: 1 message held on n3
-  - release: { on: n2 }
+  - release: { on: n2, count: 1 }
   - wait: 1 message held on n1
   - after: 1s
-    release: { on: n3 }
+    release: { on: n3, count: 1 }
   - wait: 2 messages held on n1
-  - release: { on: n1 }
+  - release: { on: n1, count: 1 }
+  - after: 1s
+    release: { on: n1, count: 1 }
   - wait: n1 is leader
   - { after: 1s, say: Three of five votes }
 
@@ -77,8 +96,18 @@ decoys:
     steps:
       - campaign: n1
       - wait: 1 message held on n2
-      - release: { on: n2 }
+      - release: { on: n2, count: 1 }
+      - release: { on: n3, count: 1 }
+      - release: { on: n4, count: 1 }
+      - release: { on: n5, count: 1 }
+      - { after: 5s, say: 'Four votes are cast, but n1 receives none' }
+  - name: Deliver all
+    unmet: [asked, elected]
+    steps:
+      - campaign: n1
+      - { after: 1s, release: { on: n2 } }
       - release: { on: n3 }
       - release: { on: n4 }
       - release: { on: n5 }
-      - { after: 5s, say: 'Four votes are cast, but n1 receives none' }
+      - { after: 1s, release: { on: n1 } }
+      - wait: n1 is leader

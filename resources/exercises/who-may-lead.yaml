@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Which node can be elected?
-group: Logs
+group: Writes and the log
 order: 50
 minutes: 12
+summary: Compare seven different logs to find out which node can win an election.
 goal: Voters compare the term of the last entry first, and the length of the log second.
 misconception: The longest log wins, or a leader must have every entry that any node has.
 source: Raft §5.4.1, Figure 7
@@ -169,6 +170,23 @@ explain: |
   so no other node would vote for it. n2 lacked an entry that n4 and n5 had, and was still elected: that entry
   was never committed, so it was safe to discard. A committed entry is stored on a majority, and at least one
   node of that majority would reject a candidate that lacks it.
+
+quiz:
+  ask: >-
+    A voter has 8 entries, the last from term 4. It has not voted in the new term. Which of these candidates
+    can get its vote?
+  choices:
+    - say: One with 12 entries, the last from term 3
+      why: This log is longer, but its last entry is older. Length matters only if the last terms are equal.
+    - say: One with 7 entries, the last from term 4
+      why: The last terms are equal, so the length decides, and this log is shorter than the voter’s.
+    - say: One with 6 entries, the last from term 5
+      right: true
+      why: >-
+        The term of the last entry is compared first. Term 5 is newer than term 4, so the length does not
+        matter.
+    - say: One with 8 entries, the last from term 2
+      why: The length is equal, but the voter’s last entry is from a newer term, so the voter refuses.
 
 solution:
   - campaign: n7

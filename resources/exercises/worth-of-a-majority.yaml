@@ -2,9 +2,10 @@
 format: quorum-lab/exercise
 version: 1
 title: Why a majority matters
-group: Elections
+group: Leaders and majorities
 order: 20
 minutes: 8
+summary: Kill nodes one by one to find out when writes stop.
 goal: A five-node cluster keeps working with two nodes down, and stops with three.
 misconception: All nodes must agree, or a single surviving node is enough.
 source: Raft §2, §5.3
@@ -57,6 +58,23 @@ explain: |
   two nodes down, three remain, which is just enough. With three down there is no quorum, so no write can be
   acknowledged. Any two majorities share at least one node, so each majority knows what the previous one
   decided.
+
+quiz:
+  ask: >-
+    A partition splits a seven-node cluster into three groups of three, two and two nodes. All nodes keep
+    running. Which group can commit writes?
+  choices:
+    - say: The group of three nodes
+      why: Being the largest group is not enough. A majority is counted among all seven nodes.
+    - say: The group with the leader
+      why: A leader cannot commit on its own authority. Count how many nodes can store its writes.
+    - say: None of the three groups
+      right: true
+      why: >-
+        A write needs four of the seven nodes, and no group has four. Unreachable nodes help no more than
+        crashed ones.
+    - say: Each group on its own
+      why: The groups would then commit conflicting writes. The majority rule exists to prevent that.
 
 solution:
   - kill: n5

@@ -1,5 +1,5 @@
 /** The exercise types that the API sends to the UI. */
-import type { AttemptGrade, ExerciseButtonResult } from '../exercises/model/graded.ts';
+import type { AttemptGrade, ExerciseButtonResult, StepGuidance } from '../exercises/model/graded.ts';
 import type { RunAnnotation } from '../trace/model/commands.ts';
 
 export interface ExerciseSummary {
@@ -7,10 +7,16 @@ export interface ExerciseSummary {
   title: string;
   group: string;
   minutes: number;
+  /** The id of the protocol that the exercise's cluster runs. */
+  protocol: string;
+  /** What the student will do, without spoilers. Null if the file has no summary. */
+  summary: string | null;
   /** The idea that the exercise teaches, in one sentence. It is a spoiler for the exercise's questions. */
   goal: string;
   /** True if a student has solved the exercise on this machine. */
   solved: boolean;
+  /** The outcome of the student's first answer to the final question. Null if there is no such question. */
+  understanding: 'unanswered' | 'understood' | 'missed' | null;
 }
 
 /** The available exercises, and the student whose results are shown. */
@@ -32,13 +38,31 @@ export interface CourseSummary {
 
 /** An action of the student that is recorded in the trace. */
 export type StudentActionRecord =
-  | Extract<RunAnnotation, { kind: 'answer' | 'hint' | 'stuck' }>
+  | Extract<RunAnnotation, { kind: 'hint' | 'stuck' }>
+  | { kind: 'answer'; question: string; choice: number }
   | { kind: 'point'; event: string };
+
+/** A multiple-choice question, with its choices in the order for this student's seat. */
+export interface ShownQuestion {
+  id: string;
+  ask: string;
+  /** `number` is the choice's position in the file, starting at 1. `why` is null until it may be shown. */
+  choices: { number: number; say: string; why: string | null }[];
+}
 
 /** An exercise and the progress of an attempt, as shown in the exercise panel. */
 export interface ExerciseAttempt extends ExerciseSummary {
   /** The question that the student must answer next, or null if none is pending. */
-  question: { id: string; ask: string; choices: string[] } | null;
+  question: ShownQuestion | null;
+  /** The final question. Null until the exercise is solved, and always null in a demonstration. */
+  quiz: ShownQuestion | null;
+  /** The actions that the exercise allows. */
+  tools: string[];
+  /** True if held messages must be delivered one at a time. */
+  oneAtATime: boolean;
+  guidance: StepGuidance;
+  /** The time up to which a live attempt has been graded. Null for a saved run. */
+  gradedToNs: number | null;
   /** True if the exercise is about the nodes' logs, so they should be shown. */
   logs: boolean;
   /** True if the student must select a trace event as the answer. */

@@ -99,6 +99,7 @@ export type { MessageType } from '../trace/model/protocols.ts';
 export type { MessageSymbol } from '../trace/model/message-type-info.ts';
 export * from '../experiments/model/claim.ts';
 export type * from '../exercises/model/graded.ts';
+export { NODE_DECISION_KINDS } from '../exercises/model/node-decisions.ts';
 export type * from '../exercises/model/results.ts';
 export {
   mergeSubmissionsByStudent,

@@ -98,12 +98,14 @@ function withTraces(submitted: readonly StudentSubmission[], traces: readonly Fo
   return [...students, { lab: getAppVersion(), seat: '', name: '', attempts: [...regraded.values()] }];
 }
 
-function formatSolvedCount({ attempts }: StudentSubmission): string {
+function formatSolvedCount(student: StudentSubmission): string {
+  const { attempts } = student;
+  const understood = buildStudentResultRows([student]).filter((row) => row.understood);
   const solved = new Set(
     attempts.flatMap((one) => (one.solved && one.played === null ? [one.exercise] : [])),
   );
   const begun = new Set(attempts.map(({ exercise }) => exercise));
-  return `solved ${solved.size} of the ${begun.size} exercises started`;
+  return `solved ${solved.size} of the ${begun.size} exercises started, understood ${understood.length}`;
 }
 
 function filesIn(given: string): string[] {
@@ -151,7 +153,10 @@ const MARKS: Readonly<Record<GradedObjective['verdict'], string>> = {
   failed: 'failed',
 };
 
-export function formatGrade(title: string, { solved, objectives, bonus }: AttemptGrade): string {
+export function formatGrade(
+  title: string,
+  { solved, objectives, bonus, quiz, understood }: AttemptGrade,
+): string {
   const formatObjective = ({ verdict, text, reason, atNs }: GradedObjective): string => {
     const when = atNs === null ? '' : ` at ${formatTimestamp(atNs)}`;
     return `${MARKS[verdict]}${when}: ${text}${verdict === 'met' ? '' : `\n    ${reason}`}`;
@@ -160,6 +165,11 @@ export function formatGrade(title: string, { solved, objectives, bonus }: Attemp
     `${title}: ${solved ? 'solved' : 'not solved'}`,
     ...objectives.map((one) => `  ${formatObjective(one)}`),
     ...bonus.map((one) => `  bonus, ${formatObjective(one)}`),
+    ...(quiz === null
+      ? []
+      : [
+          `  final question: ${understood ? 'understood' : 'not understood'}, attempts: ${quiz.answers.length}`,
+        ]),
   ].join('\n');
 }
 

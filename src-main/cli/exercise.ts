@@ -9,6 +9,7 @@ import {
   getBonusScript,
   listAttemptScripts,
   SOLUTION_SCRIPT_NAME,
+  withQuizAnswers,
   type AttemptScript,
 } from '../exercises/scripted-attempt.ts';
 import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
@@ -25,6 +26,12 @@ interface EngineFlags {
   seed?: string;
   seeds: string;
   json?: true;
+}
+
+interface RunFlags extends EngineFlags {
+  play: string;
+  answer?: string;
+  trace?: string;
 }
 
 export function addExerciseCommand(program: Command, finish: (code: number) => void): void {
@@ -47,13 +54,15 @@ export function addExerciseCommand(program: Command, finish: (code: number) => v
       `the script to play: ${SOLUTION_SCRIPT_NAME}, ${BONUS_SCRIPT_NAME} (the solution, then the bonus task), nothing, or the name of a decoy (a wrong solution)`,
       SOLUTION_SCRIPT_NAME,
     )
+    .option(
+      '--answer <choices>',
+      'answer the final question with these choices, numbered as in the file, such as 2,1 (default: the solution answers correctly)',
+    )
     .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')
     .option('--seed <n>', 'seed for all random choices')
     .option('--trace <file>', 'write the trace to this file instead of the data folder')
     .option('--json', 'print the result as one JSON object')
-    .action(async (name: string, flags: EngineFlags & { play: string; trace?: string }) =>
-      finish(await run(name, flags)),
-    );
+    .action(async (name: string, flags: RunFlags) => finish(await run(name, flags)));
   exercise
     .command('grade')
     .description('Grade attempts from their traces and from students’ results files.')
@@ -144,10 +153,21 @@ function partOf(exercise: Exercise, wanted: string, engine: ScenarioEngine): Att
   );
 }
 
-async function run(name: string, flags: EngineFlags & { play: string; trace?: string }): Promise<number> {
+function withAnswers(exercise: Exercise, part: AttemptScript, given: string | undefined): AttemptScript {
+  if (given === undefined)
+    return [SOLUTION_SCRIPT_NAME, BONUS_SCRIPT_NAME].includes(part.name)
+      ? withQuizAnswers(exercise, part)
+      : part;
+  const count = exercise.quiz?.choices.length;
+  if (count === undefined) throw new UsageError('This exercise has no final question. Remove --answer.');
+  const choices = given.split(',').map((one) => parseIntegerFlag('--answer', one.trim(), 1, count));
+  return withQuizAnswers(exercise, part, choices);
+}
+
+async function run(name: string, flags: RunFlags): Promise<number> {
   const exercise = openOne(name);
   const engine = engineOf(flags);
-  const part = partOf(exercise, flags.play, engine);
+  const part = withAnswers(exercise, partOf(exercise, flags.play, engine), flags.answer);
   const seed =
     flags.seed === undefined ? generateRandomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const ended = new AbortController();

@@ -1,5 +1,5 @@
 /** Decides which commands a student may use in an exercise. */
-import { getActionFromCommand, findMatchingButton } from './recorded-actions.ts';
+import { getActionFromCommand, findMatchingButton, isBulkRelease } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExerciseAction } from './checkpoints.ts';
 
@@ -67,7 +67,9 @@ export function getCommandRejectionReason(
   const offers = getAvailableButtons(exercise, progress);
   const unanswered = getPendingQuestionMessage(exercise, progress);
   if (unanswered !== undefined) return unanswered;
-  const act = getActionFromCommand(command as Readonly<Record<string, unknown>>);
+  const fields = command as Readonly<Record<string, unknown>>;
+  if (exercise.oneAtATime && isBulkRelease(fields)) return 'In this exercise, deliver one message at a time.';
+  const act = getActionFromCommand(fields);
   const isAllowed =
     (act !== undefined && tools.includes(act)) ||
     ALWAYS_ALLOWED.includes(String((command as { kind?: unknown }).kind)) ||

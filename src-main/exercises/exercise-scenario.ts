@@ -36,6 +36,12 @@ export function getButtonSteps(offer: ExerciseFields['offers'][string] | undefin
   return Array.isArray(steps) ? (steps as Fields[]) : [steps as Fields];
 }
 
+/** Returns the id of the protocol that the exercise's cluster runs. */
+export function getExerciseProtocol({ setup }: Pick<Exercise, 'setup'>): string {
+  // The setup has been validated but is stored as raw YAML data, hence the cast.
+  return ((setup?.cluster ?? {}) as { protocol?: string }).protocol ?? 'raft';
+}
+
 /** Returns the selected planted bug, or undefined if the exercise has none. */
 export function getSelectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
   return bugs?.[drawn - 1]?.bug;
@@ -58,7 +64,7 @@ export function expandScriptSteps(exercise: ExerciseVariant, steps: unknown): Fi
 function rightAnswer(exercise: ExerciseVariant, question: string): Fields {
   const asked = exercise.questions.find(({ id }) => id === question);
   const at = asked?.choices.findIndex(
-    ({ when }) => when.kind === 'planted' && when.bug === getSelectedBug(exercise),
+    ({ when }) => when?.kind === 'planted' && when.bug === getSelectedBug(exercise),
   );
   return { question, choice: (at ?? -1) + 1 };
 }
@@ -70,6 +76,8 @@ export function buildRawExerciseScenario(
 ): Fields {
   const { patience, steps: before, ...setup } = setupOf(exercise);
   const drawn = exercise.bugs === undefined ? {} : { drawn: exercise.drawn ?? 1 };
+  // The trace records this rule, so that attempts from before an exercise adopted it keep their verdicts.
+  const rules = exercise.oneAtATime ? { oneAtATime: true } : {};
   return {
     format: 'quorum-lab/scenario',
     version: 1,
@@ -77,7 +85,7 @@ export function buildRawExerciseScenario(
     engines: exercise.engines,
     ...setup,
     ...(patience === undefined ? {} : { patience }),
-    steps: [...before, { handOver: { ...handOver, ...drawn } }, ...steps, { end: 'run' }],
+    steps: [...before, { handOver: { ...handOver, ...drawn, ...rules } }, ...steps, { end: 'run' }],
   };
 }
 

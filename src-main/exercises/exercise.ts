@@ -15,6 +15,7 @@ import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { faultyEventSchema } from './faulty-event-schema.ts';
+import { QUIZ_ID, quizSchema } from './quiz.ts';
 import { expandScriptSteps, buildRawExerciseScenario } from './exercise-scenario.ts';
 import {
   EXERCISE_ACTIONS,
@@ -60,10 +61,13 @@ function buildExerciseSchema(as: SchemaWrapper) {
     format: z.literal('quorum-lab/exercise', 'an exercise must start with "format: quorum-lab/exercise"'),
     version: z.literal(1, 'this version of Quorum Lab supports only version 1 exercises'),
     title: z.string().trim().min(1).max(80),
+    /** The chapter of the course. Consecutive exercises with the same group form one chapter. */
     group: z.string().trim().min(1).max(40).default('Exercises'),
     /** The exercise's position in the course. */
     order: z.int().min(1).max(999).default(999),
     minutes: z.int(createRangeErrorOptions('a whole number of minutes')).min(1).max(60),
+    /** What the student will do, in one sentence that does not reveal the outcome. */
+    summary: line.optional(),
     /**
      * The idea that the exercise teaches, in one sentence. Note that this text reveals the answers to the
      * exercise's questions.
@@ -111,6 +115,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
     tools: z
       .array(z.enum(EXERCISE_ACTIONS, `the tool must be one of ${EXERCISE_ACTIONS.join(', ')}`))
       .default([]),
+    /** Requires held messages to be delivered one at a time, so that “Deliver all” does not count. */
+    oneAtATime: z.boolean('expected true or false').default(false),
     /** Buttons that run predefined steps, so that students do not have to type commands. */
     offers: z
       .record(
@@ -142,7 +148,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
             .array(
               z.strictObject({
                 say: line,
-                when: exerciseConditionSchema,
+                /** A choice without a condition is never correct. */
+                when: exerciseConditionSchema.optional(),
                 while: exerciseConditionSchema.optional(),
                 for: durationSchema.optional(),
               }),
@@ -175,6 +182,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
     /** Up to three increasingly specific hints: where to look, what to do, and what to click. */
     hints: z.array(line).max(3).default([]),
     explain: z.string().trim().min(1).max(4_000),
+    /** The final question. It is asked once the exercise is solved. */
+    quiz: quizSchema.optional(),
     solution: steps,
     /** Steps that run after the solution and meet the bonus objectives. */
     further: steps.optional(),
@@ -195,6 +204,8 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
     return report([], 'an exercise must have exactly one of "setup" and "bugs"');
   for (const { path, message } of [...unknownNames(exercise), ...flawsOfBonus(exercise)])
     report(path, message);
+  if (exercise.quiz !== undefined && exercise.questions.some((one) => one.id === QUIZ_ID))
+    report(['questions'], `the id "${QUIZ_ID}" is reserved for the final question`);
   const lists = [
     ['solution', exercise.solution],
     ['further', getSolutionWithBonusSteps(exercise)],
@@ -266,7 +277,7 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
     if (after !== undefined && !ids.includes(after))
       yield { path: ['questions', at, 'after'], message: noObjective(after) };
     for (const [place, { when: wanted }] of choices.entries())
-      if (wanted.kind === 'planted' && !bugs?.some(({ bug }) => bug === wanted.bug))
+      if (wanted?.kind === 'planted' && !bugs?.some(({ bug }) => bug === wanted.bug))
         yield {
           path: ['questions', at, 'choices', place],
           message: `this exercise does not have the bug ${wanted.bug}`,

@@ -4,6 +4,7 @@
  */
 import { formatEventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { parseLegacyReason } from '../trace/model/legacy-reasons.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
 import type { EventPattern } from './faulty-event-schema.ts';
 import type { Exercise } from './exercise.ts';
 import { getLegacyEventDescription } from './legacy-event-descriptions.ts';
@@ -53,6 +54,27 @@ export class FirstRuleBreakingEventFinder {
     const search = this.#searches[drawn - 1];
     return search?.exact ?? search?.reworded;
   }
+}
+
+/** The number of wrong picks after which the feedback gives the time of the faulty event. */
+const PICKS_BEFORE_TIME = 3;
+
+/**
+ * Explains where the faulty event is, seen from an event that the student picked by mistake. The finding's
+ * events and their causes do not always include it, so the clue names its node and the direction in time.
+ *
+ * @param picks The number of events that the student has submitted, including this one.
+ */
+export function describeWrongPick(picked: string, culprit: Found, picks: number): string {
+  const [node, incarnation, seq] = culprit.event.split('/');
+  const [pickedNode, pickedIncarnation, pickedSeq] = picked.split('/');
+  const order = Number(incarnation) - Number(pickedIncarnation) || Number(seq) - Number(pickedSeq);
+  const clue =
+    node === pickedNode
+      ? `${node} is the right node, but it first broke a rule ${order < 0 ? 'earlier' : 'later'}.`
+      : `The first rule was broken elsewhere. Look at what ${node} did.`;
+  const time = picks < PICKS_BEFORE_TIME ? '' : ` Look at ${formatTimestamp(culprit.atNs)}.`;
+  return `Not this event. ${clue}${time}`;
 }
 
 function matchPattern({ node, event: kind, where = {} }: EventPattern, event: TraceEvent): Match {

@@ -3,7 +3,7 @@ import type { EventId, Nanoseconds } from '../trace/model/events.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { Exercise } from './exercise.ts';
 import { Grader } from './grader.ts';
-import type { AttemptGrade, ExerciseButtonResult } from './model/graded.ts';
+import type { AttemptGrade, ExerciseButtonResult, StepGuidance } from './model/graded.ts';
 
 /** A function that queries one trace. */
 export type TraceQueryFunction = <Q extends QueryName>(
@@ -77,6 +77,10 @@ export class IncrementalGrader {
    */
   get untimely(): string | undefined {
     return this.#grader.untimely;
+  }
+
+  get guidance(): StepGuidance {
+    return this.#grader.guidance;
   }
 
   get graded(): AttemptGrade {

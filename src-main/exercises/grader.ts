@@ -6,14 +6,21 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { WaitStartPosition } from '../scenarios/performing/conditions.ts';
 import { formatEventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { isStateChange } from '../trace/model/reducer.ts';
-import { getActionFromEvent, type PerformedAction, type EventLocation } from './recorded-actions.ts';
+import {
+  getActionFromEvent,
+  getSingleActionFromEvent,
+  matchActionTarget,
+  type PerformedAction,
+  type EventLocation,
+} from './recorded-actions.ts';
 import { AttemptState } from './attempt.ts';
-import { FirstRuleBreakingEventFinder } from './faulty-event.ts';
+import { describeWrongPick, FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise.ts';
 import { HelpUsageTracker } from './help.ts';
 import type { ExercisePanelAction, ExerciseCheckpoint, ParsedExerciseCondition } from './checkpoints.ts';
-import type { AttemptGrade, GradedObjective, ExerciseButtonResult } from './model/graded.ts';
+import type { AttemptGrade, GradedObjective, ExerciseButtonResult, StepGuidance } from './model/graded.ts';
 import { QuestionTracker } from './questions.ts';
+import { QuizTracker } from './quiz.ts';
 import {
   describeClusterStatus,
   describeExerciseCondition,
@@ -40,12 +47,17 @@ export class Grader {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
   readonly #questions: QuestionTracker;
+  readonly #quiz: QuizTracker;
   readonly #help = new HelpUsageTracker();
   readonly #culprit: FirstRuleBreakingEventFinder;
   /** The position of the selected planted bug in the exercise's list, starting at 1. */
   #drawn: number | null = null;
   /** The time and event position at which the student took control. Undefined during setup. */
   #handedOver: (WaitStartPosition & Pick<EventLocation, 'atNs'>) | undefined;
+  /** The number of events that the student has submitted as the faulty one. */
+  #picks = 0;
+  /** True if only deliveries of a single message count in this attempt. */
+  #isOneAtATime = false;
   #played: string | null = null;
   /** True if the run is a fork of another run. Forks do not count as attempts. */
   #isForked = false;
@@ -78,6 +90,7 @@ export class Grader {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#attempt = new AttemptState(exercise);
+    this.#quiz = new QuizTracker(exercise.quiz);
     this.#culprit = new FirstRuleBreakingEventFinder(exercise);
     this.#questions = new QuestionTracker(exercise, (objective) =>
       exercise.objectives.some(({ id }, place) => id === objective && place < this.#met.length),
@@ -118,7 +131,8 @@ export class Grader {
       };
       return;
     }
-    const done = event.kind === 'operator' ? (inPanel ?? getActionFromEvent(event, offers)) : undefined;
+    const actionOf = this.#isOneAtATime ? getSingleActionFromEvent : getActionFromEvent;
+    const done = event.kind === 'operator' ? (inPanel ?? actionOf(event, offers)) : undefined;
     if (event.kind === 'operator' && event.refused !== undefined) return this.#undoRejected(event);
     const { during, label } = this.#exercise.offers[done?.offer ?? ''] ?? {};
     if (during?.every((one) => one !== this.#exercise.objectives[this.#met.length]?.id) === true)
@@ -138,8 +152,8 @@ export class Grader {
     this.#questions.passTo(atNs);
     const moment = this.#moment;
     if (moment === undefined) return;
-    const { for: forMs, within, none } = moment;
-    const from = this.#held ?? (none === undefined ? undefined : this.#begun);
+    const { for: forMs, within } = moment;
+    const from = this.#waitingSince;
     if (forMs !== undefined && from !== undefined && atNs - from.atNs >= forMs * 1e6)
       return this.#next(from, from.atNs + forMs * 1e6);
     if (within !== undefined && atNs - this.#begun.atNs > within * 1e6)
@@ -148,6 +162,22 @@ export class Grader {
 
   answerTo(offer: string): ExerciseButtonResult | undefined {
     return this.#attempt.answerTo(offer);
+  }
+
+  get guidance(): StepGuidance {
+    const [from, totalMs] = [this.#waitingSince, this.#moment?.for];
+    const isWaiting = this.#isOpen && from !== undefined && totalMs !== undefined;
+    const isMisled = this.#picks > 0 && this.#moment?.did === 'point';
+    return {
+      wait: isWaiting ? { totalMs, endNs: from.atNs + totalMs * 1e6 } : null,
+      isSetback: this.#setback !== '',
+      suspect: isMisled ? (this.#culprit.of(this.#drawn ?? 0)?.event.split('/')[0] ?? null) : null,
+    };
+  }
+
+  /** The start of the period that the current checkpoint's `for` measures, if that period has begun. */
+  get #waitingSince(): EventLocation | undefined {
+    return this.#held ?? (this.#moment?.none === undefined ? undefined : this.#begun);
   }
 
   get graded(): AttemptGrade {
@@ -167,6 +197,7 @@ export class Grader {
       objectives: graded.filter((_, place) => objectives[place]?.bonus !== true),
       bonus: graded.filter((_, place) => objectives[place]?.bonus === true),
       questions: this.#questions.graded,
+      ...{ quiz: this.#quiz.graded, understood: this.#quiz.isUnderstood, picks: this.#picks },
       help: this.#help.taken,
     };
   }
@@ -240,6 +271,7 @@ export class Grader {
     if (command['kind'] === 'point') return this.#point(command);
     if (command['kind'] !== 'hand-over' || command['exercise'] !== this.#exercise.id) return undefined;
     const { played, drawn } = command;
+    this.#isOneAtATime = command['oneAtATime'] === true;
     this.#played = typeof played === 'string' ? played : null;
     this.#drawn = typeof drawn === 'number' ? drawn : null;
     this.#attempt.bug = this.#exercise.bugs?.[(this.#drawn ?? 0) - 1]?.bug;
@@ -248,8 +280,9 @@ export class Grader {
     return undefined;
   }
 
-  #answer({ question, choice }: Fields): PerformedAction | undefined {
-    const isRight = this.#questions.answer(question, choice);
+  #answer(command: Fields): PerformedAction | undefined {
+    if (this.#solved !== undefined && !this.#isForked) this.#quiz.answer(command);
+    const isRight = this.#questions.answer(command['question'], command['choice']);
     if (isRight === true) return doneInPanel('answer');
     if (isRight === false) this.#setback = 'That is not correct.';
     return undefined;
@@ -258,11 +291,11 @@ export class Grader {
   #point({ event, of }: Fields): PerformedAction | undefined {
     const culprit = this.#drawn === null ? undefined : this.#culprit.of(this.#drawn);
     if (culprit === undefined || this.#moment?.did !== 'point') return undefined;
+    this.#picks++;
     // A script may submit without naming an event, and that counts as correct. A student must name the event.
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
-    const [node = 'That node'] = String(event).split('/');
-    this.#setback = `Not this event: ${node} followed the rules, given what it knew. Try the finding’s other events and their causes.`;
+    this.#setback = describeWrongPick(String(event), culprit, this.#picks);
     return undefined;
   }
 
@@ -287,7 +320,7 @@ export class Grader {
     const { did, when, none, while: meanwhile, for: forMs, times = 1, as } = moment;
     const isMeanwhile = meanwhile === undefined || this.#attempt.holds(meanwhile, this.#since);
     if (did !== undefined) {
-      const node = done && nodeWanted(did, done, leaderBefore);
+      const node = done && matchActionTarget(did, done, leaderBefore);
       if (done === undefined || node === undefined) return false;
       if (!isMeanwhile) {
         this.#setback = `That only counts while ${this.#describe(meanwhile)}.`;
@@ -366,27 +399,6 @@ export class Grader {
     this.#at = 0;
     this.#begin(place);
   }
-}
-
-/**
- * Compares the student's action with the action that a checkpoint requires (`did`). Returns the target node
- * if they match, null if they match but there is no target node, and undefined if they do not match.
- */
-function nodeWanted(
-  did: NonNullable<ExerciseCheckpoint['did']>,
-  { act, nodes, offer }: PerformedAction,
-  leaderBefore: NodeId | undefined,
-): NodeId | null | undefined {
-  if (typeof did === 'string') return offer === did || act === did ? (nodes[0] ?? null) : undefined;
-  for (const [wanted, who] of Object.entries(did)) {
-    if (act !== wanted) continue;
-    const node = nodes.find((one) => {
-      if (who === 'leader') return one === leaderBefore;
-      return who === 'follower' ? one !== leaderBefore : one === who;
-    });
-    if (node !== undefined) return node;
-  }
-  return undefined;
 }
 
 function doneInPanel(name: ExercisePanelAction): PerformedAction {

@@ -41,6 +41,7 @@ export class QuestionTracker {
       if (this.#truths.has(id)) continue;
       for (const choice of choices) {
         const { when, while: meanwhile } = choice;
+        if (when === undefined) continue;
         const isSo =
           attempt.holds(when, since) && (meanwhile === undefined || attempt.holds(meanwhile, since));
         if (!isSo) this.#heldNs.delete(choice);

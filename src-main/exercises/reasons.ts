@@ -9,6 +9,7 @@ import { countHeldMessages } from '../trace/model/held-messages.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import type { ClusterState } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';
+import { getExerciseProtocol } from './exercise-scenario.ts';
 import {
   EXERCISE_PANEL_ACTIONS,
   type ExerciseAction,
@@ -130,10 +131,9 @@ export function describeExerciseCondition(
 /** Summarizes the cluster: `Currently n1 is the leader in term 1; n3 is down; 2 messages are held.` */
 export function describeClusterStatus(
   { nodes }: Pick<ClusterState, 'nodes'>,
-  { setup }: Pick<Exercise, 'setup'>,
+  exercise: Pick<Exercise, 'setup'>,
 ): string {
-  // The setup has been validated but is stored as raw YAML data, hence the cast.
-  const { protocol = 'raft' } = (setup?.cluster ?? {}) as { protocol?: string };
+  const protocol = getExerciseProtocol(exercise);
   const leaders = nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')
     .map(({ id, term }) => `${id} is the leader in ${getVocabulary(protocol).named(term)}`);

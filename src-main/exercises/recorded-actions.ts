@@ -3,7 +3,7 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { Exercise } from './exercise.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
-import { EXERCISE_ACTIONS, type ExerciseAction } from './checkpoints.ts';
+import { EXERCISE_ACTIONS, type ExerciseAction, type ExerciseCheckpoint } from './checkpoints.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type OperatorEvent = Extract<TraceEvent, { kind: 'operator' }>;
@@ -48,6 +48,19 @@ export function getActionFromEvent(event: OperatorEvent, offers: Offers): Perfor
   const { node } = partIn(command);
   const nodes = typeof node === 'string' ? [node] : cutOff(faultIn(command)?.['links']);
   return { act, nodes, offer };
+}
+
+/** True if the command releases more than one held message, or all that a node holds. */
+export function isBulkRelease({ kind, which }: Fields): boolean {
+  return kind === 'release' && (which === 'all' || (Array.isArray(which) && which.length > 1));
+}
+
+/** Like {@link getActionFromEvent}, for an attempt in which only single deliveries count. Step is one. */
+export function getSingleActionFromEvent(event: OperatorEvent, offers: Offers): PerformedAction | undefined {
+  const command = event.command as Fields;
+  if (command['kind'] === 'step') return { act: 'release', nodes: [], offer: undefined };
+  const done = getActionFromEvent(event, offers);
+  return isBulkRelease(command) && done?.offer === undefined ? undefined : done;
 }
 
 /** Returns the exercise action for a command, or undefined if exercises have no name for it. */
@@ -125,4 +138,25 @@ function isInjecting(step: Fields, { type, node }: Fields): boolean {
   if (wanted === undefined) return false;
   const target = typeof wanted === 'object' && wanted !== null ? (wanted as Fields)['node'] : wanted;
   return !/^n[1-9]$/.test(String(target)) || target === node;
+}
+
+/**
+ * Compares the student's action with the action that a checkpoint requires (`did`). Returns the target node
+ * if they match, null if they match but there is no target node, and undefined if they do not match.
+ */
+export function matchActionTarget(
+  did: NonNullable<ExerciseCheckpoint['did']>,
+  { act, nodes, offer }: PerformedAction,
+  leaderBefore: NodeId | undefined,
+): NodeId | null | undefined {
+  if (typeof did === 'string') return offer === did || act === did ? (nodes[0] ?? null) : undefined;
+  for (const [wanted, who] of Object.entries(did)) {
+    if (act !== wanted) continue;
+    const node = nodes.find((one) => {
+      if (who === 'leader') return one === leaderBefore;
+      return who === 'follower' ? one !== leaderBefore : one === who;
+    });
+    if (node !== undefined) return node;
+  }
+  return undefined;
 }

@@ -47,6 +47,13 @@ const gradedRun: z.ZodType<GradedRun> = z.object({
       }),
     )
     .max(20),
+  // Files from earlier versions have none of these three fields.
+  quiz: z
+    .object({ answers: z.array(place).max(20), isCorrect: z.boolean() })
+    .nullable()
+    .default(null),
+  understood: z.boolean().default(false),
+  picks: place.default(0),
   help: z.object({ hints: place, stuckMs: ms, isStuck: z.boolean() }),
 });
 

@@ -12,6 +12,7 @@ import { selectPlantedBug, getSolutionWithBonusSteps, type Exercise } from './ex
 import { buildAttemptScenario } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
 import type { AttemptGrade } from './model/graded.ts';
+import { getRightChoice, QUIZ_ID } from './quiz.ts';
 
 /** A named list of steps to run in place of a student. */
 export interface AttemptScript {
@@ -54,6 +55,23 @@ export function listAttemptScripts(
     { name: IDLE_SCRIPT_NAME, steps: [{ after: idle, say: 'Nothing was done' }] },
     ...decoys.map(({ name, steps }) => ({ name, steps: steps as unknown[] })),
   ];
+}
+
+/**
+ * Returns the script with answers to the final question at its end.
+ *
+ * @param choices The positions of the choices in the file, starting at 1. The default is the correct choice.
+ */
+export function withQuizAnswers(
+  { quiz }: Exercise,
+  part: AttemptScript,
+  choices?: readonly number[],
+): AttemptScript {
+  if (quiz === undefined) return part;
+  const answers = (choices ?? [getRightChoice(quiz)]).map((choice) => ({
+    answer: { question: QUIZ_ID, choice },
+  }));
+  return { ...part, steps: [...part.steps, ...answers] };
 }
 
 export interface ScriptResult extends AttemptGrade {

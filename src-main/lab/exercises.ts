@@ -9,7 +9,7 @@ import type {
 } from '../api/exercise-types.ts';
 import { getTriggeringEventId } from '../exercises/faulty-event.ts';
 import { selectPlantedBug, type Exercise } from '../exercises/exercise.ts';
-import { buildButtonScenario } from '../exercises/exercise-scenario.ts';
+import { buildButtonScenario, getExerciseProtocol } from '../exercises/exercise-scenario.ts';
 import { findExerciseId, IncrementalGrader, gradeWholeTrace } from '../exercises/graded-trace.ts';
 import type { AttemptGrade, GradedObjective } from '../exercises/model/graded.ts';
 import {
@@ -18,9 +18,11 @@ import {
   getPendingQuestionMessage,
   type AttemptProgress,
 } from '../exercises/allowed-commands.ts';
+import { QUIZ_ID } from '../exercises/quiz.ts';
 import { serializeStudentResults } from '../exercises/results-file.ts';
 import type { Command } from '../trace/model/commands.ts';
 import type { ExercisePackStore } from './courses.ts';
+import { showQuestion, showQuiz } from './exercise-questions.ts';
 import type { LiveRun } from './live-run.ts';
 import type { StudentResultsStore } from './student-results.ts';
 import type { RunManager } from './runs.ts';
@@ -78,7 +80,11 @@ export class ExerciseService {
   async handIn(name: string): Promise<{ file: string; text: string }> {
     // Finish grading the attempts that ended without being graded.
     for (const { runId, ...graded } of this.#results.student.attempts)
-      if (nextObjective(graded) !== undefined && !this.#runs.live.has(runId)) await this.settle(runId);
+      if (
+        (nextObjective(graded) !== undefined || graded.quiz?.isCorrect === false) &&
+        !this.#runs.live.has(runId)
+      )
+        await this.settle(runId);
     this.#results.name(name);
     const { student } = this.#results;
     return { file: `results-${student.seat}.json`, text: serializeStudentResults(student) };
@@ -116,7 +122,7 @@ export class ExerciseService {
     // people's runs.
     if (reading !== undefined && this.#results.has(runId)) this.#results.take(runId, reading.graded);
     const attempt =
-      exercise === undefined || reading === undefined ? null : this.#toAttempt(exercise, reading);
+      exercise === undefined || reading === undefined ? null : this.#toAttempt(runId, exercise, reading);
     this.#saved = { runId, attempt };
     return attempt;
   }
@@ -125,7 +131,14 @@ export class ExerciseService {
     const { live, attempting } = this.#ofRun(runId);
     if (note.kind === 'point')
       live.note({ ...note, of: await this.#stimulusOf(runId, note.event) }, 'window');
-    else live.note(note, 'window');
+    else if (note.kind === 'answer' && note.question === QUIZ_ID) {
+      // Record an earlier wrong answer in this trace too, because a teacher may grade the trace on its own.
+      const first = this.#results.firstAnswered(attempting.exercise.id);
+      live.note(
+        first?.understood === false && first.runId !== runId ? { ...note, missedBefore: true } : note,
+        'window',
+      );
+    } else live.note(note, 'window');
     if (note.kind === 'answer') attempting.isAnswered = true;
   }
 
@@ -183,7 +196,7 @@ export class ExerciseService {
     await attempting.readingOn;
     const { graded } = reading;
     if (graded.beganNs !== null) this.#results.take(live.header.runId, graded);
-    return this.#toAttempt(exercise, reading, live.nowNs);
+    return this.#toAttempt(live.header.runId, exercise, reading, live.nowNs, toNs);
   }
 
   #ofRun(runId: RunId): { live: LiveRun; attempting: LiveAttempt } {
@@ -205,26 +218,40 @@ export class ExerciseService {
     return attempting;
   }
 
-  #summaryOf({ id: name, title, group, minutes, goal }: Exercise): ExerciseSummary {
-    return { name, title, group, minutes, goal, solved: this.#results.solved.has(name) };
+  #summaryOf(exercise: Exercise): ExerciseSummary {
+    const { id: name, title, group, minutes, goal, summary = null, quiz } = exercise;
+    const first = this.#results.firstAnswered(name);
+    const answered = first?.understood === true ? 'understood' : 'missed';
+    const understanding = first === undefined ? 'unanswered' : answered;
+    return {
+      ...{ name, title, group, minutes, goal, summary, protocol: getExerciseProtocol(exercise) },
+      solved: this.#results.solved.has(name),
+      understanding: quiz === undefined ? null : understanding,
+    };
   }
 
   /** Builds the attempt for the UI, leaving out the solution and the correct answers. */
-  #toAttempt(begun: Exercise, reading: IncrementalGrader, nowNs?: number): ExerciseAttempt {
+  #toAttempt(
+    runId: RunId,
+    begun: Exercise,
+    reading: IncrementalGrader,
+    nowNs?: number,
+    gradedToNs?: number,
+  ): ExerciseAttempt {
     const { graded } = reading;
     const isDrawn = begun.drawn !== undefined || graded.drawn === null;
     const exercise = isDrawn ? begun : selectPlantedBug(begun, graded.drawn - 1);
-    const { questions, offers, hints, explain, source } = exercise;
+    const { offers, hints, explain, source, tools, oneAtATime } = exercise;
     const now = getAvailableButtons(exercise, progressOf(graded));
     const early = exercise.objectives.flatMap(({ id, bonus }) => (bonus ? [id] : []));
-    const [asked] = questions;
-    const question =
-      asked === undefined
-        ? null
-        : { id: asked.id, ask: asked.ask, choices: asked.choices.map(({ say }) => say) };
+    const { seat } = this.#results.student;
+    // Another student's trace, or a demonstration, must not give the answer away.
+    const isQuizShown = graded.solved && graded.played === null && this.#results.has(runId);
     return {
       ...this.#summaryOf(exercise),
-      question,
+      question: showQuestion(exercise, seat),
+      quiz: isQuizShown ? showQuiz(exercise, seat, graded.quiz?.answers ?? []) : null,
+      ...{ tools, oneAtATime, guidance: reading.guidance, gradedToNs: gradedToNs ?? null },
       offers: Object.entries(offers).map(([name, { label, during }]) => ({
         ...{ name, label, isBonus: during?.every((one) => early.includes(one)) === true },
         isNow: now[name] !== undefined,

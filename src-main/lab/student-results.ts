@@ -6,8 +6,9 @@ import { randomInt } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
-import type { AttemptGrade } from '../exercises/model/graded.ts';
+import type { AttemptGrade, GradedRun } from '../exercises/model/graded.ts';
 import type { StudentSubmission } from '../exercises/model/results.ts';
+import { findFirstAnsweredAttempt } from '../exercises/model/understanding.ts';
 import { parseStudentResults, serializeStudentResults } from '../exercises/results-file.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
@@ -42,6 +43,11 @@ export class StudentResultsStore {
   get solved(): ReadonlySet<string> {
     const solved = this.student.attempts.filter((attempt) => attempt.solved && attempt.played === null);
     return new Set(solved.map(({ exercise }) => exercise));
+  }
+
+  /** Returns the attempt in which the student first answered the exercise's final question. */
+  firstAnswered(exercise: string): GradedRun | undefined {
+    return findFirstAnsweredAttempt(this.student.attempts.filter((one) => one.exercise === exercise));
   }
 
   /**
@@ -100,7 +106,7 @@ export class StudentResultsStore {
  * Summarizes a grade so that changes worth saving can be detected. Fields that change constantly while the
  * cluster runs are left out.
  */
-function gist({ solved, objectives, bonus, questions, help }: AttemptGrade): string {
+function gist({ solved, objectives, bonus, questions, quiz, picks, help }: AttemptGrade): string {
   const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);
-  return JSON.stringify([solved, verdicts, questions, help.hints, help.isStuck]);
+  return JSON.stringify([solved, verdicts, questions, quiz, picks, help.hints, help.isStuck]);
 }

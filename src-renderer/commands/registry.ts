@@ -1,4 +1,4 @@
-import { computed, shallowReactive } from 'vue';
+import { computed, shallowReactive, shallowRef } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
@@ -48,6 +48,32 @@ export interface CommandListItem {
 
 const commands = shallowReactive(new Map<string, CommandDefinition>());
 
+/** Why a command may not be used now, although it could run. */
+export interface CommandRestriction {
+  reason: string;
+  /** True if the command's buttons are hidden instead of disabled. Its shortcut still gives the reason. */
+  isHidden: boolean;
+}
+type Restrictor = (command: CommandDefinition) => CommandRestriction | null;
+
+const restrictors = shallowRef<readonly Restrictor[]>([]);
+
+/** Restricts commands, as an exercise does. Returns a function that lifts the restriction. */
+export function restrictCommands(restrictor: Restrictor): () => void {
+  restrictors.value = [...restrictors.value, restrictor];
+  return () => (restrictors.value = restrictors.value.filter((one) => one !== restrictor));
+}
+
+function restrictionOf(definition: CommandDefinition): CommandRestriction | undefined {
+  return restrictors.value.map((restrict) => restrict(definition)).find((one) => one !== null);
+}
+
+/** True if a restriction hides the command's controls. */
+export function isCommandHidden(id: string): boolean {
+  const definition = commands.get(id);
+  return definition !== undefined && restrictionOf(definition)?.isHidden === true;
+}
+
 /** Registers a command, replacing any command with the same id. Returns a function that unregisters it. */
 export function defineCommand(definition: CommandDefinition): () => void {
   const needsLab = definition.needsLab ?? LAB_GROUPS.has(definition.group);
@@ -87,7 +113,8 @@ export const registeredCommands = computed<CommandListItem[]>(() =>
 export function getCommandAvailability(id: string): boolean | string {
   const definition = commands.get(id);
   if (!definition) return false;
-  return definition.when ? definition.when() : true;
+  const state = definition.when ? definition.when() : true;
+  return state === false ? false : (restrictionOf(definition)?.reason ?? state);
 }
 
 /** Returns the first shortcut of a command, taking custom key bindings into account. */
@@ -121,7 +148,7 @@ export function findCommandByShortcut(key: string): string | undefined {
   let disabled: string | undefined;
   for (const definition of [...commands.values()].reverse()) {
     if (!keysOf(definition).includes(key)) continue;
-    const state = definition.when ? definition.when() : true;
+    const state = getCommandAvailability(definition.id);
     if (state === true) return definition.id;
     if (state !== false) disabled ??= definition.id;
   }

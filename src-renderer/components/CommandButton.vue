@@ -1,7 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatShortcut } from '../commands/keys.ts';
-import { getCommandShortcut, getCommandAvailability, runCommand } from '../commands/registry.ts';
+import {
+  getCommandShortcut,
+  getCommandAvailability,
+  isCommandHidden,
+  runCommand,
+} from '../commands/registry.ts';
 
 /** A button that runs a registered command. It shows the shortcut and, while disabled, the reason. */
 const props = defineProps<{ command: string; label?: string; hideKey?: boolean }>();
@@ -18,6 +23,7 @@ const title = computed(() => {
 
 <template>
   <button
+    v-if="!isCommandHidden(command)"
     type="button"
     class="button"
     :aria-disabled="state !== true || undefined"

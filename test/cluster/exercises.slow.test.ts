@@ -26,7 +26,7 @@ describe('an exercise on real processes', () => {
   it('is solved by its solution, and a copy of its trace gets the same grade', async () => {
     const trace = folder.trace('solved');
     const run = await json<AttemptGrade>('exercise', 'run', EXERCISE, '--trace', trace);
-    expect(run).toMatchObject({ code: 0, said: { solved: true, played: 'solution' } });
+    expect(run).toMatchObject({ code: 0, said: { solved: true, understood: true, played: 'solution' } });
 
     const text = `${trace}.ndjson`;
     const copy = folder.trace('copy');
@@ -36,6 +36,7 @@ describe('an exercise on real processes', () => {
       const { code, said } = await json<{ results: AttemptGrade[] }>('exercise', 'grade', file);
       expect(code).toBe(0);
       expect(said.results[0]?.objectives).toEqual(run.said.objectives);
+      expect(said.results[0]?.understood).toBe(true);
     }
 
     for (const { event, atNs } of run.said.objectives) {
@@ -79,8 +80,26 @@ it('grades a folder of traces and results files into one table that contains no 
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
   // The trace and the results file describe the same attempt, so they give one row.
-  expect(row).toBe(`K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},`);
+  expect(row).toBe(`K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},,no,0,0`);
   expect(end).toBe('');
+}, 60_000);
+
+it('reports a wrong first answer as solved but not understood, in run and in grade', async () => {
+  const trace = folder.trace('missed');
+  const expected = { solved: true, understood: false, quiz: { answers: [1, 2], isCorrect: true } };
+  const run = await json(
+    'exercise',
+    'run',
+    EXERCISE,
+    '--engine',
+    'simulation',
+    '--answer',
+    '1,2',
+    '--trace',
+    trace,
+  );
+  expect(run).toMatchObject({ code: 0, said: expected });
+  expect(await json('exercise', 'grade', trace)).toMatchObject({ code: 0, said: { results: [expected] } });
 }, 60_000);
 
 it('rejects a trace that is not an exercise attempt, and an unknown exercise', async () => {

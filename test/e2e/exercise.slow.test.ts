@@ -17,6 +17,7 @@ const SOLVED: GradedRun = {
   runId: '01a29eef-0000-7000-8000-000000000001',
   ...{ exercise: 'duel', drawn: null, solved: true, played: null, beganNs: 1, tookMs: 60_000 },
   ...{ objectives: [], bonus: [], questions: [], help: { hints: 0, stuckMs: 0, isStuck: false } },
+  ...{ quiz: null, understood: false, picks: 0 },
 };
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Exercise', exact: true });
@@ -32,11 +33,13 @@ inAnyWindow('an exercise', (open) => {
     await expectAccessible(page);
     await press(page, 'Begin See an election');
 
-    // Actions are rejected, with an explanation, until the student has answered the question.
+    // Actions are disabled, with an explanation, until the student has answered the question.
     await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
     await press(page, /^n\d .*leader/);
-    await press(page, /^Kill/);
-    await page.getByRole('alert').getByText('Answer the question first').waitFor({ timeout: WAIT_MS });
+    const kill = page.getByRole('button', { name: /^Kill/ }).first();
+    expect(await kill.getAttribute('title')).toBe('Unavailable: answer the question first.');
+    expect(await page.getByRole('button', { name: /^(Isolate|Partition…|Heal all)/ }).count()).toBe(0);
+    const box = await panel(page).boundingBox();
     await expectAccessible(page);
     await press(page, 'Immediately, because the other nodes are notified');
 
@@ -49,20 +52,30 @@ inAnyWindow('an exercise', (open) => {
     await press(page, /^Kill/);
     await panel(page).getByText('Next: restart a node that is down').waitFor({ timeout: WAIT_MS });
     await press(page, /^Restart(?! exercise)/);
+    await panel(page)
+      .getByRole('timer')
+      .getByText(/^Wait [12] s$/)
+      .waitFor({ timeout: WAIT_MS });
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     const guess = page.getByTestId('exercise-guess');
-    expect(await guess.textContent()).toContain(
-      'Correct answer: After a second or more without a heartbeat.',
+    expect(await guess.textContent()).toMatch(
+      /Wrong prediction\s*Immediately.*What happened\s*After a second/,
     );
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'exercise-solved');
+
+    await press(page, 'Final question');
+    await press(page, 'Elect a new leader immediately');
+    await page.getByTestId('quiz-feedback').getByText('Nothing tells the followers').waitFor();
+    await expectAccessible(page);
+    expect(await panel(page).boundingBox()).toEqual(box);
 
     // The saved run shows the same result, with links to the events that solved the exercise.
     await press(page, 'Stop run');
     await page.getByText('LIVE', { exact: true }).waitFor({ state: 'detached', timeout: WAIT_MS });
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     await panel(page)
-      .getByRole('button', { name: /^[\d.]+ s$/ })
+      .getByRole('button', { name: /^Step 1 done at/ })
       .first()
       .click();
     await expect.poll(() => new URL(page.url()).searchParams.get('at')).not.toBeNull();
@@ -76,8 +89,19 @@ inAnyWindow('an exercise', (open) => {
 
     await press(page, 'Restart exercise');
     await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
+
+    // After the wrong answer above, the correct answer in a new run does not earn "understood".
+    await press(page, 'After a second or more');
+    await press(page, /^n\d .*leader/);
+    await press(page, /^Kill/);
+    await panel(page).getByText('Next: restart a node that is down').waitFor({ timeout: WAIT_MS });
+    await press(page, /^Restart(?! exercise)/);
+    await press(page, 'Final question');
+    await press(page, 'Elect a new leader after a timeout');
+    await page.getByTestId('quiz-feedback').getByText('Correct.', { exact: true }).waitFor();
+    expect(await page.getByTestId('exercise-understood').count()).toBe(0);
     await press(page, 'Exercises');
-    await page.getByRole('img', { name: 'solved' }).or(page.getByLabel('solved')).first().waitFor();
+    await page.getByText('1 of 17 solved, 0 understood').waitFor();
   });
 });
 

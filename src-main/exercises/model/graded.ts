@@ -32,6 +32,24 @@ export interface GradedQuestion {
   readonly right: boolean | null;
 }
 
+/** The student's answers to the final question. */
+export interface GradedQuiz {
+  /** The choices in the order in which they were tried, as positions in the exercise file starting at 1. */
+  readonly answers: readonly number[];
+  /** True if the last answer is correct. */
+  readonly isCorrect: boolean;
+}
+
+/** Details of the current step that the lesson panel shows. They are not part of the grade. */
+export interface StepGuidance {
+  /** The fixed period that the student has to wait for, while it is running. */
+  readonly wait: { readonly totalMs: number; readonly endNs: Nanoseconds } | null;
+  /** True if the objective's `reason` reports a mistake, such as a wrong pick. */
+  readonly isSetback: boolean;
+  /** The node of the faulty event, once the feedback on a wrong pick has named it. */
+  readonly suspect: string | null;
+}
+
 /** The result of clicking an exercise button. */
 export interface ExerciseButtonResult {
   /** The value that was read, or a short status such as "ok". */
@@ -68,6 +86,12 @@ export interface AttemptGrade {
   /** Optional objectives for students who finish early. */
   readonly bonus: readonly GradedObjective[];
   readonly questions: readonly GradedQuestion[];
+  /** Null if the exercise has no final question. */
+  readonly quiz: GradedQuiz | null;
+  /** True if the first answer to the final question was correct, and no earlier run had a wrong one. */
+  readonly understood: boolean;
+  /** The number of events that were submitted in a find-the-bug exercise. */
+  readonly picks: number;
   readonly help: HelpUsage;
 }
 

@@ -5,6 +5,7 @@
 import { formatCsvRow, type CsvCell } from '../../trace/model/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { ObjectiveResult, StudentResultRow, StudentSubmission } from './results.ts';
+import { findFirstAnsweredAttempt } from './understanding.ts';
 
 /**
  * Returns the rows sorted by student, with each student's exercises in the order they were first attempted.
@@ -94,7 +95,8 @@ function merged(known: StudentSubmission, file: StudentSubmission): StudentSubmi
   const runs = new Map<string, GradedRun>();
   for (const attempt of [...known.attempts, ...file.attempts]) {
     const before = runs.get(attempt.runId);
-    if (before === undefined || isFurther(attempt, before)) runs.set(attempt.runId, attempt);
+    if (before === undefined || isFurther(attempt, before) || hasMoreAnswers(attempt, before))
+      runs.set(attempt.runId, attempt);
   }
   // Run ids start with a timestamp, so this sorts by time.
   const attempts = [...runs.values()].sort((a, b) => (a.runId < b.runId ? -1 : 1));
@@ -118,6 +120,9 @@ function rowOf({ seat, name, lab }: StudentSubmission, attempts: readonly Graded
   });
   return {
     ...{ seat, name, exercise, version: lab, solved: best?.solved === true },
+    understood: findFirstAnsweredAttempt(own)?.understood === true,
+    attempts: own.reduce((sum, { quiz }) => sum + (quiz?.answers.length ?? 0), 0),
+    picks: own.reduce((sum, { picks }) => sum + picks, 0),
     objectives: objectives.map(resultOf),
     bonus: bonus.map(resultOf),
     asked: any?.questions.length ?? 0,
@@ -138,6 +143,10 @@ function metBy({ objectives, bonus }: GradedRun): number {
 
 function isFurther(one: GradedRun, other: GradedRun): boolean {
   return metBy(one) > metBy(other) || (one.solved && !other.solved);
+}
+
+function hasMoreAnswers(one: GradedRun, other: GradedRun): boolean {
+  return (one.quiz?.answers.length ?? 0) > (other.quiz?.answers.length ?? 0) || one.picks > other.picks;
 }
 
 const metIn = (results: readonly ObjectiveResult[]): number => results.filter(({ met }) => met).length;
@@ -168,6 +177,7 @@ export function formatResultsAsCsv(
           [
             ...['seat', 'name', 'exercise', 'version', 'solved', 'met', 'of', 'asked', 'right'],
             ...['hints', 'shown', 'resets', 'stuckMinutes', 'minutes', 'runId', 'bonus'],
+            ...['understood', 'attempts', 'picks'],
           ],
           ...rows.map((row) => [
             ...[row.seat, row.name, row.exercise, row.version, yes(row.solved)],
@@ -176,6 +186,7 @@ export function formatResultsAsCsv(
             ...[minutes(row.stuckMs), row.tookMs === null ? null : minutes(row.tookMs), row.runId],
             // Leave the cell empty if the exercise has no bonus.
             row.bonus.length === 0 ? null : metIn(row.bonus),
+            ...[yes(row.understood), row.attempts, row.picks],
           ]),
         ];
   return lines.map((cells) => formatCsvRow(cells)).join('');

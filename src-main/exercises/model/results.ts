@@ -25,6 +25,12 @@ export interface StudentResultRow {
   /** The Quorum Lab version that graded the attempts. */
   readonly version: string;
   readonly solved: boolean;
+  /** True if the student's very first answer to the final question was correct. */
+  readonly understood: boolean;
+  /** The number of answers to the final question, in all runs. */
+  readonly attempts: number;
+  /** The number of events submitted in a find-the-bug exercise, in all runs. */
+  readonly picks: number;
   /** The objectives of the attempt in which the student made the most progress. */
   readonly objectives: readonly ObjectiveResult[];
   /** The bonus objectives of the attempt in which the student made the most progress. */

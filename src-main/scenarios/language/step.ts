@@ -150,6 +150,8 @@ const actions = {
        * exercise's list of bugs.
        */
       drawn: z.int().min(1).max(20).optional(),
+      /** Set if only deliveries of a single held message count towards the objectives. */
+      oneAtATime: z.literal(true, 'the only valid value is true').optional(),
     })
     .optional(),
   /** Submits the correct event in a find-the-bug exercise, as a student would. */

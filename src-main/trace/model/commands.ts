@@ -131,9 +131,12 @@ export type RunAnnotation =
    */
   | { kind: 'fork-checked'; index: LogIndex; hash: ChainHash; same: NodeId[] }
   /** The setup of an exercise is complete, and the student now controls the cluster. */
-  | { kind: 'hand-over'; exercise: string; played?: string; drawn?: number }
-  /** The student answered a question. `choice` is the 1-based index of the selected option. */
-  | { kind: 'answer'; question: string; choice: number }
+  | { kind: 'hand-over'; exercise: string; played?: string; drawn?: number; oneAtATime?: true }
+  /**
+   * The student answered a question. `choice` is the 1-based index of the selected option in the exercise
+   * file. `missedBefore` is set if the student's first answer, in an earlier run, was wrong.
+   */
+  | { kind: 'answer'; question: string; choice: number; missedBefore?: true }
   /**
    * The student submitted `event` as the event that breaks a rule. `of` is the input, such as a message, that
    * the node was processing at the time. If both are absent, the student asked for the solution instead.

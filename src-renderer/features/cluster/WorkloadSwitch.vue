@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { runCommand } from '../../commands/registry.ts';
+import { isCommandHidden, runCommand } from '../../commands/registry.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
@@ -31,7 +31,7 @@ const reason = computed(() =>
 </script>
 
 <template>
-  <div class="flex items-center gap-2">
+  <div v-if="!isCommandHidden(`workload.${choices[0]?.value}`)" class="flex items-center gap-2">
     <ChoiceRow
       :model-value="chosen?.id ?? ''"
       label="Workload"

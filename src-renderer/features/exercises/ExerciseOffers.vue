@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useExercisesStore } from './exercises-store.ts';
-import OfferAnswers from './OfferAnswers.vue';
 
 /** Buttons that run an exercise's predefined commands. Bonus buttons appear once the exercise is solved. */
 const exercises = useExercisesStore();
@@ -14,12 +13,12 @@ const offers = computed(() => {
 </script>
 
 <template>
-  <div v-if="offers.length > 0" class="mt-1.5 flex flex-wrap gap-1.5">
+  <div v-if="offers.length > 0" class="flex flex-wrap gap-1 text-body">
     <button
       v-for="offer in offers"
       :key="offer.name"
       type="button"
-      class="button"
+      class="button bg-s1"
       :disabled="!offer.isNow"
       :title="offer.isNow ? '' : 'Not available at this step of the exercise'"
       @click="exercises.press(offer.name)"
@@ -27,5 +26,4 @@ const offers = computed(() => {
       {{ offer.label }}
     </button>
   </div>
-  <OfferAnswers />
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Check } from '@lucide/vue';
+import { Check, CheckCheck } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import {
   mergeSubmissionsByStudent,
@@ -38,10 +38,22 @@ function describeProgress({ objectives }: StudentResultRow): string {
   return `${objectives.filter(({ met }) => met).length} of ${objectives.length}`;
 }
 
-function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: StudentResultRow): string {
+function describeRow({
+  tookMs,
+  asked,
+  right,
+  hints,
+  shown,
+  resets,
+  stuckMs,
+  attempts,
+  picks,
+}: StudentResultRow): string {
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
     ...(asked === 0 ? [] : [right === asked ? 'guessed correctly' : 'guessed incorrectly']),
+    ...(attempts === 0 ? [] : [`answers to the final question: ${attempts}`]),
+    ...(picks === 0 ? [] : [`events submitted: ${picks}`]),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
     ...(resets === 0 ? [] : [`restarts: ${resets}`]),
     ...(shown === 0 ? [] : ['watched the solution']),
@@ -79,9 +91,15 @@ function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: St
                 :key="row?.runId"
               >
                 <span v-if="row" :title="describeRow(row)">
-                  <Check
-                    v-if="row.solved"
+                  <CheckCheck
+                    v-if="row.understood"
                     class="inline size-4 text-ok"
+                    :stroke-width="1.5"
+                    aria-label="understood"
+                  />
+                  <Check
+                    v-else-if="row.solved"
+                    class="inline size-4 text-accent"
                     :stroke-width="1.5"
                     aria-label="solved"
                   />
@@ -96,6 +114,12 @@ function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: St
             <td colspan="2" class="text-t2">Solved by</td>
             <td v-for="{ name } in columns" :key="name">
               {{ rowsOf(name).filter(({ solved }) => solved).length }} of {{ students.length }}
+            </td>
+          </tr>
+          <tr>
+            <td colspan="2" class="text-t2">Understood by</td>
+            <td v-for="{ name } in columns" :key="name">
+              {{ rowsOf(name).filter(({ understood }) => understood).length }} of {{ students.length }}
             </td>
           </tr>
           <tr>

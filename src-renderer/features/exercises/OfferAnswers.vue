@@ -5,7 +5,6 @@ import { useExercisesStore } from './exercises-store.ts';
 
 /**
  * Shows the cluster's replies to the client operations that the student started with the exercise's buttons.
- * Space for one line is reserved so that the layout does not shift when the first reply arrives.
  */
 const exercises = useExercisesStore();
 const offers = computed(() => exercises.attempt?.offers ?? []);
@@ -19,7 +18,7 @@ const answered = computed(() =>
 <template>
   <ul
     v-if="offers.length > 0"
-    class="mt-1.5 flex min-h-5 flex-wrap gap-x-6"
+    class="flex flex-wrap gap-x-6 text-body"
     aria-label="Replies"
     aria-live="polite"
   >

@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useExercisesStore } from './exercises-store.ts';
+import SuspectEvents from './SuspectEvents.vue';
 
 /** The Submit button for exercises that ask the student to find an event. It submits the selected event. */
 const exercises = useExercisesStore();
@@ -26,10 +27,15 @@ watch(
 </script>
 
 <template>
-  <div class="mt-1.5 flex flex-wrap items-center gap-1.5">
+  <SuspectEvents
+    v-if="exercises.attempt?.guidance.suspect"
+    :node="exercises.attempt.guidance.suspect"
+    :until-ns="exercises.graded?.beganNs ?? 0"
+  />
+  <div class="flex items-center gap-2 text-body">
     <button
       type="button"
-      class="button"
+      class="button button-primary"
       :disabled="event === null"
       @click="event !== null && exercises.note({ kind: 'point', event })"
     >

@@ -1,6 +1,12 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { ExerciseAttempt, StudentActionRecord, RunId } from '../../../src-main/api/index.ts';
+import type {
+  ExerciseAttempt,
+  StudentActionRecord,
+  RunId,
+  ShownQuestion,
+} from '../../../src-main/api/index.ts';
+import { restrictCommands } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -9,6 +15,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
+import { getExerciseRestriction } from './exercise-controls.ts';
 
 const ASK_AGAIN_MS = 500;
 /**
@@ -53,7 +60,7 @@ export const useExercisesStore = defineStore('exercises', () => {
    * The student's latest actions (answers, opened hints and requests for help). They are shown optimistically
    * until they appear in the trace.
    */
-  const noted = ref<{ answers?: number; hints?: number; isStuck?: boolean }>({});
+  const noted = ref<{ answers?: number; quizAnswers?: number; hints?: number; isStuck?: boolean }>({});
 
   const graded = computed(() => attempt.value?.graded ?? null);
   const question = computed(() => graded.value?.questions[0]);
@@ -67,6 +74,11 @@ export const useExercisesStore = defineStore('exercises', () => {
       question.value?.isOpen === true &&
       question.value.answers >= (noted.value.answers ?? 0),
   );
+  /** True while the student can act, as opposed to watching a demonstration or a saved run. */
+  const isOpen = computed(() => run.live && graded.value?.played === null);
+  const quizAnswers = computed(() => graded.value?.quiz?.answers.length ?? 0);
+  /** True from a click on a choice of the final question until that answer has been graded. */
+  const isQuizPending = computed(() => quizAnswers.value < (noted.value.quizAnswers ?? 0));
   const hints = computed(() => Math.max(noted.value.hints ?? 0, graded.value?.help.hints ?? 0));
   const next = computed(() => {
     const at = course.exercises.findIndex(({ name }) => name === attempt.value?.name);
@@ -97,21 +109,25 @@ export const useExercisesStore = defineStore('exercises', () => {
     preparing.value = null;
   }
 
-  async function note(what: StudentActionRecord): Promise<void> {
+  /** Records an action of the student. Returns false if that failed. */
+  async function note(what: StudentActionRecord): Promise<boolean> {
     const { runId } = run;
-    if (runId === null) return;
-    await tried(async () => {
+    if (runId === null) return false;
+    const isNoted = await tried(async () => {
       await bridge.call('noteInExercise', { runId, note: what });
-      if (what.kind === 'answer') noted.value.answers = (question.value?.answers ?? 0) + 1;
+      if (what.kind === 'answer' && what.question === question.value?.id)
+        noted.value.answers = (question.value?.answers ?? 0) + 1;
       else if (what.kind === 'hint') noted.value.hints = what.hint;
       else if (what.kind === 'stuck') noted.value.isStuck = what.on;
     });
     await refresh();
+    return isNoted;
   }
 
-  async function answer(choice: number): Promise<void> {
-    const asked = attempt.value?.question;
-    if (asked) await note({ kind: 'answer', question: asked.id, choice });
+  /** @param choice The `number` of the choice, which does not depend on the order in which it is shown. */
+  async function answer({ id }: ShownQuestion, choice: number): Promise<void> {
+    if (id === attempt.value?.quiz?.id) noted.value.quizAnswers = quizAnswers.value + 1;
+    if (!(await note({ kind: 'answer', question: id, choice }))) noted.value.quizAnswers = 0;
   }
 
   async function press(offer: string): Promise<void> {
@@ -152,12 +168,29 @@ export const useExercisesStore = defineStore('exercises', () => {
 
   function take(found: ExerciseAttempt | null): void {
     const wasSolved = graded.value?.solved === true;
+    const answered = quizAnswers.value;
     attempt.value = found;
-    if (found !== null && course.course === null) void course.load();
+    if (found !== null && (course.course === null || quizAnswers.value > answered)) void course.load();
     if (found?.graded.solved !== true || wasSolved) return;
     void course.load();
     announcer.announce('Solved.');
   }
+
+  // The attempt is replaced at every poll. These values change rarely, so the controls are not redrawn each time.
+  const tools = computed(() => (run.live ? attempt.value?.tools.join() : undefined));
+  const oneAtATime = computed(() => attempt.value?.oneAtATime === true);
+  const mustPredict = computed(() => asks.value && attempt.value?.asksForEvent === false);
+  onScopeDispose(
+    restrictCommands((command) =>
+      tools.value === undefined
+        ? null
+        : getExerciseRestriction(
+            command,
+            { tools: tools.value.split(','), oneAtATime: oneAtATime.value },
+            mustPredict.value,
+          ),
+    ),
+  );
 
   // Announce that the exercise is ready. This replaces any status message left over from the setup, such as
   // one about an election.
@@ -178,7 +211,7 @@ export const useExercisesStore = defineStore('exercises', () => {
   );
 
   return {
-    ...{ attempt, graded, asks, hints, next, sinceMs, isStuck, error },
+    ...{ attempt, graded, asks, isOpen, isQuizPending, hints, next, sinceMs, isStuck, error },
     ...{ preparing, starting, begun, isPreparing },
     ...{ begin, note, answer, press, seeSlowly },
   };

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { isCommandHidden } from '../../commands/registry.ts';
 import type { FaultType } from '../../../src-main/api/index.ts';
 import type { FaultScope } from './catalogue.ts';
 import { FAULT_CATALOGUE, FAULT_GROUPS, getFaultScope, getFaultButtonTitle } from './catalogue.ts';
@@ -13,7 +14,10 @@ const form = useTemplateRef('form');
 const groups = computed(() =>
   FAULT_GROUPS.map((name) => ({
     name,
-    entries: FAULT_CATALOGUE.filter((one) => one.group === name && getFaultScope(one) === props.scope),
+    entries: FAULT_CATALOGUE.filter(
+      (one) =>
+        one.group === name && getFaultScope(one) === props.scope && !isCommandHidden(`fault.${one.type}`),
+    ),
   })).filter(({ entries }) => entries.length > 0),
 );
 
@@ -30,6 +34,7 @@ watch(
 
 <template>
   <div class="grid gap-1.5">
+    <p v-if="groups.length === 0" class="text-t2">This exercise uses no other faults.</p>
     <div
       v-for="group in groups"
       :key="group.name"

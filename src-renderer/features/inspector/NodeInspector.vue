@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { isCommandHidden } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
@@ -49,7 +50,9 @@ const CLUSTER = [
 const commands = computed(() =>
   CLUSTER.filter(
     ([command]) =>
-      (command !== 'cluster.transfer' || run.words.isLed) && (command !== 'cluster.replace' || !failed.value),
+      !isCommandHidden(command) &&
+      (command !== 'cluster.transfer' || run.words.isLed) &&
+      (command !== 'cluster.replace' || !failed.value),
   ),
 );
 
@@ -118,7 +121,7 @@ const standing = computed(() => (state.value ? getMembershipLabel(state.value, c
   <InspectorSection v-if="acting.length > 0" title="Active faults">
     <FaultList :faults="acting" />
   </InspectorSection>
-  <InspectorSection v-if="state && run.live" title="Manage">
+  <InspectorSection v-if="state && run.live && commands.length > 0" title="Manage">
     <div class="flex flex-wrap gap-1">
       <CommandButton
         v-for="[command, word] in commands"

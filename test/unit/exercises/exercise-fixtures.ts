@@ -1,7 +1,10 @@
 /** A small exercise for tests, with helpers to build and play it. */
 import { parseExercise, type Exercise } from '../../../src-main/exercises/exercise.ts';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
-import { runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
+import { planScriptedAttempt, runSimulatedAttempt } from '../../../src-main/exercises/scripted-attempt.ts';
+import { createInitialNodeIds } from '../../../src-main/scenarios/header.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
+import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const TEXT = `format: quorum-lab/exercise
 version: 1
@@ -36,6 +39,15 @@ export function buildExercise(objectives: string): Exercise {
 /** Plays the steps in the simulation after the exercise has started, and returns the grade. */
 export function playSteps(exercise: Exercise, ...steps: object[]): Promise<AttemptGrade> {
   return runSimulatedAttempt(exercise, { name: 'test', steps }, 1);
+}
+
+/** Plays the steps in the simulation and returns the events. The seed also selects the planted bug. */
+export async function recordEvents(exercise: Exercise, steps: object[], seed = 1): Promise<TraceEvent[]> {
+  const plan = planScriptedAttempt(exercise, { name: 'test', steps }, seed, 'simulation');
+  const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
+  const events: TraceEvent[] = [];
+  await new VirtualTimeScenarioRun({ ...plan, nodes }, (event) => void events.push(event)).perform();
+  return events;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { GradedRun } from '../../../src-main/exercises/model/graded.ts';
 import {
@@ -26,6 +27,7 @@ function attempt(run: number, met: number, more: Partial<GradedRun> = {}): Grade
       tookMs: met === 2 ? 90_000 : null,
     },
     ...{ objectives, bonus: [], questions: [], help: { hints: 0, stuckMs: 0, isStuck: false } },
+    ...{ quiz: null, understood: false, picks: 0 },
     ...more,
   };
 }
@@ -78,8 +80,8 @@ describe('the results of a seat', () => {
   it('are exported as CSV, with names escaped so that they cannot be formulas', () => {
     const rows = buildStudentResultRows([{ ...student('A', attempt(1, 2)), name: '=1+1' }]);
     expect(formatResultsAsCsv(rows).split('\r\n')).toEqual([
-      'seat,name,exercise,version,solved,met,of,asked,right,hints,shown,resets,stuckMinutes,minutes,runId,bonus',
-      "A,'=1+1,duel,1.0.0,yes,2,2,0,0,0,0,0,0,1.5,01a29eef-0000-7000-8000-000000000001,",
+      'seat,name,exercise,version,solved,met,of,asked,right,hints,shown,resets,stuckMinutes,minutes,runId,bonus,understood,attempts,picks',
+      "A,'=1+1,duel,1.0.0,yes,2,2,0,0,0,0,0,0,1.5,01a29eef-0000-7000-8000-000000000001,,no,0,0",
       '',
     ]);
     expect(formatResultsAsCsv(rows, 'objective').split('\r\n')[2]).toMatch(/^A,'=1\+1,duel,1\.0\.0,two,yes,/);
@@ -137,7 +139,7 @@ it('a bonus is counted separately', () => {
   const rows = buildStudentResultRows([
     student('A', attempt(1, 2), attempt(2, 2, { bonus: early }), attempt(3, 2)),
   ]);
-  expect(formatResultsAsCsv(rows).split('\r\n')[1]).toMatch(/^A,,duel,1\.0\.0,yes,2,2,.*0002,1$/);
+  expect(formatResultsAsCsv(rows).split('\r\n')[1]).toMatch(/^A,,duel,1\.0\.0,yes,2,2,.*0002,1,no,0,0$/);
   const lines = formatResultsAsCsv(rows, 'objective').split('\r\n');
   expect(lines.slice(2, 4).map((one) => one.replace(/,01a.*,/, ','))).toEqual([
     'A,,duel,1.0.0,two,yes,no',
@@ -161,6 +163,20 @@ describe('a results file', () => {
     const earlier = serializeStudentResults(given).replaceAll('"bonus":[],', '');
     expect(earlier).not.toContain('bonus');
     expect(parseStudentResults('a.json', earlier)).toEqual(given);
+  });
+
+  it('from before the final questions keeps its verdicts', () => {
+    const text = readFileSync(new URL('results-v1.json', import.meta.url), 'utf8');
+    expect(buildStudentResultRows([parseStudentResults('a.json', text)])).toMatchObject([
+      {
+        solved: true,
+        objectives: [{ id: 'safe', met: true }],
+        asked: 1,
+        right: 1,
+        understood: false,
+        attempts: 0,
+      },
+    ]);
   });
 
   it('of another version is rejected with an explanation', () => {

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { listBuiltInExercises, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { Grader } from '../../../src-main/exercises/grader.ts';
+import { buildStudentResultRows } from '../../../src-main/exercises/model/result-rows.ts';
+import { getRightChoice } from '../../../src-main/exercises/quiz.ts';
+import { showQuestion, showQuiz } from '../../../src-main/lab/exercise-questions.ts';
+import { buildExercise, objectiveYaml, playSteps, recordEvents } from './exercise-fixtures.ts';
+
+const QUIZ = `quiz:
+  ask: Which?
+  choices: [{ say: A, why: Not A }, { say: B, right: true, why: It is B }, { say: C, why: Not C }]`;
+const exercise = buildExercise(`${objectiveYaml('did: kill')}${QUIZ}`);
+const answer = (choice: number) => ({ answer: { question: 'quiz', choice } });
+const solveAndAnswer = (...choices: number[]) =>
+  playSteps(exercise, { kill: 'leader' }, ...choices.map(answer));
+
+describe('understood', () => {
+  it.each([
+    [[], false, []],
+    [[2], true, [2]],
+    [[2, 1], true, [2]],
+    [[1], false, [1]],
+    [[1, 2], false, [1, 2]],
+    [[3, 3, 1, 2], false, [3, 1, 2]],
+  ])('after the answers %j is %s, and solved does not depend on it', async (choices, understood, answers) => {
+    expect(await solveAndAnswer(...choices)).toMatchObject({ solved: true, understood, quiz: { answers } });
+  });
+
+  it('is not earned before the exercise is solved', async () => {
+    expect(await playSteps(exercise, answer(2))).toMatchObject({ understood: false, quiz: { answers: [] } });
+  });
+
+  it('is decided by the first run with an answer, and never by a demonstration', async () => {
+    const [right, wrong, none] = [
+      await solveAndAnswer(2),
+      await solveAndAnswer(1, 2),
+      await solveAndAnswer(),
+    ];
+    const rowOf = (...runs: (typeof right)[]) => {
+      const attempts = runs.map((run, at) => ({ ...run, runId: `${at}` }));
+      return buildStudentResultRows([{ seat: 'A', name: '', lab: '1', attempts }])[0];
+    };
+    const own = (run: typeof right) => ({ ...run, played: null });
+    expect(rowOf(own(wrong), own(right))).toMatchObject({ solved: true, understood: false, attempts: 3 });
+    expect(rowOf(own(none), own(right), own(wrong))).toMatchObject({ understood: true });
+    expect(rowOf(right, own(none))).toMatchObject({ understood: false, attempts: 0 });
+  });
+});
+
+it('rejects a final question without exactly one correct choice', () => {
+  expect(() => buildExercise(`${objectiveYaml('did: kill')}${QUIZ.replace('right: true, ', '')}`)).toThrow(
+    'exactly one choice must have "right: true"',
+  );
+});
+
+it('explains only the choices that the student has tried', () => {
+  const explained = showQuiz(exercise, 'A', [3])?.choices.flatMap(({ why }) => why ?? []);
+  expect(explained).toEqual(['Not C']);
+});
+
+describe('the built-in exercises', () => {
+  const all = listBuiltInExercises();
+  const seats = Array.from({ length: 100 }, (_, at) => (at * 7_919 + 50_000).toString(36).toUpperCase());
+
+  it.each(all)('$id shows no choice in one position on more than half of 100 seats', (one) => {
+    for (const show of [showQuestion, (_: unknown, seat: string) => showQuiz(one, seat, [])]) {
+      const counts = new Map<string, number>();
+      for (const seat of seats)
+        for (const [at, { number }] of show(one, seat)?.choices.entries() ?? [])
+          counts.set(`${number} at ${at}`, (counts.get(`${number} at ${at}`) ?? 0) + 1);
+      expect(counts.size).toBeGreaterThanOrEqual(9);
+      expect(Math.max(...counts.values())).toBeLessThanOrEqual(50);
+    }
+  });
+
+  it('do not give the correct final answer away by its length', () => {
+    const margins = all.map(({ quiz }) => {
+      const lengths = quiz?.choices.map(({ say }) => say.length) ?? [];
+      const [right = NaN] = quiz === undefined ? [] : lengths.splice(getRightChoice(quiz) - 1, 1);
+      return { longer: right - Math.max(...lengths), shorter: Math.min(...lengths) - right };
+    });
+    for (const side of ['longer', 'shorter'] as const) {
+      expect(Math.max(...margins.map((one) => one[side]))).toBeLessThanOrEqual(3);
+      expect(margins.filter((one) => one[side] > 0).length).toBeLessThanOrEqual(all.length / 3);
+    }
+  });
+});
+
+it('“Deliver all” does not pass for “deliver one”, except in traces from before that rule', async () => {
+  const safeWrite = loadBuiltInExercise('safe-write');
+  const steps = safeWrite.decoys.find(({ name }) => name === 'Deliver all')?.steps as object[];
+  expect((await playSteps(safeWrite, ...steps)).solved).toBe(false);
+  const grader = new Grader(safeWrite);
+  for (const event of await recordEvents({ ...safeWrite, oneAtATime: false }, steps)) grader.take(event);
+  expect(grader.graded.solved).toBe(true);
+});
