@@ -115,5 +115,5 @@ decoys:
     steps:
       - offer: write
       - { after: 4s, release: { on: n2 } }
-      - release: { on: n3 }
+      - { after: 100ms, release: { on: n3 } }
       - { after: 2s, say: Both followers have the entry }
