@@ -24,6 +24,7 @@ import FollowPrompt from './features/following/FollowPrompt.vue';
 import { createForkCommands } from './features/fork/fork-commands.ts';
 import ForkDialog from './features/fork/ForkDialog.vue';
 import { syncUrl } from './features/places/sync-url.ts';
+import ImageDialog from './features/images/ImageDialog.vue';
 import { createDeepLinkCommands } from './features/places/link-commands.ts';
 import LinkPrompt from './features/places/LinkPrompt.vue';
 import { createPlaybackCommands } from './features/playback/playback-commands.ts';
@@ -131,6 +132,7 @@ onUnmounted(() => {
     <PartitionDialog />
     <CommandHistoryDialog />
     <ReportDialog />
+    <ImageDialog />
     <CompareDialog />
     <ForkDialog />
     <RerunDialog />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { Rows4, Table2 } from '@lucide/vue';
-import { computed, ref, watch } from 'vue';
+import { ImageDown, Rows4, Table2 } from '@lucide/vue';
+import { computed, onUnmounted, ref, watch } from 'vue';
+import { defineCommands } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
 import WorkPane from '../components/WorkPane.vue';
@@ -20,6 +21,7 @@ import { useFaultsStore } from '../features/faults/faults-store.ts';
 import FrozenNote from '../features/faults/FrozenNote.vue';
 import HeldPanel from '../features/faults/HeldPanel.vue';
 import PartitionTray from '../features/faults/PartitionTray.vue';
+import { createImageCommands } from '../features/images/image-commands.ts';
 import SelectionInspector from '../features/inspector/SelectionInspector.vue';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useClusterState } from '../stores/cluster-state.ts';
@@ -46,6 +48,7 @@ watch(
 const asleep = computed(
   () => displayed.nodes.length > 0 && displayed.nodes.every((node) => node.status === 'absent'),
 );
+onUnmounted(defineCommands(createImageCommands('cluster')));
 </script>
 
 <template>
@@ -61,6 +64,9 @@ const asleep = computed(
       </div>
       <WorkloadSwitch v-if="run.live" />
       <ClusterLegend class="ml-auto" />
+      <CommandButton command="cluster.image" label="Export image" hide-key class="button-bare h-7 text-t2">
+        <ImageDown class="size-4" :stroke-width="1.5" aria-hidden="true" />
+      </CommandButton>
       <button
         type="button"
         class="button button-bare h-7 text-t2"
@@ -83,7 +89,7 @@ const asleep = computed(
       </button>
     </template>
 
-    <div class="relative flex h-full flex-col overflow-x-hidden overflow-y-auto">
+    <div class="pane relative flex h-full flex-col overflow-x-hidden overflow-y-auto">
       <p v-if="cluster.error" role="alert" class="border-b border-line px-3 py-1.5 text-fault">
         Cannot read the cluster state at the cursor: {{ cluster.error }}
       </p>
@@ -107,7 +113,7 @@ const asleep = computed(
       </div>
       <ClusterLegendRow v-if="!asTable && !hasLogs" class="legend-row" />
       <div v-if="hasLogs" class="strip h-44 shrink-0 border-t border-line"><LogsMatrix /></div>
-      <OperationsStrip v-else-if="run.hasClients" class="strip" />
+      <OperationsStrip v-else-if="run.hasClients" class="strip operations" />
       <PartitionTray />
     </div>
 
@@ -121,6 +127,15 @@ const asleep = computed(
 </template>
 
 <style scoped>
+.pane {
+  container-type: size;
+}
+/* Unlike a media query, a container query follows projector density, in which the nodes need the space. */
+@container (max-height: 32rem) {
+  :root[data-density='projector'] .operations {
+    display: none;
+  }
+}
 @media (max-height: 36rem) {
   .strip,
   .legend-row {

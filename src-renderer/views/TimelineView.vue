@@ -5,6 +5,7 @@ import { defineCommands } from '../commands/registry.ts';
 import SplitHandle from '../components/SplitHandle.vue';
 import WorkPane from '../components/WorkPane.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
+import { createImageCommands } from '../features/images/image-commands.ts';
 import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { describeOmittedMessages } from '../features/timeline/omitted-messages.ts';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
@@ -67,7 +68,7 @@ const passing = computed(() => {
   const given = data.value?.passing;
   return given && filter.active ? `${formatCount(given.total)} of ${formatCount(given.all)}` : null;
 });
-const dispose = defineCommands(createTimelineCommands(toggleLogs));
+const dispose = defineCommands([...createTimelineCommands(toggleLogs), ...createImageCommands('timeline')]);
 onUnmounted(dispose);
 </script>
 

@@ -4,12 +4,14 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from 'playwright';
+import type { Page, PageScreenshotOptions } from 'playwright';
 import { afterAll, beforeAll, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
+import { saveDownload } from './harness/downloads.ts';
 import { inWindow } from './harness/every-window.ts';
 import { waitForFrames } from './harness/frames.ts';
 import { leaderAfter } from './harness/person.ts';
+import { openSample } from './harness/sample.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../resources/docs/images');
 /** npm sets this variable to the name of the script that it is running. */
@@ -28,26 +30,29 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(duel.folder, { recursive: true, force: true }));
 
-/** Saves `<name>.png` and `<name>-dark.png`. Help shows the one that matches its theme. */
 async function takeTimeline(page: Page, name: string): Promise<void> {
   const drawing = page.getByRole('img', { name: /^Timeline from/ });
   await drawing.waitFor({ timeout: WAIT_MS });
   const box = await drawing.boundingBox();
   if (box === null) throw new Error('The Timeline is not visible.');
+  await takeBothThemes(page, name, { clip: { ...box, height: Math.min(box.height, HEIGHT_MAX) } });
+}
+
+/** Saves `<name>.png` and `<name>-dark.png`. Help shows the one that matches its theme. */
+async function takeBothThemes(page: Page, name: string, options: PageScreenshotOptions = {}): Promise<void> {
   if (!areWritten) return;
   mkdirSync(FOLDER, { recursive: true });
   for (const theme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme: theme });
     await waitForFrames(page, 10);
-    const picture = await page.screenshot({ clip: { ...box, height: Math.min(box.height, HEIGHT_MAX) } });
+    const picture = await page.screenshot(options);
     writeFileSync(path.join(FOLDER, `${name}${theme === 'dark' ? '-dark' : ''}.png`), picture);
   }
 }
 
 inWindow('browser', 'the screenshots of the manual', (open) => {
-  it('show a live cluster after a failover, for the README', async () => {
+  it('show a live cluster after a failover, with the workload choices', async () => {
     const { page } = await open({ size: { width: 1280, height: 760 } });
-    await page.emulateMedia({ colorScheme: 'dark' });
     await page.getByRole('button', { name: 'Start a cluster' }).click({ timeout: WAIT_MS });
     const first = await leaderAfter(page, 0);
     await page.getByText('50/s', { exact: true }).click();
@@ -58,7 +63,17 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await leaderAfter(page, first.term);
     await page.getByRole('button', { name: 'Replay this election' }).waitFor({ timeout: WAIT_MS });
     await rate.waitFor({ timeout: WAIT_MS });
-    if (areWritten) writeFileSync(path.join(FOLDER, 'cluster.png'), await page.screenshot());
+    await takeBothThemes(page, 'cluster');
+  });
+
+  it('show the election of the sample run as an animation, for the README', async () => {
+    const window = await open();
+    const { page } = window;
+    await openSample(page);
+    await page.getByRole('button', { name: 'Export image' }).click();
+    await page.getByRole('radio', { name: 'Animated GIF' }).click();
+    const submit = () => page.getByRole('button', { name: 'Export', exact: true }).click();
+    await saveDownload(window, submit, path.join(areWritten ? FOLDER : window.home, 'election.gif'));
   });
 
   it('show a leader that is killed and replaced', async () => {

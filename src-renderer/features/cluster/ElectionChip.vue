@@ -29,14 +29,13 @@ const sentence = computed(() =>
 );
 
 /**
- * A note for a leader that cannot commit while messages are held. It explains that commits resume once the
- * user delivers them.
+ * True if held messages keep the leader from committing on its own. The user may just have delivered enough of
+ * them for a commit, so the chip must not claim that no commit was possible.
  */
-const whileHeld = computed(() =>
-  (history.interruption?.toNs ?? Infinity) > displayed.atNs &&
-  displayed.state?.faults.some(({ type }) => type === 'hold')
-    ? ' (messages are held)'
-    : '',
+const isHeld = computed(
+  () =>
+    (history.interruption?.toNs ?? Infinity) > displayed.atNs &&
+    displayed.faults.some(({ type }) => type === 'hold'),
 );
 
 function replay(): void {
@@ -53,10 +52,12 @@ function replay(): void {
     class="flex min-h-7 items-center rounded border border-line bg-s1 px-2.5"
     data-testid="election-chip"
   >
-    <span
-      >{{ describeLeaderlessPeriod(history.interruption, displayed.atNs, run.words, run.coverage)
-      }}{{ whileHeld }}</span
+    <span v-if="isHeld"
+      >Messages are held: the leader can {{ run.words.toCommit }} only as you deliver them</span
     >
+    <span v-else>{{
+      describeLeaderlessPeriod(history.interruption, displayed.atNs, run.words, run.coverage)
+    }}</span>
   </div>
   <div
     v-else-if="election"

@@ -150,6 +150,13 @@ function go(detail: EventDetail): void {
   cursor.seek(detail.event.atNs);
   selection.select('event', detail.id);
 }
+
+/** Returns the event's text, without an error that the inspector already shows for the selected node. */
+function textOf({ event, text }: EventDetail): string {
+  const node = displayed.nodes.find(({ id }) => id === selection.nodeId);
+  const isShown = event.kind === 'process-exited' && node?.status === 'failed' && event.node === node.id;
+  return isShown && node.error !== null ? text.replace(`: ${node.error}`, '') : text;
+}
 </script>
 
 <template>
@@ -169,7 +176,7 @@ function go(detail: EventDetail): void {
         >
           <span class="mono text-t2">{{ dropTimeUnit(when(detail.event.atNs)) }}</span>
           <span class="size-1.5 self-center rounded-full" :class="tone(detail)" aria-hidden="true"></span>
-          <span class="min-w-0 wrap-anywhere">{{ detail.text }}</span>
+          <span class="min-w-0 wrap-anywhere">{{ textOf(detail) }}</span>
         </button>
       </li>
     </ol>

@@ -14,17 +14,31 @@ import type { MessageAnimation, MessageInFlight } from './topology/message-anima
 const CHUNK_MS = 2_000;
 const ROWS_MAX = 400;
 /** Heartbeats that follow each other faster than this on screen are not drawn, because they would blur. */
-const HEARTBEAT_INTERVAL_MS_MIN = 400;
+const HEARTBEAT_INTERVAL_MS_MIN = 250;
 
-/** True if heartbeats can be told apart at the playback speed `rate`, given the run's options. */
-export function areHeartbeatsDrawn(options: object, rate: number): boolean {
-  return readTimerValues(options).heartbeat / rate >= HEARTBEAT_INTERVAL_MS_MIN;
-}
-
-interface Chunk {
-  key: string;
+export interface MessageChunk {
   rows: MessageRow[];
   plan: MessageAnimation[];
+}
+
+export function getChunkWidthNs(rate: number): number {
+  return Math.max(1, Math.round(CHUNK_MS * 1e6 * rate));
+}
+
+/** Loads the messages that are visible during chunk number `at`, at the playback speed `rate`. */
+export async function loadMessageChunk(
+  run: ReturnType<typeof useRunStore>,
+  rate: number,
+  at: number,
+): Promise<MessageChunk> {
+  const widthNs = getChunkWidthNs(rate);
+  const { rows } = await run.query('messages', {
+    fromNs: Math.max(0, (at - 1) * widthNs),
+    toNs: (at + 1) * widthNs + 1,
+    limit: ROWS_MAX,
+    heartbeats: readTimerValues(run.info?.options ?? {}).heartbeat / rate >= HEARTBEAT_INTERVAL_MS_MIN,
+  });
+  return { rows, plan: planMessageAnimations(rows, rate) };
 }
 
 /**
@@ -38,14 +52,14 @@ export function useMessagesInFlight(): {
 } {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const chunks = new Map<string, Chunk>();
+  const chunks = new Map<string, MessageChunk>();
   const changed = shallowRef(0);
   let isLoading = false;
   let stopped = false;
 
   const wanted = computed(() => {
     if (cursor.atEdge || !run.info) return null;
-    const widthNs = Math.round(CHUNK_MS * 1e6 * cursor.rate);
+    const widthNs = getChunkWidthNs(cursor.rate);
     const at = Math.floor(cursor.atNs / widthNs);
     const share = cursor.atNs / widthNs - at;
     const nearEnd = cursor.direction > 0 ? share > 0.5 : share < 0.5;
@@ -68,15 +82,7 @@ export function useMessagesInFlight(): {
           (at) => at !== null && at >= 0 && !chunks.has(keyOf(widthNs, at)),
         );
         if (missing === undefined || missing === null) return;
-        const key = keyOf(widthNs, missing);
-        const rate = cursor.rate;
-        const answer = await run.query('messages', {
-          fromNs: Math.max(0, missing * widthNs - widthNs),
-          toNs: (missing + 1) * widthNs + 1,
-          limit: ROWS_MAX,
-          heartbeats: areHeartbeatsDrawn(run.info?.options ?? {}, rate),
-        });
-        chunks.set(key, { key, rows: answer.rows, plan: planMessageAnimations(answer.rows, rate) });
+        chunks.set(keyOf(widthNs, missing), await loadMessageChunk(run, cursor.rate, missing));
         for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);
         changed.value++;
       }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useElementHover, useTimeoutFn } from '@vueuse/core';
+import { useElementHover, useScroll, useTimeoutFn } from '@vueuse/core';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
@@ -54,6 +54,10 @@ watch(
   },
 );
 watch(isHovered, () => closeUp.start());
+
+/** New messages are added at the end of the list, so the panel says when that end is out of view. */
+const { arrivedState, measure } = useScroll(list, { offset: { bottom: 8 } });
+watch([links, list], measure, { flush: 'post' });
 
 const RELEASE_ACTIONS: { how: MessageReleaseAction; word: string; does: string }[] = [
   { how: 'deliver', word: 'Deliver', does: 'Deliver this message now' },
@@ -180,6 +184,14 @@ function toggle(link: string): void {
         </ol>
       </section>
     </div>
+    <button
+      type="button"
+      class="mt-1 cursor-pointer text-accent hover:underline"
+      :class="arrivedState.bottom && 'invisible'"
+      @click="list?.scrollBy({ top: list.clientHeight * 0.8 })"
+    >
+      More messages below ↓
+    </button>
     <p v-if="held.total > held.named.length" class="mt-1 text-t2" data-testid="held-behind">
       and {{ formatCount(held.total - held.named.length) }} more
     </p>

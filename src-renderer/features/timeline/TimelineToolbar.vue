@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronsLeftRight, Minus, Plus, Table2 } from '@lucide/vue';
+import { ChevronsLeftRight, ImageDown, Minus, Plus, Table2 } from '@lucide/vue';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import CommandButton from '../../components/CommandButton.vue';
 import RoleLegend from '../../components/RoleLegend.vue';
@@ -68,6 +68,9 @@ const hasRoomForLegend = useHasRoomForLegend();
       :aria-pressed="timeline.asTable"
     >
       <Table2 v-bind="ICON" />
+    </CommandButton>
+    <CommandButton command="timeline.image" label="Export image" hide-key class="button-bare">
+      <ImageDown v-bind="ICON" />
     </CommandButton>
     <MarkLegend v-if="!timeline.asTable" />
     <TimelineMenu />

@@ -4,7 +4,9 @@ import type { LogIndex, NodeLogsSlice } from '../../../src-main/api/index.ts';
 import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { useViewStore } from '../../stores/view.ts';
 import { getPageStartForIndex, getPageStartForLogTail, getPageStartAfterPaging } from './log-paging.ts';
 
 /** The minimum time between reloads in a live run or during playback. Faster changes would be unreadable. */
@@ -30,6 +32,10 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
   const run = useRunStore();
   const cursor = useCursorStore();
   const clusterState = useClusterState();
+  const displayed = useThrottledClusterStateStore();
+  // Below the node boxes, the grid shows the same moment as they do, or their commit indexes would differ.
+  const isBelowNodes = useViewStore().name === 'cluster';
+  const atNs = computed(() => (isBelowNodes ? (displayed.state?.atNs ?? 0) : cursor.atNs));
   const lastIndex = computed(() => Math.max(0, ...clusterState.nodes.map((node) => node.lastIndex)));
   const pinned = ref<LogIndex | null>(null);
   /** The index of the log entry to keep in view until the user moves to another page. */
@@ -42,8 +48,8 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
     () =>
       clusterState.nodes.length === 0
         ? null
-        : { atNs: Math.floor(cursor.atNs), firstIndex: first.value, count: count.value },
-    RUNNING_MS,
+        : { atNs: Math.floor(atNs.value), firstIndex: first.value, count: count.value },
+    isBelowNodes ? 0 : RUNNING_MS,
   );
   watch(() => run.runId, toEnds);
   const indexes = computed(() => {

@@ -12,7 +12,7 @@ import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { sampleHeader } from './sample-run.ts';
 
-const EVENTS = 16_000;
+const EVENTS = 20_000;
 const ALL = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 const filter = { text: 'commit' };
 

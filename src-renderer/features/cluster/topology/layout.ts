@@ -44,6 +44,10 @@ const MARGIN_REM = { x: 1.25, top: 0.5, bottom: 1.625 };
 /** The maximum distance between two nodes in rem. Further apart, they would not look like one cluster. */
 const SPAN_REM_MAX = 46;
 
+/** In two rows, boxes shrink down to this scale rather than overlap. */
+const ROW_SCALE_MIN = 0.6;
+const ROW_GAP_REM = 0.375;
+
 export function layoutTopology(count: number, room: Size, rem: number): TopologyLayout {
   const ellipse = Array.from({ length: count }, (_, at): Point => {
     const angle = (2 * Math.PI * at) / count - Math.PI / 2;
@@ -58,7 +62,9 @@ export function layoutTopology(count: number, room: Size, rem: number): Topology
   const rows = ellipse.map((_, at) =>
     at < upper ? { x: at, y: 0 } : { x: count - 1 - at + (count % 2) / 2, y: 1 },
   );
-  return place(rows, room, rem, 'mini', 1);
+  const pitch = (room.width / rem - 2 * MARGIN_REM.x) / upper;
+  const scale = ((pitch - ROW_GAP_REM) * 16) / BOX_SIZES.mini.width;
+  return place(rows, room, rem, 'mini', Math.min(1, Math.max(scale, ROW_SCALE_MIN)));
 }
 
 /** Stretches the points of `shape` so that boxes centred on them fill the room. */

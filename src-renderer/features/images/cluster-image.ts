@@ -1,0 +1,84 @@
+/** Draws the Cluster view as an SVG image. */
+import { h, render } from 'vue';
+import type { ClusterState } from '../../../src-main/api/index.ts';
+import { createPalette } from '../../drawing/palette.ts';
+import { drawSvgImage } from '../../drawing/svg-image.ts';
+import type { ColourName, DesignTokens } from '../../drawing/tokens.ts';
+import NodePicture from '../cluster/NodePicture.vue';
+import { drawTopology } from '../cluster/topology/draw.ts';
+import { BOX_SIZES, layoutTopology } from '../cluster/topology/layout.ts';
+import { collectLinkFaults, layoutLinks } from '../cluster/topology/links.ts';
+import type { MessageInFlight } from '../cluster/topology/message-animation.ts';
+import { buildNodeModels, type RunTraits } from '../cluster/topology/node-model.ts';
+import { findPartitionSides } from '../faults/sides-store.ts';
+
+const WIDTH_PX = 960;
+const CAPTION_PX = 28;
+
+export interface ClusterImageContent {
+  readonly state: ClusterState;
+  readonly flights: readonly MessageInFlight[];
+  readonly caption: string;
+  /** The number of nodes in the whole run. It fixes the height, which must be the same in every frame. */
+  readonly nodeCount: number;
+}
+
+export function renderClusterImage(
+  { state, flights, caption, nodeCount }: ClusterImageContent,
+  run: RunTraits,
+  tokens: DesignTokens,
+): string {
+  const { nodes, faults } = state;
+  const palette = createPalette(tokens, run.words, run.coverage);
+  const size = { width: WIDTH_PX, height: nodeCount > 6 ? 692 : 512 };
+  const layout = layoutTopology(nodes.length, size, tokens.rem);
+  const { box, form, centres } = layout;
+  const models = buildNodeModels(state, state.atNs, run);
+  const corners = centres.map(({ x, y }) => ({ x: x - box.width / 2, y: y - box.height / 2 }));
+
+  const background = drawSvgImage(size.width, size.height + CAPTION_PX, (context) => {
+    context.fillStyle = palette.s0;
+    context.fillRect(0, 0, size.width, size.height + CAPTION_PX);
+    drawTopology(
+      context,
+      {
+        ...{ size, layout, nodes, flights, selected: null, hovered: null },
+        ...{ rates: new Map(), chosen: new Set(), threatened: new Set() },
+        outsiders: new Set(models.filter(({ isOutside }) => isOutside).map(({ node }) => node.id)),
+        links: layoutLinks(
+          nodes.map(({ id }) => id),
+          layout,
+          tokens.rem,
+        ),
+        troubles: collectLinkFaults(faults, nodes),
+        sides: findPartitionSides(nodes, faults),
+      },
+      tokens,
+    );
+    context.textAlign = 'center';
+    context.textBaseline = 'middle';
+    context.font = palette.sans(12);
+    context.fillStyle = palette.fault;
+    for (const [at, { x, y }] of centres.entries())
+      context.fillText(models[at]?.faults ?? '', x, y + box.height / 2 + 12);
+    context.font = palette.sans(14);
+    context.fillStyle = palette.t2;
+    context.fillText(caption, size.width / 2, size.height + CAPTION_PX / 3);
+  });
+
+  const scale = box.width / BOX_SIZES[form].width;
+  const pictures = models.map((model, at) =>
+    h('g', { transform: `translate(${corners[at]?.x} ${corners[at]?.y}) scale(${scale})` }, [
+      h(NodePicture, { model, form, palette }),
+    ]),
+  );
+  const holder = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  render(h('svg', pictures), holder);
+  const markup = [...(holder.firstElementChild?.children ?? [])]
+    .map((group) => new XMLSerializer().serializeToString(group))
+    .join('\n')
+    // Slide programs do not resolve CSS variables.
+    .replace(/="var\(--([\w-]+)\)"/g, (_, name: ColourName) => `="${tokens.colour[name]}"`);
+  render(null, holder);
+  return background.replace(/<\/svg>\n$/, () => `${markup}\n</svg>\n`);
+}

@@ -1,0 +1,177 @@
+import { defineStore } from 'pinia';
+import { computed, ref, watch } from 'vue';
+import { toFileStem, type TraceInfo } from '../../../src-main/api/index.ts';
+import { downloadFile } from '../../bridge/download.ts';
+import { createPalette } from '../../drawing/palette.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
+import { getElectionEndNs } from '../../drawing/spans.ts';
+import { readThemeTokens } from '../../drawing/tokens.ts';
+import type { Viewport } from '../../drawing/viewport.ts';
+import { useAnnouncer } from '../../stores/announcer.ts';
+import { useCursorStore } from '../../stores/cursor.ts';
+import { REPLAY_LEAD_IN_NS, useElectionsAndFaultsStore } from '../../stores/history.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useTimelineStore } from '../../stores/timeline.ts';
+import { getErrorMessage } from '../../wording/format.ts';
+import { getChunkWidthNs, loadMessageChunk, type MessageChunk } from '../cluster/messages-in-flight.ts';
+import {
+  getAnimatedMessagesAtTime,
+  getMessagesInFlightAtTime,
+} from '../cluster/topology/message-animation.ts';
+import { renderTimelineImage } from '../timeline/picture/timeline-image.ts';
+import { renderClusterImage } from './cluster-image.ts';
+import { parseTimeRange, planFrames, type AnimationFrame } from './plan-frames.ts';
+
+export type ImageFormat = 'svg' | 'png' | 'gif';
+type ImageSubject = 'cluster' | 'timeline';
+
+/** The suggested time range of an election includes this much time before and after it. */
+const AROUND_ELECTION_NS = 7e8;
+/** Without an election, the suggested time range has this length. */
+const DEFAULT_RANGE_NS = 5e9;
+
+/** The state of the Export image dialog, and the export itself. */
+export const useImageExportStore = defineStore('images', () => {
+  const run = useRunStore();
+  const cursor = useCursorStore();
+  const timeline = useTimelineStore();
+  const history = useElectionsAndFaultsStore();
+  const announcer = useAnnouncer();
+  const isOpen = ref(false);
+  const subject = ref<ImageSubject>('cluster');
+  const format = ref<ImageFormat>('png');
+  const theme = ref<'light' | 'dark'>('light');
+  /** The time range in seconds, as typed. */
+  const from = ref('');
+  const to = ref('');
+  const seconds = ref<number>(10);
+  const slowsElections = ref(true);
+  /** The share of the export that is done, or null if no export is running. */
+  const progress = ref<number | null>(null);
+  const error = ref<string | null>(null);
+  const hasRange = computed(() => format.value === 'gif' || subject.value === 'timeline');
+  /** The time that a still image shows. It is fixed when the dialog opens, because a live cursor moves on. */
+  let stillNs = 0;
+  let running: AbortController | undefined;
+
+  function suggestRange(): Viewport {
+    if (subject.value === 'timeline') return timeline.view;
+    const election = history.latest;
+    if (!election) return { fromNs: stillNs - DEFAULT_RANGE_NS / 2, toNs: stillNs + DEFAULT_RANGE_NS / 2 };
+    return {
+      fromNs: election.startedNs - AROUND_ELECTION_NS,
+      toNs: getElectionEndNs(election) + AROUND_ELECTION_NS,
+    };
+  }
+
+  function open(what: ImageSubject, as: ImageFormat = format.value): void {
+    subject.value = what;
+    format.value = as;
+    stillNs = Math.floor(cursor.atNs);
+    const { fromNs, toNs } = suggestRange();
+    const decimals = toNs - fromNs < 1e8 ? 6 : 3;
+    from.value = (Math.max(0, fromNs) / 1e9).toFixed(decimals);
+    to.value = (Math.min(toNs, run.endNs) / 1e9).toFixed(decimals);
+    error.value = null;
+    isOpen.value = true;
+  }
+
+  function cancel(): void {
+    running?.abort();
+    progress.value = null;
+    isOpen.value = false;
+  }
+  watch(() => run.runId, cancel);
+
+  /** Returns a function that draws one frame as SVG. */
+  function createPainter(
+    info: TraceInfo,
+    range: Viewport,
+    isAnimated: boolean,
+  ): (frame: AnimationFrame) => Promise<string> {
+    const themed = readThemeTokens(theme.value);
+    // A light image gets a white background, like most slides.
+    const tokens =
+      theme.value === 'light' ? { ...themed, colour: { ...themed.colour, s0: '#ffffff' } } : themed;
+    const traits = { words: run.words, coverage: run.coverage, options: info.options };
+    if (subject.value === 'timeline') {
+      const palette = createPalette(tokens, run.words, run.coverage);
+      return async ({ atNs }) => {
+        const shown = atNs >= range.fromNs && atNs <= range.toNs ? { ...range, cursorNs: atNs } : range;
+        return (await renderTimelineImage(run.query, palette, shown, info)).svg;
+      };
+    }
+    let loaded: { key: string; chunk: MessageChunk } | undefined;
+    return async ({ atNs, rate }) => {
+      const at = Math.floor(atNs / getChunkWidthNs(rate));
+      const key = `${rate}/${at}`;
+      if (loaded?.key !== key) loaded = { key, chunk: await loadMessageChunk(run, rate, at) };
+      const { plan, rows } = loaded.chunk;
+      const flights = isAnimated
+        ? getAnimatedMessagesAtTime(plan, atNs)
+        : getMessagesInFlightAtTime(rows, atNs);
+      const caption = [formatRunTime(info, atNs), isAnimated && describeSpeed(rate)]
+        .filter(Boolean)
+        .join(' · ');
+      const state = await run.query('stateAt', { atNs });
+      return renderClusterImage({ state, flights, caption, nodeCount: info.nodes.length }, traits, tokens);
+    };
+  }
+
+  async function createFile(range: Viewport, signal: AbortSignal): Promise<Blob> {
+    const { encodeGif, encodePng, encodeSvg } = await import('./encode.ts');
+    const info = await run.query('info', {});
+    const paint = createPainter(
+      { ...info, durationNs: Math.max(info.durationNs, run.endNs) },
+      range,
+      format.value === 'gif',
+    );
+    if (format.value !== 'gif') {
+      const svg = await paint({ atNs: stillNs, rate: cursor.rate });
+      return format.value === 'svg' ? encodeSvg(svg) : encodePng(svg);
+    }
+    const slow = (slowsElections.value ? history.elections : []).map((election) => ({
+      fromNs: election.firstCandidacyNs - REPLAY_LEAD_IN_NS,
+      toNs: getElectionEndNs(election) + REPLAY_LEAD_IN_NS,
+    }));
+    const frames = planFrames(range, seconds.value, slow);
+    return encodeGif(frames, (frame, at) => {
+      signal.throwIfAborted();
+      progress.value = at / frames.length;
+      return paint(frame);
+    });
+  }
+
+  async function save(): Promise<void> {
+    if (progress.value !== null) return;
+    const range = hasRange.value
+      ? parseTimeRange(from.value, to.value, run.endNs)
+      : { fromNs: stillNs, toNs: stillNs };
+    error.value = typeof range === 'string' ? range : null;
+    if (typeof range === 'string') return;
+    const { signal } = (running = new AbortController());
+    const name = `${toFileStem(run.summary?.title ?? run.info?.title ?? 'run')}-${subject.value}.${format.value}`;
+    progress.value = 0;
+    try {
+      const file = await createFile(range, signal);
+      signal.throwIfAborted();
+      downloadFile(name, file);
+      announcer.announce(`Exported ${name}.`);
+      isOpen.value = false;
+    } catch (cause) {
+      if (!signal.aborted) error.value = `Cannot export the image: ${getErrorMessage(cause)}`;
+    } finally {
+      if (!signal.aborted) progress.value = null;
+    }
+  }
+
+  return {
+    ...{ isOpen, subject, format, theme, from, to, seconds, slowsElections, progress, error, hasRange },
+    ...{ open, cancel, save },
+  };
+});
+
+function describeSpeed(rate: number): string {
+  const factor = Number(Math.max(rate, 1 / rate).toPrecision(2));
+  return factor === 1 ? 'real time' : `${factor}× ${rate < 1 ? 'slower' : 'faster'}`;
+}
