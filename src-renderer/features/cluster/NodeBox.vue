@@ -27,6 +27,7 @@ defineProps<{
       beside && 'outline-2 outline-offset-4 outline-fault outline-dashed',
     ]"
     :title="model.node.id.length > 3 ? model.node.id : undefined"
+    :aria-label="`${model.node.id} ${model.word}`"
     :aria-pressed="selected"
     :aria-description="model.description"
     :data-node="model.node.id"
@@ -39,7 +40,7 @@ defineProps<{
     <svg
       :viewBox="`0 0 ${BOX_SIZES[form].width} ${BOX_SIZES[form].height}`"
       class="size-full"
-      role="presentation"
+      aria-hidden="true"
     >
       <NodePicture :model="model" :form="form" :palette="palette" :ahead-ns="aheadNs" />
     </svg>
