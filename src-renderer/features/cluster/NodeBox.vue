@@ -27,7 +27,6 @@ defineProps<{
       beside && 'outline-2 outline-offset-4 outline-fault outline-dashed',
     ]"
     :title="model.node.id.length > 3 ? model.node.id : undefined"
-    :aria-label="`${model.node.id} ${model.word}`"
     :aria-pressed="selected"
     :aria-description="model.description"
     :data-node="model.node.id"
@@ -37,6 +36,7 @@ defineProps<{
     :data-term="model.node.term"
     :data-standing="model.membership ?? undefined"
   >
+    <span class="sr-only">{{ `${model.node.id} ${model.word} ` }}</span>
     <svg
       :viewBox="`0 0 ${BOX_SIZES[form].width} ${BOX_SIZES[form].height}`"
       class="size-full"

@@ -4,6 +4,7 @@ import { isCommandHidden } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
@@ -30,6 +31,8 @@ const state = computed(() => displayed.nodes.find((candidate) => candidate.id ==
 const cutOff = computed(() => sides.cutOff.has(props.node));
 const waiting = computed(() => state.value && describeUncommittedEntries(state.value, run.words));
 /** True if the process exited unexpectedly. Its last error message gives the reason. */
+/** After a failed restart, the notice bar already shows the node's error. */
+const control = useClusterControlStore();
 const failed = computed(() => state.value?.status === 'failed');
 
 /** The operator commands for a node, other than faults. */
@@ -88,7 +91,10 @@ const standing = computed(() => (state.value ? getMembershipLabel(state.value, c
       This leader {{ CANNOT_COMMIT_LABEL }}, because it cannot reach a quorum of {{ run.words.voters }}.
       <template v-if="waiting">{{ waiting }}.</template>
     </p>
-    <p v-if="failed && state.error" class="mb-2 border-l-2 border-fault pl-2.5 text-fault">
+    <p
+      v-if="failed && state.error && !control.error?.includes(state.error)"
+      class="mb-2 border-l-2 border-fault pl-2.5 text-fault"
+    >
       {{ state.error }}
     </p>
     <div v-if="state.incoming" class="mb-2.5" data-testid="incoming-snapshot">

@@ -126,6 +126,15 @@ describe('votes in a live run', () => {
   });
 });
 
+it('the animation of a long exchange of messages does not fall behind the run', () => {
+  const rows = Array.from({ length: 40 }, (_, at) => {
+    const times = { id: `m${at}`, sentNs: at * 5e7, deliveredNs: at * 5e7 + 1e5 };
+    return at % 2 === 0 ? vote(times) : { ...REPLY, ...times };
+  });
+  const lagsNs = planMessageAnimations(rows, 1).map(({ row, startNs }) => startNs - row.sentNs);
+  expect(Math.max(...lagsNs)).toBe(3.5e8);
+});
+
 describe('the layout of nodes', () => {
   const rooms = [
     { width: 1_000, height: 650, rem: 16 },

@@ -194,7 +194,7 @@ function drawFlight(
   context.textAlign = 'center';
   context.lineJoin = 'round';
   context.textBaseline = 'middle';
-  context.lineWidth = 3;
+  context.lineWidth = 5;
   context.strokeStyle = tokens.colour.s0;
   context.strokeText(label, at.x, at.y);
   context.fillStyle = tokens.colour.t1;

@@ -87,7 +87,9 @@ export function planMessageAnimations(rows: readonly MessageRow[], rate: number)
     const least = (isElectionMessage(row) ? VOTE_ANIMATION_MS_MIN : MESSAGE_ANIMATION_MS_MIN) * 1e6 * rate;
     const trueEnd = endOf(row);
     let startNs = row.sentNs;
-    for (const earlier of plan) {
+    // Only a reply waits. If the next request waited too, the animation would fall further and further behind.
+    const isReply = getMessageTypeInfo(row.type)?.answers !== undefined;
+    for (const earlier of isReply ? plan : []) {
       if (earlier.row.to !== row.from || earlier.row.from !== row.to) continue;
       if (endOf(earlier.row) > row.sentNs || row.sentNs - earlier.row.sentNs > least) continue;
       startNs = Math.max(startNs, earlier.endNs);
