@@ -15,7 +15,7 @@ const props = defineProps<{
 
 const hasText = computed(() => props.height >= 16);
 const pitch = computed(() => (hasText.value ? 21 : 14));
-const label = computed(() => (props.lastIndex === 0 ? 'empty log' : `#${formatCount(props.lastIndex)}`));
+const label = computed(() => (props.lastIndex === 0 ? 'empty' : `#${formatCount(props.lastIndex)}`));
 const shown = computed(() => {
   const room = props.width - (hasText.value ? label.value.length * 7.2 + 2 : 0);
   return props.cells.slice(-Math.max(1, Math.floor(room / pitch.value))).map(({ term, isCommitted }) => {

@@ -74,7 +74,7 @@ const links = computed(() => {
           <th scope="col">{{ capitalize(run.words.vote) }}</th>
           <th scope="col">{{ run.words.isLed ? 'Leader' : 'Own ballot' }}</th>
           <th v-if="run.words.isLed" scope="col">Election timer</th>
-          <th scope="col">Log tail ({{ run.words.terms }})</th>
+          <th scope="col">Last {{ run.words.entries }} ({{ run.words.terms }})</th>
           <th scope="col" class="text-right">Snapshot</th>
           <th scope="col" class="text-right">First index</th>
           <th scope="col" class="text-right">Last index</th>

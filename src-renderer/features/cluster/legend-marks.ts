@@ -35,7 +35,7 @@ export function getClusterMarks(words: ProtocolVocabulary, coverage: Coverage): 
   const log: ClusterMark[] = [
     {
       word: `${words.committed} ${words.entry}`,
-      means: `the number and colour give its ${words.term}; # is the last index of the log`,
+      means: `the number and colour give its ${words.term}; # numbers the last ${words.entry}`,
       path: CELL,
       look: 'fill-t2',
       isEssential: true,
