@@ -63,7 +63,7 @@ function describeSplitRates(points: readonly GridPointResults[]): string {
   );
   const why =
     slow > quick + SPLITS_MORE
-      ? ' Nodes that time out together split the vote, so the election needs another term.'
+      ? ' Nodes that time out together split the vote, so the election needs another term. Some of these trials are still quick, because another node times out just afterwards and wins that term.'
       : '';
   return `Votes were split in ${parts.join(' and in ')}.${why}`;
 }
