@@ -95,8 +95,8 @@ decoys:
     unmet: [elected]
     steps:
       - campaign: n1
-      - wait: 1 message held on n2
-      - release: { on: n2, count: 1 }
+      - after: 1s
+        release: { on: n2, count: 1 }
       - release: { on: n3, count: 1 }
       - release: { on: n4, count: 1 }
       - release: { on: n5, count: 1 }

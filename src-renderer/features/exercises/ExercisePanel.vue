@@ -31,7 +31,7 @@ const objectives = computed(
   () => (page.value === 'bonus' ? graded.value?.bonus : graded.value?.objectives) ?? [],
 );
 const present = computed(() => objectives.value.find(({ verdict }) => verdict !== 'met'));
-const isQuizOpen = computed(() => attempt.value?.quiz != null && graded.value?.quiz?.isCorrect === false);
+const isQuizOpen = computed(() => Boolean(attempt.value?.quiz) && graded.value?.quiz?.isCorrect === false);
 const pages = computed(() => [
   { name: 'review' as const, title: 'Explanation' },
   ...(attempt.value?.quiz ? [{ name: 'quiz' as const, title: 'Final question' }] : []),

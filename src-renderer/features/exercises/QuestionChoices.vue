@@ -14,7 +14,12 @@ defineEmits<{ choose: [number: number] }>();
 </script>
 
 <template>
-  <div class="lesson-columns" role="group" aria-labelledby="exercise-question">
+  <div
+    class="lesson-columns"
+    :class="question.choices.length > 4 && '!grid-cols-[1fr_3fr]'"
+    role="group"
+    aria-labelledby="exercise-question"
+  >
     <div>
       <p id="exercise-question"><GlossaryText :text="question.ask" /></p>
       <div class="mt-1.5" role="status"><slot /></div>
