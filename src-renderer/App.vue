@@ -34,8 +34,9 @@ import { createRerunCommands } from './features/runs/rerun-commands.ts';
 import RerunDialog from './features/runs/RerunDialog.vue';
 import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
-import { useSampleRunStore } from './features/runs/sample-store.ts';
-import SampleGuide from './features/runs/SampleGuide.vue';
+import { createTourCommands } from './features/tour/tour-commands.ts';
+import { useTourStore } from './features/tour/tour-store.ts';
+import TourPanel from './features/tour/TourPanel.vue';
 import AlignmentBar from './shell/AlignmentBar.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import DropArea from './shell/DropArea.vue';
@@ -63,7 +64,7 @@ useSelectionStore();
 const run = useRunStore();
 const view = useViewStore();
 const connection = useConnectionStore();
-const sample = useSampleRunStore();
+const tour = useTourStore();
 const exercises = useExercisesStore();
 // A replay page keeps the title of its run.
 if (HAS_LAB) useTitle(() => (exercises.isStuck ? 'STUCK · Quorum Lab' : 'Quorum Lab'));
@@ -87,6 +88,7 @@ const disposers = [
   defineCommands(createStartComparisonCommands()),
   defineCommands(createForkCommands()),
   defineCommands(createRerunCommands()),
+  defineCommands(createTourCommands()),
   listenForShortcuts(window),
   syncUrl(),
   announceElections(),
@@ -114,16 +116,16 @@ onUnmounted(() => {
         <ImportBars />
         <RunNotices />
         <AlignmentBar v-if="view.needsRun" />
-        <SampleGuide v-if="HAS_LAB && view.needsRun" />
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
-        <!-- The run summary is hidden while the guided tour of the sample run shows captions, in the
-             Compare view, which shows two runs, and in the Summary view, which says the same at length. -->
-        <RunSummaryBar
-          v-if="view.needsRun && !['compare', 'summary'].includes(view.name) && sample.caption === null"
-        />
-        <main ref="main" class="min-h-0 flex-1 outline-none" tabindex="-1">
-          <component :is="current" />
-        </main>
+        <!-- The run summary is hidden during a tour, in the Compare view, which shows two runs,
+             and in the Summary view, which says the same at length. -->
+        <RunSummaryBar v-if="view.needsRun && !['compare', 'summary'].includes(view.name) && !tour.isShown" />
+        <div class="flex min-h-0 flex-1">
+          <main ref="main" class="min-w-0 flex-1 outline-none" tabindex="-1">
+            <component :is="current" />
+          </main>
+          <TourPanel v-if="HAS_LAB && tour.isShown" />
+        </div>
         <StatusBar />
       </div>
     </div>

@@ -2,6 +2,7 @@
  * The API between the UI and the backend, used over both Electron IPC and WebSocket. Every call names its
  * run, because the backend has no "current" trace. The UI never sends SQL or file paths.
  */
+import type { Tour } from './tour.ts';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { ClaimListItem } from '../experiments/model/claim.ts';
 import type {
@@ -127,6 +128,7 @@ export interface ScenarioSummary {
   group: string;
   title: string;
   description: string;
+  protocol: ProtocolId;
   nodes: number;
   profile: string;
 }
@@ -354,6 +356,12 @@ export interface ApiMethods {
   openTraceDialog: { params: object; answer: { runId: RunId } | null };
   /** Opens the bundled recording of a leader crash. Opening it again reuses the same copy. */
   openSample: { params: object; answer: { runId: RunId } };
+  /** Opens the tour that Home offers, and adds its recordings to the saved runs. */
+  openBundledTour: { params: object; answer: Tour };
+  /** Parses a tour and checks it against its runs. If it is invalid, the error gives the line and column. */
+  openTour: { params: { file: string; text: string }; answer: Tour };
+  /** Returns a tour with one step for each bookmark of a run. `file` is a suggested file name. */
+  tourOfRun: { params: { runId: RunId }; answer: { file: string; text: string } };
   /**
    * Exports a trace to a location that the user chooses. Returns null if the user cancelled. `table` applies
    * to CSV, and `compressed` to `qlab`.

@@ -5,6 +5,7 @@ export * from './contract.ts';
 export * from './exercise-types.ts';
 export * from './limits.ts';
 export type * from './replay-page.ts';
+export * from './tour.ts';
 export * from './utc-time.ts';
 export type * from '../trace/model/live-snapshot.ts';
 export type * from '../trace/model/ballot-progress.ts';

@@ -284,6 +284,9 @@ const methodSchemas = {
   deleteRun: z.strictObject({ runId }),
   openTraceDialog: nothing,
   openSample: nothing,
+  openBundledTour: nothing,
+  openTour: workshopFile,
+  tourOfRun: z.strictObject({ runId }),
   exportTrace: z.strictObject({
     runId,
     format: z.enum(EXPORT_FORMATS),

@@ -1,5 +1,5 @@
 /**
- * `quorum-lab trace`: the `info`, `events`, `state` and `scenario` subcommands. It also registers `export`
+ * `quorum-lab trace`: the `info`, `events`, `state`, `scenario` and `tour` subcommands. It also registers `export`
  * and `import`.
  */
 import { existsSync, readdirSync } from 'node:fs';
@@ -37,30 +37,47 @@ import {
 import { formatMeasure, type RunMetricName } from '../trace/model/certainty.ts';
 import { describeMissingCoverage, hasServerClocks, isClientHistory } from '../trace/model/coverage.ts';
 
+/**
+ * The subcommands that write a YAML file from a trace. Their code is loaded on demand, because it takes
+ * longer to load than a trace query takes to run.
+ */
+const WRITERS = [
+  {
+    name: 'scenario',
+    description: 'Write a scenario that repeats the actions of a recorded run.',
+    load: async () => (await import('../lab/recorded-scenario.ts')).createScenarioFromRecording,
+  },
+  {
+    name: 'tour',
+    description: 'Write a guided tour with one step for each bookmark of a trace.',
+    load: async () => (await import('../lab/tour-file.ts')).createTourFromBookmarks,
+  },
+];
+
 export function addTraceCommand(program: Command, finish: (code: number) => void): void {
   const trace = program.command('trace').description('Inspect, export and import traces.');
   addExportCommand(trace, finish);
   addImportCommand(trace, finish);
-  trace
-    .command('scenario')
-    .description('Write a scenario that repeats the actions of a recorded run.')
-    .argument('<file>')
-    .requiredOption('--out <file>', 'output file; - for standard output')
-    .option('--force', 'overwrite the output file if it exists')
-    .action(async (file: string, flags: { out: string; force?: boolean }) => {
-      if (flags.out !== '-' && flags.force !== true && existsSync(flags.out))
-        throw new UsageError(
-          `--out ${flags.out}: the file already exists. Choose another file or add --force.`,
-        );
-      // Loaded on demand, because the scenario writer takes longer to load than a trace query takes to run.
-      const { createScenarioFromRecording } = await import('../lab/recorded-scenario.ts');
-      await withTraceReader(file, async (reader) => {
-        const text = await createScenarioFromRecording((query, params) => reader.query(query, params));
-        if (flags.out === '-') process.stdout.write(text);
-        else writeOut(flags.out, text);
+  for (const { name, description, load } of WRITERS)
+    trace
+      .command(name)
+      .description(description)
+      .argument('<file>')
+      .requiredOption('--out <file>', 'output file; - for standard output')
+      .option('--force', 'overwrite the output file if it exists')
+      .action(async (file: string, flags: { out: string; force?: boolean }) => {
+        if (flags.out !== '-' && flags.force !== true && existsSync(flags.out))
+          throw new UsageError(
+            `--out ${flags.out}: the file already exists. Choose another file or add --force.`,
+          );
+        const write = await load();
+        await withTraceReader(file, async (reader) => {
+          const text = await write((query, params) => reader.query(query, params));
+          if (flags.out === '-') process.stdout.write(text);
+          else writeOut(flags.out, text);
+        });
+        finish(0);
       });
-      finish(0);
-    });
   trace
     .command('info')
     .description('Summarise a trace and show whether it is complete.')

@@ -30,11 +30,12 @@ export function listScenarioSummaries(): ScenarioSummary[] {
   scenarios ??= [
     ...listScenarioMetadata(''),
     ...listScenarioMetadata('bugs/').sort((a, b) => protocolRank(a) - protocolRank(b)),
-  ].map(({ name, group, title, description, cluster: { nodes, profile } }) => ({
+  ].map(({ name, group, title, description, cluster: { nodes, profile, protocol = 'raft' } }) => ({
     name,
     group,
     title,
     description,
+    protocol,
     nodes,
     profile,
   }));

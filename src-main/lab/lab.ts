@@ -5,6 +5,7 @@
 import { v7 as uuid } from 'uuid';
 import type { ApiMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
+import type { Tour } from '../api/tour.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
 import { parseStudentResults } from '../exercises/results-file.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries.ts';
@@ -38,6 +39,8 @@ import {
 } from './bundled-resources.ts';
 import { RerunManager } from './reruns.ts';
 import { subscribe } from './subscriptions.ts';
+import { createTourFromBookmarks } from './tour-file.ts';
+import { openTour, readBundledTour } from './tours.ts';
 import { TraceCheckManager } from './trace-checks.ts';
 import { ImportExportManager, type ExportSource } from './transfers.ts';
 import type { UploadedFile } from './upload.ts';
@@ -252,6 +255,15 @@ class DesktopLab implements AppBackend {
       this.#runs.changed();
       return { runId };
     },
+    openBundledTour: () => this.#openTour(readBundledTour()),
+    openTour: (sent) => this.#openTour(sent),
+    tourOfRun: async ({ runId }) => {
+      const title = this.#runs.title(runId);
+      return {
+        file: toScenarioFileName(`${title ?? ''} tour`),
+        text: await createTourFromBookmarks(this.#runs.queryFunctionFor(runId), title),
+      };
+    },
     exportTrace: async (asked) =>
       this.#transfers.export(asked, await this.#findExportSource(asked.runId), this.#host),
     exportReport: async (asked) =>
@@ -346,6 +358,15 @@ class DesktopLab implements AppBackend {
       return { markdown: page.markdown };
     },
   };
+
+  #openTour(source: { file: string; text: string }): Promise<Tour> {
+    return openTour(source, async (runId) => {
+      await this.#sample.provide(runId);
+      this.#runs.changed();
+      const isKnown = this.#runs.live.has(runId) || this.#runs.saved.has(runId);
+      return isKnown ? this.#runs.query(runId, 'info', {}) : undefined;
+    });
+  }
 
   async #start(plan: RunPlan, clients = 0): Promise<StartedRun> {
     const { leftOut } = plan;

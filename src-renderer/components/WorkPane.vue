@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useSettingsStore } from '../stores/settings.ts';
+import { useViewStore } from '../stores/view.ts';
 import SplitHandle from './SplitHandle.vue';
 
 /**
  * The layout shared by the views of a run: a toolbar, the main content, and an inspector panel that is
- * 320–480 px wide. All views share the saved inspector width.
+ * 320–480 px wide. All views share the saved inspector width. During a tour, the tour's panel takes the
+ * place of the inspector.
  */
 defineProps<{ inspectorLabel: string }>();
 
@@ -13,6 +15,7 @@ const MIN_REM = 20;
 const MAX_REM = 30;
 const INITIAL_REM = 24;
 const settings = useSettingsStore();
+const view = useViewStore();
 const width = computed(
   () => `min(38%, ${Math.min(MAX_REM, Math.max(MIN_REM, settings.sizes['inspector'] ?? INITIAL_REM))}rem)`,
 );
@@ -30,6 +33,7 @@ const width = computed(
       <div class="min-h-0 flex-1"><slot /></div>
     </div>
     <SplitHandle
+      v-if="!view.isGuided"
       name="inspector"
       label="Inspector width"
       side="right"
@@ -38,6 +42,7 @@ const width = computed(
       :initial-rem="INITIAL_REM"
     />
     <aside
+      v-if="!view.isGuided"
       :aria-label="inspectorLabel"
       tabindex="-1"
       class="min-w-0 shrink-0 overflow-y-auto bg-s1"

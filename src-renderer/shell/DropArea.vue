@@ -5,7 +5,7 @@ import { useRunLibraryStore } from '../features/runs/library-store.ts';
 
 /**
  * Opens files that are dropped anywhere on the app window: traces, files to import, scenarios, experiments,
- * exercise packs and students' results. Server logs that are dropped together are imported as one run.
+ * tours, exercise packs and students' results. Server logs that are dropped together are imported as one run.
  */
 const library = useRunLibraryStore();
 const over = ref(false);
@@ -44,7 +44,7 @@ useEventListener(window, 'drop', (event) => {
     class="pointer-events-none fixed inset-0 z-50 grid place-items-center border-2 border-accent bg-s0/80"
   >
     <p class="text-large">
-      Drop a trace, export, history, scenario, experiment, exercise pack or server logs to open
+      Drop a trace, export, history, scenario, experiment, tour, exercise pack or server logs to open
     </p>
   </div>
 </template>

@@ -48,14 +48,15 @@ const buttons = computed(() =>
     };
   }),
 );
+/** In a window that is too low for a label below each icon, only the labels remain. */
 const BUTTON =
-  'relative flex h-9 w-9 shrink-0 items-center gap-3 rounded-md px-2 text-t2 hover:bg-s2 hover:text-t1 aria-disabled:cursor-default aria-disabled:opacity-50 aria-disabled:hover:bg-transparent min-[1600px]:w-full';
+  'relative flex w-full shrink-0 cursor-pointer flex-col items-center gap-0.5 rounded-md py-1.5 text-small text-t2 hover:bg-s2 hover:text-t1 focus-visible:-outline-offset-2 aria-disabled:cursor-default aria-disabled:opacity-50 aria-disabled:hover:bg-transparent [@container(height<37rem)]:[&_svg]:hidden';
 </script>
 
 <template>
   <nav
     aria-label="Views"
-    class="flex w-12 shrink-0 flex-col items-center gap-1 border-r border-line bg-s1 px-1.5 py-1.5 min-[1600px]:w-36 min-[1600px]:items-stretch"
+    class="flex w-21 shrink-0 flex-col gap-0.5 overflow-x-hidden overflow-y-auto border-r border-line bg-s1 p-1 [container-type:size]"
   >
     <button
       v-for="place in buttons"
@@ -70,11 +71,11 @@ const BUTTON =
     >
       <span
         v-if="view.name === place.name"
-        class="absolute inset-y-1.5 -left-1.5 w-0.5 bg-accent"
+        class="absolute inset-y-1.5 -left-1 w-0.5 bg-accent"
         aria-hidden="true"
       ></span>
       <component :is="place.icon" class="size-5 shrink-0" :stroke-width="1.5" aria-hidden="true" />
-      <span class="hidden min-[1600px]:inline" aria-hidden="true">{{ place.title }}</span>
+      <span>{{ place.title }}</span>
     </button>
     <span class="flex-1"></span>
     <button
@@ -85,7 +86,7 @@ const BUTTON =
       @click="runCommand('window.palette')"
     >
       <Command class="size-5 shrink-0" :stroke-width="1.5" aria-hidden="true" />
-      <span class="hidden min-[1600px]:inline" aria-hidden="true">Commands</span>
+      <span>Commands</span>
     </button>
     <button
       type="button"
@@ -96,7 +97,7 @@ const BUTTON =
       @click="runCommand('go.help')"
     >
       <CircleQuestionMark class="size-5 shrink-0" :stroke-width="1.5" aria-hidden="true" />
-      <span class="hidden min-[1600px]:inline" aria-hidden="true">Help</span>
+      <span>Help</span>
     </button>
     <SettingsPopover :button-class="BUTTON" />
   </nav>

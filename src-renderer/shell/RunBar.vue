@@ -65,7 +65,7 @@ const MORE = [
 <template>
   <header
     ref="bar"
-    class="group/bar flex h-10 shrink-0 items-center gap-3 overflow-hidden data-compact:gap-1.5 border-b border-line bg-s1 px-3"
+    class="group/bar flex h-10 shrink-0 items-center gap-3 overflow-hidden data-compact:gap-1 data-compact:px-2 border-b border-line bg-s1 px-3"
     aria-label="Run"
     :data-compact="isCompact || undefined"
   >

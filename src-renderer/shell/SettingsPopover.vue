@@ -15,7 +15,7 @@ const view = useViewStore();
   <PopoverRoot v-model:open="view.settingsOpen">
     <PopoverTrigger :class="buttonClass" title="Settings" aria-label="Settings">
       <Settings class="size-5 shrink-0" :stroke-width="1.5" aria-hidden="true" />
-      <span class="hidden min-[1600px]:inline" aria-hidden="true">Settings</span>
+      <span>Settings</span>
     </PopoverTrigger>
     <PopoverPortal>
       <PopoverContent class="menu w-72 !p-3" side="right" align="end" :side-offset="8" aria-label="Settings">

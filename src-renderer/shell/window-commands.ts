@@ -1,7 +1,6 @@
 import type { CommandDefinition } from '../commands/registry.ts';
 import { useImportExportStore } from '../features/exchange/exchange-store.ts';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
-import { useSampleRunStore } from '../features/runs/sample-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
 import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
@@ -30,7 +29,6 @@ export function createAppCommands(): CommandDefinition[] {
   const settings = useSettingsStore();
   const library = useRunLibraryStore();
   const runs = useRunsStore();
-  const sample = useSampleRunStore();
   const exchange = useImportExportStore();
   const connection = useConnectionStore();
   const reachable = (): boolean | string => {
@@ -101,12 +99,20 @@ export function createAppCommands(): CommandDefinition[] {
       run: () => library.start({ nodes: 5, profile: 'workshop' }),
     },
     {
+      id: 'run.tour',
+      title: 'Take the five-minute tour of Raft and Paxos',
+      group: 'Run',
+      keys: [],
+      when: reachable,
+      run: () => library.openBundledTour(),
+    },
+    {
       id: 'run.sample',
       title: 'Watch the sample: a leader crashes',
       group: 'Run',
       keys: [],
       when: reachable,
-      run: () => sample.open(),
+      run: () => library.openSample(),
     },
     {
       id: 'run.open',

@@ -32,6 +32,8 @@ export const useViewStore = defineStore('view', () => {
   const byHandOpen = ref(false);
   /** True while the run's title is being edited in the run bar. */
   const renaming = ref(false);
+  /** True while a tour explains the current view. The view then leaves out its inspector and other details. */
+  const isGuided = ref(false);
   /** Where Help should open. Null keeps its current page. */
   const helpAt = ref<HelpLocation | null>(null);
   /** Incremented whenever a view is requested, even if that view is already shown. */
@@ -61,6 +63,7 @@ export const useViewStore = defineStore('view', () => {
     linkOpen,
     byHandOpen,
     renaming,
+    isGuided,
     helpAt,
     choices,
     needsRun,

@@ -27,6 +27,7 @@ import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useClusterState } from '../stores/cluster-state.ts';
 import { useThrottledClusterStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
+import { useViewStore } from '../stores/view.ts';
 
 /**
  * The Cluster view: the roles, messages in flight and active faults at the cursor, for a live or recorded
@@ -35,6 +36,7 @@ import { useRunStore } from '../stores/run.ts';
 const cluster = useClusterState();
 const displayed = useThrottledClusterStateStore();
 const run = useRunStore();
+const view = useViewStore();
 const faults = useFaultsStore();
 const exercises = useExercisesStore();
 const asTable = ref(false);
@@ -93,7 +95,7 @@ onUnmounted(defineCommands(createImageCommands('cluster')));
       <p v-if="cluster.error" role="alert" class="border-b border-line px-3 py-1.5 text-fault">
         Cannot read the cluster state at the cursor: {{ cluster.error }}
       </p>
-      <div class="flex min-h-11 shrink-0 flex-wrap items-center gap-2 px-3 pt-2">
+      <div v-if="!view.isGuided" class="flex min-h-11 shrink-0 flex-wrap items-center gap-2 px-3 pt-2">
         <FrozenNote />
         <PlaybackNote />
         <CompetingProposersChip v-if="!run.words.isLed" />
@@ -113,7 +115,7 @@ onUnmounted(defineCommands(createImageCommands('cluster')));
       </div>
       <ClusterLegendRow v-if="!asTable && !hasLogs" class="legend-row" />
       <div v-if="hasLogs" class="strip h-44 shrink-0 border-t border-line"><LogsMatrix /></div>
-      <OperationsStrip v-else-if="run.hasClients" class="strip operations" />
+      <OperationsStrip v-else-if="run.hasClients && !view.isGuided" class="strip operations" />
       <PartitionTray />
     </div>
 

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import { useCompareStore } from '../features/compare/compare-store.ts';
 import DataFolder from '../features/runs/DataFolder.vue';
-import FirstRun from '../features/runs/FirstRun.vue';
+import FirstSteps from '../features/runs/FirstSteps.vue';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import NewClusterForm from '../features/runs/NewClusterForm.vue';
 import OpenTrace from '../features/runs/OpenTrace.vue';
@@ -12,7 +12,7 @@ import ScenarioList from '../features/runs/ScenarioList.vue';
 import { useRunsStore } from '../stores/runs.ts';
 import { getErrorMessage } from '../wording/format.ts';
 
-/** The Home view: the recorded runs, and the forms for starting a cluster or a scenario. */
+/** The Home view: the tour, the recorded runs, the scenarios, and the form for starting a cluster. */
 const runs = useRunsStore();
 const library = useRunLibraryStore();
 const compare = useCompareStore();
@@ -31,59 +31,57 @@ const tableError = computed(() => {
 </script>
 
 <template>
-  <div class="flex h-full min-h-0 max-[760px]:flex-col max-[760px]:overflow-y-auto">
-    <section
-      class="flex min-h-0 min-w-0 flex-1 flex-col max-[760px]:min-h-72 max-[760px]:flex-none"
-      aria-labelledby="home-traces"
-    >
-      <div
-        v-if="!firstRun"
-        class="flex min-h-11 shrink-0 flex-wrap items-center justify-between gap-3 px-4 py-2"
-      >
-        <h2 id="home-traces" class="text-title font-semibold">Recent traces</h2>
-        <div class="flex flex-wrap items-center gap-2">
-          <input
-            v-if="runs.runs.length > 1"
-            v-model="wanted"
-            type="search"
-            class="field w-40"
-            placeholder="Find a run"
-            aria-label="Find a run"
-            title="Search by name, protocol, profile or status"
-            @keydown.escape="wanted = ''"
-          />
-          <CommandButton v-if="compare.chosen.length > 0" command="run.compare">
-            {{ compare.chosen.length === 2 ? 'Compare selected runs' : 'Compare: select one more' }}
-          </CommandButton>
-          <CommandButton command="run.sample">Watch the sample</CommandButton>
-          <OpenTrace />
+  <div class="@container h-full">
+    <div class="flex h-full min-h-0 @max-[46rem]:block @max-[46rem]:overflow-y-auto">
+      <div class="flex min-h-0 min-w-0 flex-1 flex-col">
+        <div class="relative min-h-0 flex-1 overflow-y-auto">
+          <FirstSteps v-if="runs.loaded" :key="String(firstRun)" :is-first-run="firstRun" />
+          <p v-else class="px-4 py-6 text-t2">Loading runs…</p>
+          <p
+            v-if="tableError"
+            role="alert"
+            class="mx-4 mt-3 flex items-center justify-between gap-3 border-l-2 border-fault pl-3 wrap-anywhere text-fault"
+          >
+            {{ tableError }}
+            <button type="button" class="button !min-h-6" @click="library.dismiss()">Dismiss</button>
+          </p>
+          <section
+            v-if="runs.loaded && !firstRun"
+            class="flex max-h-[max(55vh,16rem)] flex-col border-b border-line"
+            aria-labelledby="home-traces"
+          >
+            <div class="flex min-h-11 shrink-0 flex-wrap items-center justify-between gap-3 px-4 py-2">
+              <h2 id="home-traces" class="text-title font-semibold">Recent traces</h2>
+              <div class="flex flex-wrap items-center gap-2">
+                <input
+                  v-if="runs.runs.length > 1"
+                  v-model="wanted"
+                  type="search"
+                  class="field w-40"
+                  placeholder="Find a run"
+                  aria-label="Find a run"
+                  title="Search by name, protocol, profile or status"
+                  @keydown.escape="wanted = ''"
+                />
+                <CommandButton v-if="compare.chosen.length > 0" command="run.compare">
+                  {{ compare.chosen.length === 2 ? 'Compare selected runs' : 'Compare: select one more' }}
+                </CommandButton>
+                <OpenTrace />
+              </div>
+            </div>
+            <RunsTable :wanted="runs.runs.length > 1 ? wanted : ''" class="min-h-0" />
+          </section>
+          <ScenarioList v-if="runs.loaded" />
         </div>
+        <DataFolder />
       </div>
-      <p
-        v-if="tableError"
-        role="alert"
-        class="mx-4 mb-2 flex items-center justify-between gap-3 border-l-2 border-fault pl-3 text-fault"
-        :class="firstRun && 'mt-4'"
+      <div
+        class="w-72 shrink-0 overflow-y-auto border-l border-line bg-s1 @max-[46rem]:w-full @min-[64rem]:w-88"
+        tabindex="-1"
       >
-        {{ tableError }}
-        <button type="button" class="button !min-h-6" @click="library.dismiss()">Dismiss</button>
-      </p>
-      <FirstRun v-if="firstRun" class="flex-1 overflow-y-auto" />
-      <RunsTable
-        v-else-if="runs.loaded"
-        :wanted="runs.runs.length > 1 ? wanted : ''"
-        class="min-h-0 flex-1"
-      />
-      <p v-else class="flex-1 px-4 py-6 text-t2">Loading runs…</p>
-      <DataFolder />
-    </section>
-    <div
-      class="w-72 shrink-0 overflow-y-auto border-l border-line bg-s1 max-[760px]:w-full min-[1100px]:w-88"
-      tabindex="-1"
-    >
-      <p v-if="choicesError" role="alert" class="px-4 pt-3 text-fault">{{ choicesError }}</p>
-      <NewClusterForm />
-      <ScenarioList />
+        <p v-if="choicesError" role="alert" class="px-4 pt-3 text-fault">{{ choicesError }}</p>
+        <NewClusterForm />
+      </div>
     </div>
   </div>
 </template>

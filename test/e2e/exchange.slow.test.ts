@@ -13,6 +13,7 @@ import { formatTikvLog, STORES, TWO_REGIONS } from '../unit/trace/exchange/serve
 import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { expectAccessible } from './harness/accessible.ts';
+import { drop } from './harness/drop.ts';
 import { inEveryWindow, inWindow } from './harness/every-window.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { takeScreenshot } from './harness/pictures.ts';
@@ -55,27 +56,6 @@ async function answerSaveDialog(window: LabWindow, file: string): Promise<void> 
   await window.electron?.evaluate(({ dialog }, filePath) => {
     dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath });
   }, file);
-}
-
-/** Drops local files on the window. A hidden file input converts their paths to `File` objects. */
-async function drop(page: Page, ...files: string[]): Promise<void> {
-  await page.evaluate(() => {
-    const field = document.createElement('input');
-    field.type = 'file';
-    field.multiple = true;
-    field.id = 'dropped';
-    field.hidden = true;
-    document.body.append(field);
-  });
-  await page.setInputFiles('#dropped', files);
-  const transfer = await page.evaluateHandle(() => {
-    const field = document.getElementById('dropped');
-    const dropped = new DataTransfer();
-    if (field instanceof HTMLInputElement) for (const file of field.files ?? []) dropped.items.add(file);
-    field?.remove();
-    return dropped;
-  });
-  await page.dispatchEvent('body', 'drop', { dataTransfer: transfer });
 }
 
 async function exportFrom(page: Page, format: string, redact: boolean): Promise<void> {
@@ -159,9 +139,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await page.getByRole('button', { name: `More actions for ${TITLE}` }).click();
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
     await page.getByRole('button', { name: 'Delete', exact: true }).click();
-    await page
-      .getByRole('heading', { name: 'Watch a cluster lose its leader' })
-      .waitFor({ timeout: WAIT_MS });
+    await page.getByRole('heading', { name: 'See how five servers agree' }).waitFor({ timeout: WAIT_MS });
 
     await drop(page, out);
     // The window switches to the run once it has been imported.

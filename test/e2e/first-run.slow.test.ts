@@ -1,73 +1,126 @@
-/** Tests what a new user sees before recording any run. */
+/** Tests what a new user sees before recording any run, and tours. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
+import { readSampleTrace } from '../../src-main/lab/sample.ts';
+import { parseTour } from '../../src-main/lab/tour-file.ts';
+import { readBundledTour } from '../../src-main/lab/tours.ts';
 import { expectAccessible } from './harness/accessible.ts';
+import { saveDownload } from './harness/downloads.ts';
+import { drop } from './harness/drop.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { takeScreenshot, checkAllSizes } from './harness/pictures.ts';
+import { checkAllSizes } from './harness/pictures.ts';
+import { startSampleTour } from './harness/sample.ts';
 
-const WAIT_MS = 20_000;
-const TITLE = 'Sample: a leader crashes';
+const WAIT = { timeout: 20_000 };
+const { steps } = parseTour('basics.yaml', readBundledTour().text);
 
-const watch = (page: Page) => page.getByRole('button', { name: 'Watch a leader crash' });
-const guide = (page: Page) => page.getByRole('region', { name: 'About this sample' });
-const rows = (page: Page) => page.getByRole('button', { name: `Open ${TITLE}` });
+const start = (page: Page) => page.getByRole('button', { name: 'Take the five-minute tour' });
+const panel = (page: Page) => page.getByRole('region', { name: 'Tour' });
+const heading = (page: Page, name = '') => panel(page).getByRole('heading', { name });
 
 /** Returns the cursor time from the URL. */
 const atNs = (page: Page) => Number(new URL(page.url()).searchParams.get('at'));
 
+/** Returns the ids of the nodes that have an outline. */
+const outlined = (page: Page) =>
+  page
+    .locator('[data-tour-node]')
+    .evaluateAll((nodes) =>
+      nodes.flatMap((node) =>
+        getComputedStyle(node).outlineStyle === 'none' ? [] : node.getAttribute('data-tour-node'),
+      ),
+    );
+
 inAnyWindow('the first launch', (open) => {
-  it('opens the sample crash with one click, plays it with captions, and offers to start a cluster', async () => {
+  it('leads through the tour to the first exercise by keyboard', async () => {
     const window = await open();
     const { page } = window;
-    await watch(page).waitFor({ timeout: WAIT_MS });
+    await start(page).waitFor(WAIT);
     expect(await page.getByTestId('data-folder').textContent()).toContain(window.home);
-    await expectAccessible(page);
-    await checkAllSizes(window, 'first-run');
-
-    await watch(page).click();
-    await guide(page).getByText('leads five nodes').waitFor({ timeout: WAIT_MS });
-    await page.getByRole('heading', { name: TITLE }).waitFor();
-    await expect.poll(() => new URL(page.url()).searchParams.get('view')).toBe('timeline');
-    await expectAccessible(page);
-    await takeScreenshot(window, 'sample');
-
-    await guide(page).getByRole('button', { name: 'Play' }).click();
-    for (const caption of [
-      'The other nodes are not notified',
-      'is the new leader',
-      'becomes a follower and catches up',
-    ])
-      await guide(page).getByText(caption).waitFor({ timeout: WAIT_MS });
-    await guide(page).getByRole('button', { name: 'Start a cluster' }).click({ timeout: WAIT_MS });
-    await page.getByText('LIVE', { exact: true }).waitFor({ timeout: WAIT_MS });
-    expect(await guide(page).count()).toBe(0);
-  });
-
-  it('opens the sample with Enter, plays it with Space, and reopens it without creating a duplicate', async () => {
-    const { page } = await open();
-    await watch(page).waitFor({ timeout: WAIT_MS });
-    await expect.poll(() => watch(page).evaluate((it) => it === document.activeElement)).toBe(true);
+    await expect.poll(() => start(page).evaluate((it) => it === document.activeElement)).toBe(true);
     await page.keyboard.press('Enter');
-    await guide(page).getByText('leads five nodes').waitFor({ timeout: WAIT_MS });
-    await expect.poll(() => atNs(page)).toBeGreaterThan(0);
-    const begunNs = atNs(page);
-    await page.keyboard.press('Space');
-    await guide(page).getByText('The other nodes are not notified').waitFor({ timeout: WAIT_MS });
-    await page.keyboard.press('Space');
+    await heading(page, steps[0]?.title).waitFor(WAIT);
+    await expect.poll(() => outlined(page), WAIT).toHaveLength(5);
+    expect(await page.locator('[data-tour-part=term]:visible').count()).toBe(0);
+    expect(
+      await page
+        .locator('[data-tour-node]')
+        .getByText('has not voted')
+        .first()
+        .evaluate((it) => getComputedStyle(it).visibility),
+    ).toBe('hidden');
+    const back = panel(page).getByRole('button', { name: 'Back' });
+    const box = await back.boundingBox();
 
-    await page.keyboard.press('Control+K');
-    await page.keyboard.type('watch the sample');
-    await page.keyboard.press('Enter');
-    await guide(page).getByText('leads five nodes').waitFor({ timeout: WAIT_MS });
-    await expect.poll(() => atNs(page)).toBe(begunNs);
+    for (const step of steps.slice(1)) {
+      await page.keyboard.press('ArrowRight');
+      await heading(page, step.title).waitFor(WAIT);
+      expect(await back.boundingBox()).toEqual(box);
+      if (step.title !== 'A candidate asks for votes') continue;
+      await page.keyboard.press('r');
+      await expect.poll(() => atNs(page), WAIT).toBe(step.atNs);
+      expect(await outlined(page)).toEqual([step.highlight[0]?.node]);
+      await page.locator('[data-role=candidate] [data-tour-part=term]').waitFor(WAIT);
+      await expectAccessible(page);
+      await checkAllSizes(window, 'tour');
+      await window.resize(1280, 800);
+      Object.assign(box ?? {}, await back.boundingBox());
+    }
+    await expect.poll(() => atNs(page), WAIT).toBe(steps.at(-1)?.atNs);
 
     await page.keyboard.press('Shift+H');
-    await rows(page).waitFor({ timeout: WAIT_MS });
-    expect(await rows(page).count()).toBe(1);
-    await page.getByRole('button', { name: `More actions for ${TITLE}` }).press('Enter');
-    await page.getByRole('menuitem', { name: 'Delete…' }).press('Enter');
-    await page.getByRole('button', { name: 'Delete', exact: true }).press('Enter');
-    await watch(page).press('Enter', { timeout: WAIT_MS });
-    await guide(page).getByText('leads five nodes').waitFor({ timeout: WAIT_MS });
+    await page.getByRole('button', { name: `Continue at step ${steps.length}` }).press('Enter');
+    await page.keyboard.press('ArrowLeft');
+    await heading(page, steps.at(-2)?.title).waitFor(WAIT);
+    await page.keyboard.press('Enter');
+    await panel(page).getByRole('button', { name: 'First exercise' }).press('Enter');
+    await page.getByText('LIVE', { exact: true }).waitFor(WAIT);
+    expect(await panel(page).count()).toBe(0);
+  });
+
+  it('finds scenarios by word, protocol and group', async () => {
+    const window = await open();
+    const { page } = window;
+    const list = page.getByRole('region', { name: 'Scenarios' });
+    const groups = () => list.getByRole('heading', { level: 3 }).allTextContents();
+    await list.waitFor(WAIT);
+    await expectAccessible(page);
+    await checkAllSizes(window, 'first-run');
+    await list.getByRole('button', { name: /^Disks/ }).click();
+    await expect.poll(groups).toEqual(['Disks']);
+    await list.getByRole('searchbox').fill('LIVELOCK proposer');
+    await expect.poll(groups).toEqual(['Ballots']);
+    await list.getByRole('combobox').selectOption('raft');
+    await list.getByText('No scenario matches').waitFor();
+  });
+
+  it('plays bookmarks as a tour, and exports a tour that a student opens with its trace', async () => {
+    const teacher = await open();
+    const { page } = teacher;
+    await startSampleTour(page);
+    await heading(page, 'leads five nodes').waitFor(WAIT);
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await heading(page, 'is killed').waitFor(WAIT);
+    await panel(page).getByRole('button', { name: 'Close the tour' }).click();
+    const tour = path.join(teacher.home, 'tour.yaml');
+    const trace = path.join(teacher.home, 'run.qlab');
+    await saveDownload(teacher, () => page.getByRole('button', { name: 'Export as tour' }).click(), tour);
+    writeFileSync(
+      tour,
+      `\uFEFF${readFileSync(tour, 'utf8').replace('Five nodes start', '<b>Start</b>')}`,
+      'utf16le',
+    );
+    writeFileSync(trace, await readSampleTrace());
+
+    const { page: student } = await open();
+    await start(student).waitFor(WAIT);
+    const bad = path.join(teacher.home, 'bad.yaml');
+    writeFileSync(bad, 'format: quorum-lab/tour\nversion: 2\n');
+    await drop(student, bad);
+    await student.getByRole('alert').filter({ hasText: 'bad.yaml:2:' }).waitFor(WAIT);
+    await drop(student, tour, trace);
+    await heading(student, '<b>Start</b>').waitFor(WAIT);
   });
 });

@@ -70,7 +70,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
   const reason = window.kind === 'desktop' ? /Only local files/ : /no-trace\.qlab/;
   await page.getByRole('alert').filter({ hasText: reason }).waitFor({ timeout: WAIT_MS });
   await checkAllSizes(window, 'home-refused');
-  await page.getByRole('heading', { name: 'Watch a cluster lose its leader' }).waitFor();
+  await page.getByRole('heading', { name: 'See how five servers agree' }).waitFor();
 }
 
 inOneWindow('desktop', 'the gallery', (look) => {
@@ -78,7 +78,7 @@ inOneWindow('desktop', 'the gallery', (look) => {
   itInCampaign('shows an empty Home, and the reason why a file was rejected', async () => {
     const window = await look();
     await window.page
-      .getByRole('heading', { name: 'Watch a cluster lose its leader' })
+      .getByRole('heading', { name: 'See how five servers agree' })
       .waitFor({ timeout: WAIT_MS });
     await checkAllSizes(window, 'home-empty');
     await refusesNotes(window);
@@ -136,9 +136,7 @@ inWindow('browser', 'a dropped file', (open) => {
   it('is rejected with a reason if it is not a trace, and otherwise opens and appears in the list of runs', async () => {
     const window = await open();
     const { page } = window;
-    await page
-      .getByRole('heading', { name: 'Watch a cluster lose its leader' })
-      .waitFor({ timeout: WAIT_MS });
+    await page.getByRole('heading', { name: 'See how five servers agree' }).waitFor({ timeout: WAIT_MS });
     await refusesNotes(window);
     const small = await simulatedTrace();
     await dropFile(page, 'small.qlab', readFileSync(small));

@@ -11,7 +11,7 @@ import { saveDownload } from './harness/downloads.ts';
 import { inWindow } from './harness/every-window.ts';
 import { waitForFrames } from './harness/frames.ts';
 import { leaderAfter } from './harness/person.ts';
-import { openSample } from './harness/sample.ts';
+import { openSample, startSampleTour } from './harness/sample.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../resources/docs/images');
 /** npm sets this variable to the name of the script that it is running. */
@@ -78,8 +78,9 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
 
   it('show a leader that is killed and replaced', async () => {
     const { page } = await open({ size: SIZE });
-    await page.getByRole('button', { name: 'Watch a leader crash' }).click({ timeout: WAIT_MS });
+    await startSampleTour(page);
     await page.getByText('leads five nodes').first().waitFor({ timeout: WAIT_MS });
+    await page.getByRole('button', { name: 'Close the tour' }).click();
     await page.keyboard.press('g');
     await page.waitForURL(/[?&]at=[1-9]/);
     await page.keyboard.press('0');

@@ -5,6 +5,7 @@
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { inOneWindow } from './harness/shared-window.ts';
+import { startSampleTour } from './harness/sample.ts';
 
 const WAIT_MS = 20_000;
 
@@ -33,7 +34,7 @@ inOneWindow('browser', 'a small window', (look) => {
     const window = await look();
     const { page } = window;
     await window.resize(960, 600);
-    await page.getByRole('button', { name: 'Watch a leader crash' }).click({ timeout: WAIT_MS });
+    await startSampleTour(page);
     await page.getByRole('img', { name: /^Timeline.* 5 lanes/ }).waitFor({ timeout: WAIT_MS });
     expect(await hiddenPx(page)).toBeGreaterThan(20);
     await page.getByRole('button', { name: 'n5, clients' }).click();

@@ -1,20 +1,13 @@
 /**
  * `npm run sample:rewrite`: records the shipped sample run again on real processes, and replaces the old one.
  */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, hostname, tmpdir, type } from 'node:os';
-import path from 'node:path';
 import { v7 as uuid } from 'uuid';
-import { compressSampleTrace, getSamplesFolder } from '../../src-main/lab/sample.ts';
 import { applyBookmarkChange } from '../../src-main/trace/bookmarks.ts';
-import { listTableNames } from '../../src-main/trace/schema.ts';
-import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
+import type { SqliteDatabase } from '../../src-main/trace/sqlite.ts';
+import { recordSample } from './record-sample.ts';
 
-const root = path.resolve(import.meta.dirname, '../..');
 /** Playback starts this long before the first leader is elected. */
 const BEFORE_NS = 400_000_000;
-const PACKED_BYTES_MAX = 400_000;
 
 interface Elected {
   readonly leader: string;
@@ -28,17 +21,6 @@ interface Story {
   readonly killedNs: number;
   readonly restartedNs: number;
   readonly endNs: number;
-}
-
-function record(trace: string, home: string): void {
-  const scenario = path.join(getSamplesFolder(), 'leader-crash.yaml');
-  const command = ['src-main/cli/main.ts', 'run', scenario, '--trace', trace];
-  const { status } = spawnSync(process.execPath, command, {
-    cwd: root,
-    env: { ...process.env, QUORUM_LAB_HOME: home },
-    stdio: 'inherit',
-  });
-  if (status !== 0) throw new Error('The run did not meet its scenario’s expectations. Record it again.');
 }
 
 /**
@@ -111,41 +93,4 @@ function addCaptions(database: SqliteDatabase, story: Story): void {
     });
 }
 
-/** Removes the details of this machine from the trace, because the sample is distributed to all users. */
-function forgetThisMachine(database: SqliteDatabase): void {
-  const cores = database.prepare("SELECT json_extract(machine, '$.cores') FROM run").pluck().get();
-  const machine = JSON.stringify({ os: type(), cpu: 'unknown', cores });
-  database.prepare('UPDATE run SET machine = ?').run(machine);
-}
-
-function requireNothingOfThisMachine(database: SqliteDatabase): void {
-  const ours = [hostname(), homedir(), tmpdir(), root].map((word) => word.replaceAll(/\W/g, '\\$&'));
-  const named = new RegExp(`(?<![\\w-])(${ours.join('|')})(?![\\w-])`);
-  for (const table of listTableNames())
-    for (const row of database.prepare(`SELECT * FROM ${table}`).iterate()) {
-      const text = JSON.stringify(row);
-      if (named.test(text)) throw new Error(`The sample names this machine in its table ${table}: ${text}`);
-    }
-}
-
-const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-sample-'));
-try {
-  const trace = path.join(folder, 'sample.qlab');
-  record(trace, path.join(folder, 'home'));
-  const database = openDatabase(trace);
-  const runId = database.prepare('SELECT run_id FROM run').pluck().get() as string;
-  addCaptions(database, storyOf(database));
-  forgetThisMachine(database);
-  requireNothingOfThisMachine(database);
-  database.exec('VACUUM');
-  database.close();
-  const packed = compressSampleTrace(readFileSync(trace));
-  if (packed.length > PACKED_BYTES_MAX) throw new Error(`The sample is too large: ${packed.length} bytes.`);
-  for (const old of readdirSync(getSamplesFolder()).filter((file) => file.endsWith('.br')))
-    rmSync(path.join(getSamplesFolder(), old));
-  const name = `leader-crash.${runId}.qlab.br`;
-  writeFileSync(path.join(getSamplesFolder(), name), packed);
-  console.log(`resources/samples/${name}  ${(packed.length / 1000).toFixed(0)} KB`);
-} finally {
-  rmSync(folder, { recursive: true, force: true });
-}
+recordSample('leader-crash', (database) => addCaptions(database, storyOf(database))).ship();

@@ -11,6 +11,7 @@ import {
   buildExercisePackJsonSchema,
 } from '../../src-main/exercises/json-schema.ts';
 import { buildExperimentJsonSchema } from '../../src-main/experiments/trials/json-schema.ts';
+import { buildTourJsonSchema } from '../../src-main/lab/tour-file.ts';
 import { formatGeneratedFile } from './formatted.ts';
 
 const SCHEMAS = {
@@ -19,6 +20,7 @@ const SCHEMAS = {
   claim: buildClaimJsonSchema,
   exercise: buildExerciseJsonSchema,
   pack: buildExercisePackJsonSchema,
+  tour: buildTourJsonSchema,
 } as const;
 export type SchemaName = keyof typeof SCHEMAS;
 

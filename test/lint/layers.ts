@@ -90,7 +90,7 @@ const windowGroups: readonly (readonly string[])[] = [
   // Search is above all other features, because it searches their contents.
   ['features/search'],
   ['features/runs'],
-  ['features/compare', 'features/report', 'features/summary', 'features/images'],
+  ['features/compare', 'features/report', 'features/summary', 'features/images', 'features/tour'],
   [
     'features/timeline',
     'features/cluster',

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
+import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
@@ -65,8 +66,14 @@ const addKey = computed(() => getCommandShortcut('bookmark.add'));
     <p v-if="bookmarks.bookmarks.length === 0" class="mb-1.5 text-t3">
       No bookmarks yet. A bookmark saves a point in time and your note in the trace file.
     </p>
-    <button v-if="HAS_LAB" type="button" class="button mt-1" @click="runCommand('bookmark.add')">
-      Add bookmark <kbd v-if="addKey" class="key" aria-hidden="true">{{ formatShortcut(addKey) }}</kbd>
-    </button>
+    <div v-if="HAS_LAB" class="mt-1 flex flex-wrap gap-1.5">
+      <button type="button" class="button" @click="runCommand('bookmark.add')">
+        Add bookmark <kbd v-if="addKey" class="key" aria-hidden="true">{{ formatShortcut(addKey) }}</kbd>
+      </button>
+      <template v-if="bookmarks.bookmarks.length > 0">
+        <CommandButton command="tour.bookmarks">Play as tour</CommandButton>
+        <CommandButton command="tour.export">Export as tour</CommandButton>
+      </template>
+    </div>
   </InspectorSection>
 </template>

@@ -106,7 +106,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   }
 
   /** Goes to a bookmark, restoring the cursor, the selected event and the visible time range. */
-  function goTo(bookmark: BookmarkRow): void {
+  function goTo(bookmark: Pick<BookmarkRow, 'atNs' | 'fromNs' | 'toNs' | 'event' | 'title'>): void {
     cursor.pause();
     if (bookmark.fromNs !== null && bookmark.toNs !== null && bookmark.toNs > bookmark.fromNs)
       timeline.showExactly(bookmark.fromNs, bookmark.toNs);

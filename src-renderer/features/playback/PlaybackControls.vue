@@ -37,7 +37,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
 </script>
 
 <template>
-  <div class="flex shrink-0 items-center gap-1">
+  <div class="flex shrink-0 items-center gap-1 group-data-compact/bar:gap-0">
     <span class="mono mr-1.5 whitespace-nowrap text-t2" title="Cursor time">
       <!-- Reserve the maximum width, so that the neighbouring controls do not move during playback. -->
       <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>

@@ -6,7 +6,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
  * Moves the keyboard focus to the Play/Pause button after the user clicks a button that moves the playback
  * cursor. Otherwise Space would activate the clicked button again instead of pausing. If the button was
  * activated by keyboard, the focus stays on it so that the action can be repeated, unless the action starts a
- * replay.
+ * replay. Buttons in a dialog, or in an element marked `data-keeps-focus`, always keep the focus.
  */
 export function usePlayButtonFocus(play: Ref<HTMLElement | null>): void {
   const cursor = useCursorStore();
@@ -30,6 +30,6 @@ export function usePlayButtonFocus(play: Ref<HTMLElement | null>): void {
     const focused = document.activeElement;
     if (!focused || !(isByPointer || name === 'replay')) return;
     if (focused.closest('[role=menu]')) isFromMenu = true;
-    else if (focused.matches('button') && !focused.closest('[role=dialog]')) take();
+    else if (focused.matches('button') && !focused.closest('[role=dialog],[data-keeps-focus]')) take();
   });
 }

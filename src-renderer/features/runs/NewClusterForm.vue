@@ -73,7 +73,7 @@ function start(): void {
 
 <template>
   <form
-    class="grid gap-3 border-b border-line px-4 py-3"
+    class="grid grid-cols-1 gap-3 px-4 [&_label]:grid-cols-1 py-3"
     aria-labelledby="new-cluster"
     novalidate
     @submit.prevent="start"
@@ -137,7 +137,7 @@ function start(): void {
     <p v-if="error" role="alert" class="border-l-2 border-fault pl-3 text-fault">{{ error }}</p>
     <button
       type="submit"
-      class="button button-primary justify-self-start"
+      class="button justify-self-start"
       :disabled="problem !== null || library.busy !== null || connection.state === 'lost'"
     >
       {{ library.busy === 'start' ? 'Starting…' : 'Start cluster' }}

@@ -1,21 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, useTemplateRef } from 'vue';
+import { PROTOCOL_IDS, PROTOCOL_INFO, type ProtocolId } from '../../../src-main/api/index.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize } from '../../wording/format.ts';
 import { useRunLibraryStore } from './library-store.ts';
-
-const ORDER = [
-  'Elections',
-  'Ballots',
-  'Partitions',
-  'Logs',
-  'Clients',
-  'Disks',
-  'Membership',
-  'Random',
-  'Planted bugs',
-];
+import { findScenarioGroups, splitFirstSentence } from './scenario-search.ts';
 
 /**
  * Lists the bundled scenarios and lets the user run their own scenario file. A scenario defines its steps and
@@ -24,21 +14,22 @@ const ORDER = [
 const runs = useRunsStore();
 const library = useRunLibraryStore();
 const connection = useConnectionStore();
+const search = ref('');
+const protocol = ref<ProtocolId | null>(null);
+/** The only group to list, or null for all groups. */
+const chosenGroup = ref<string | null>(null);
+const found = computed(() => findScenarioGroups(runs.scenarios, search.value, protocol.value));
 const groups = computed(() => {
-  const found = new Map<string, typeof runs.scenarios>();
-  for (const scenario of runs.scenarios)
-    found.set(scenario.group, [...(found.get(scenario.group) ?? []), scenario]);
-  return [...found].sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other));
+  const chosen = found.value.filter(({ name }) => name === chosenGroup.value);
+  return chosen.length > 0 ? chosen : found.value;
 });
 const stopsAtFinding = ref(false);
 const error = computed(() => (library.error?.task === 'scenario' ? library.error.text : null));
 const field = useTemplateRef('field');
-const lists = useTemplateRef('lists');
 
-function goTo(group: string): void {
-  const list = lists.value?.find(({ ariaLabel }) => ariaLabel === group);
-  list?.scrollIntoView();
-  list?.querySelector('summary')?.focus();
+function clearSearch(): void {
+  search.value = '';
+  protocol.value = null;
 }
 
 function onChosen(): void {
@@ -49,9 +40,21 @@ function onChosen(): void {
 </script>
 
 <template>
-  <section v-if="runs.scenarios.length > 0" class="px-4 py-3" aria-labelledby="scenarios">
-    <div class="mb-2 flex items-center justify-between gap-3">
-      <h2 id="scenarios" class="text-title font-semibold">Scenarios</h2>
+  <section v-if="runs.scenarios.length > 0" class="@container px-4 py-3" aria-labelledby="scenarios">
+    <div class="mb-2 flex flex-wrap items-center gap-2">
+      <h2 id="scenarios" class="mr-auto text-title font-semibold">Scenarios</h2>
+      <input
+        v-model="search"
+        type="search"
+        class="field w-40"
+        placeholder="Find a scenario"
+        aria-label="Find a scenario"
+        @keydown.escape="search = ''"
+      />
+      <select v-model="protocol" class="field" aria-label="Filter scenarios">
+        <option :value="null">All protocols</option>
+        <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">{{ PROTOCOL_INFO[id].name }}</option>
+      </select>
       <button
         type="button"
         class="button"
@@ -71,38 +74,63 @@ function onChosen(): void {
         @change="onChosen"
       />
     </div>
-    <label class="flex cursor-pointer items-center gap-1.5 text-t2">
-      <input v-model="stopsAtFinding" type="checkbox" class="accent-(--accent)" />
-      Freeze the cluster at the first finding
-    </label>
-    <p v-if="error" role="alert" class="mb-2 border-l-2 border-fault pl-3 text-fault">{{ error }}</p>
-    <div class="mt-2 flex flex-wrap gap-1" role="group" aria-label="Go to a group of scenarios">
-      <button v-for="[group] in groups" :key="group" type="button" class="chip" @click="goTo(group)">
-        {{ group }}
+    <div class="flex flex-wrap justify-between gap-x-4 gap-y-1 text-t2">
+      <p>A scenario starts a cluster and injects faults while you watch.</p>
+      <label class="flex cursor-pointer items-center gap-1.5">
+        <input v-model="stopsAtFinding" type="checkbox" class="accent-(--accent)" />
+        Freeze the cluster at the first finding
+      </label>
+    </div>
+    <p v-if="error" role="alert" class="mt-2 border-l-2 border-fault pl-3 text-fault">{{ error }}</p>
+    <div class="mt-2 flex flex-wrap gap-1" role="group" aria-label="Show one group of scenarios">
+      <button
+        v-for="{ name, scenarios } in found"
+        :key="name"
+        type="button"
+        class="chip"
+        :aria-pressed="name === chosenGroup"
+        @click="chosenGroup = name === chosenGroup ? null : name"
+      >
+        {{ name }} <span class="text-t2">{{ scenarios.length }}</span>
       </button>
     </div>
-    <ul v-for="[group, scenarios] in groups" :key="group" ref="lists" :aria-label="group">
-      <li class="mt-3 mb-1 font-semibold" aria-hidden="true">{{ group }}</li>
-      <li
-        v-for="scenario in scenarios"
-        :key="scenario.name"
-        class="flex items-start justify-between gap-3 border-t border-line py-1"
-      >
-        <details class="min-w-0 flex-1">
-          <summary class="cursor-pointer py-1">{{ scenario.title }}</summary>
-          <p class="mt-1 text-t2">{{ scenario.description }}</p>
-          <p class="mono mt-1 text-t3">{{ pluralize(scenario.nodes, 'node') }} · {{ scenario.profile }}</p>
-        </details>
-        <button
-          type="button"
-          class="button shrink-0"
-          :disabled="library.busy !== null || connection.state === 'lost'"
-          :aria-label="`Run ${scenario.title}`"
-          @click="library.startScenario(scenario.name, stopsAtFinding)"
+    <p v-if="found.length === 0" class="flex items-center gap-3 py-4 text-t2">
+      No scenario matches your search.
+      <button type="button" class="button" @click="clearSearch">Show all scenarios</button>
+    </p>
+    <template v-for="{ name, about, scenarios } in groups" :key="name">
+      <div class="mt-5 mb-1.5 flex flex-wrap gap-x-2">
+        <h3 class="font-semibold">{{ name }}</h3>
+        <p class="text-t2">{{ about }}</p>
+      </div>
+      <ul class="grid gap-x-8 @3xl:grid-cols-2" :aria-label="name">
+        <li
+          v-for="scenario in scenarios"
+          :key="scenario.name"
+          class="flex items-start justify-between gap-3 border-t border-line py-2"
         >
-          Run
-        </button>
-      </li>
-    </ul>
+          <details class="min-w-0 flex-1">
+            <summary class="cursor-pointer">
+              <span class="font-medium">{{ scenario.title }}</span>
+              <span class="ml-2 text-small whitespace-nowrap text-t3">{{
+                PROTOCOL_INFO[scenario.protocol].name
+              }}</span>
+              <span class="mt-0.5 block text-t2">{{ splitFirstSentence(scenario.description).first }}</span>
+            </summary>
+            <p class="text-t2">{{ splitFirstSentence(scenario.description).rest }}</p>
+            <p class="mono mt-1 text-t3">{{ pluralize(scenario.nodes, 'node') }} · {{ scenario.profile }}</p>
+          </details>
+          <button
+            type="button"
+            class="button shrink-0"
+            :disabled="library.busy !== null || connection.state === 'lost'"
+            :aria-label="`Run ${scenario.title}`"
+            @click="library.startScenario(scenario.name, stopsAtFinding)"
+          >
+            Run
+          </button>
+        </li>
+      </ul></template
+    >
   </section>
 </template>

@@ -1,8 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import { readDeclaredFormat, queryTrace, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
-import type { NewRunRequest, RunId, StartedRun, BrowserFile } from '../../../src-main/api/index.ts';
-import type { RunLocation } from '../../../src-main/api/links.ts';
+import { readDeclaredFormat, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
+import type { NewRunRequest, RunId, StartedRun, BrowserFile, Tour } from '../../../src-main/api/index.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -14,11 +13,14 @@ import { getErrorMessage } from '../../wording/format.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import { useTourStore } from '../tour/tour-store.ts';
 import { selectFilesOfOneRun } from './files-of-one-run.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
 
+const YAML = /\.ya?ml$/i;
+
 /** The operation in progress, so that its button can show a busy state. */
-export type RunLibraryAction = 'start' | 'scenario' | 'open' | 'file' | 'sample' | 'delete' | 'rename';
+export type RunLibraryAction = 'start' | 'scenario' | 'open' | 'file' | 'tour' | 'delete' | 'rename';
 
 /** Actions that start, open, rename and delete runs, and the error from the last one that failed. */
 export const useRunLibraryStore = defineStore('library', () => {
@@ -32,6 +34,7 @@ export const useRunLibraryStore = defineStore('library', () => {
   const place = useLocationStore();
   const settings = useSettingsStore();
   const notices = useNewRunNoticeStore();
+  const tour = useTourStore();
   const busy = ref<RunLibraryAction | null>(null);
   const error = ref<{ task: RunLibraryAction; text: string } | null>(null);
   /**
@@ -106,22 +109,25 @@ export const useRunLibraryStore = defineStore('library', () => {
 
   /**
    * Opens dropped or selected files. Files that may be server logs are imported together as one run, and the
-   * others are opened one by one.
+   * others are opened one by one. YAML files come last, because a tour needs its trace.
    */
   async function openFiles(files: readonly BrowserFile[]): Promise<void> {
     const together = selectFilesOfOneRun(files);
-    for (const file of files) if (!together.includes(file)) await openFile(file);
+    const alone = files.filter((file) => !together.includes(file));
+    const isYaml = ({ name }: BrowserFile): boolean => YAML.test(name);
+    for (const file of alone) if (!isYaml(file)) await openFile(file);
     const [first, ...others] = together;
     if (first !== undefined)
       await openStarted(await attempt('file', () => bridge.openFile(first, ...others)));
+    for (const file of alone.filter(isYaml)) await openFile(file);
   }
 
   /**
-   * Opens a file according to its content: a trace, a file to import, a scenario, an experiment, an exercise
-   * pack or exercise results.
+   * Opens a file according to its content: a trace, a file to import, a scenario, an experiment, a tour, an
+   * exercise pack or exercise results.
    */
   async function openFile(file: BrowserFile, stopAtFinding = false): Promise<void> {
-    const isYaml = /\.ya?ml$/i.test(file.name);
+    const isYaml = YAML.test(file.name);
     if (isYaml || /\.json$/i.test(file.name)) {
       // Do not read an oversized file here. The backend reports the error for it.
       const read =
@@ -136,6 +142,9 @@ export const useRunLibraryStore = defineStore('library', () => {
         case 'quorum-lab/scenario':
           view.show('home');
           await startOwnScenario(file.name, read, stopAtFinding);
+          return;
+        case 'quorum-lab/tour':
+          await startTour(() => bridge.call('openTour', { file: file.name, text: read }));
           return;
         case 'quorum-lab/pack':
         case 'quorum-lab/exercise':
@@ -154,22 +163,30 @@ export const useRunLibraryStore = defineStore('library', () => {
   }
 
   /**
-   * Opens the bundled sample run in the Timeline, at the first bookmark that has a saved time range.
-   * @returns The id of the run, or undefined if it could not be opened.
+   * Loads a tour and starts it. If that fails, Home shows the error.
+   * @param firstStep Returns the index of the step to start at.
    */
-  async function openSample(): Promise<RunId | undefined> {
-    const found = await attempt('sample', async () => {
-      const { runId } = await bridge.call('openSample', {});
-      const { bookmarks } = await queryTrace(bridge, runId, 'bookmarks', {});
-      return { runId, bookmarks };
-    });
-    if (found === undefined) return undefined;
-    const { runId, bookmarks } = found;
-    let there: RunLocation = {};
-    for (const { atNs, fromNs, toNs } of bookmarks.toReversed())
-      if (fromNs !== null && toNs !== null) there = { atNs, fromNs, toNs };
-    await place.go({ runId, view: 'timeline', ...there }, choices);
-    return runId;
+  async function startTour(load: () => Promise<Tour>, firstStep = (_: Tour) => 0): Promise<void> {
+    const opened = await attempt('tour', load);
+    if (opened) await tour.start(opened, firstStep(opened));
+    else if (error.value) view.show('home');
+  }
+
+  function openBundledTour(): Promise<void> {
+    return startTour(() => bridge.call('openBundledTour', {}));
+  }
+
+  /** Plays the bookmarks of the bundled sample run as a tour, from the first one that has a time range. */
+  function openSample(): Promise<void> {
+    return startTour(
+      async () =>
+        bridge.call('openTour', await bridge.call('tourOfRun', await bridge.call('openSample', {}))),
+      ({ steps }) =>
+        Math.max(
+          0,
+          steps.findIndex(({ range }) => range !== null),
+        ),
+    );
   }
 
   async function rename(runId: RunId, title: string): Promise<void> {
@@ -190,6 +207,6 @@ export const useRunLibraryStore = defineStore('library', () => {
 
   return {
     ...{ busy, error, open, start, startScenario, startOwnScenario },
-    ...{ openDialog, openFile, openFiles, openSample, rename, remove, dismiss },
+    ...{ openDialog, openFile, openFiles, openBundledTour, openSample, rename, remove, dismiss },
   };
 });

@@ -1,10 +1,20 @@
 import type { Page } from 'playwright';
 import { WAIT_MS } from './person.ts';
 
+/** Opens the bundled sample of a leader crash from the command palette. It starts as a tour in the Timeline. */
+export async function startSampleTour(page: Page): Promise<void> {
+  await page.getByRole('group', { name: 'First steps' }).waitFor({ timeout: WAIT_MS });
+  await page.keyboard.press('Control+K');
+  await page.keyboard.type('watch the sample');
+  await page.keyboard.press('Enter');
+  await page.getByRole('region', { name: 'Tour' }).waitFor({ timeout: WAIT_MS });
+}
+
 /** Opens the sample run in the Cluster view, paused at its last bookmark, after the failover. */
 export async function openSample(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Watch a leader crash' }).click({ timeout: WAIT_MS });
+  await startSampleTour(page);
   await page.getByRole('img', { name: /^Timeline from/ }).waitFor({ timeout: WAIT_MS });
+  await page.getByRole('button', { name: 'Close the tour' }).click();
   await page.keyboard.press('Shift+C');
   await page.locator('button[data-node]').first().waitFor({ timeout: WAIT_MS });
   await page.keyboard.press('End');

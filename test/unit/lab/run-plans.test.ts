@@ -23,7 +23,15 @@ describe('a listed scenario', () => {
   it('has a summary that matches the whole file, although only the header is read', () => {
     const whole = [...listBuiltInScenarios(), ...listPlantedBugScenarios()].map(({ name, scenario }) => {
       const { group, title, description, cluster } = scenario;
-      return { name, group, title, description, nodes: cluster.nodes, profile: cluster.profile };
+      return {
+        name,
+        group,
+        title,
+        description,
+        protocol: cluster.protocol ?? 'raft',
+        nodes: cluster.nodes,
+        profile: cluster.profile,
+      };
     });
     expect(new Set(listed)).toEqual(new Set(whole));
   });

@@ -1,10 +1,10 @@
 /** Tests the sample run that ships with the lab. */
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
-import { compressSampleTrace, BundledSampleRun, getSamplesFolder } from '../../../src-main/lab/sample.ts';
+import { compressSampleTrace, BundledSampleRun, listPackedSamples } from '../../../src-main/lab/sample.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { SCHEMA_VERSION, listTableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -87,26 +87,29 @@ it('A missing sample gives an error with a remedy', async () => {
   );
 });
 
-it('The sample is small, and reveals nothing about the machine that recorded it', async () => {
-  const [packed, ...others] = readdirSync(getSamplesFolder()).filter((name) => name.endsWith('.br'));
-  expect(others).toEqual([]);
-  expect(readFileSync(path.join(getSamplesFolder(), packed ?? '')).length).toBeLessThan(400_000);
-  const copy = path.join(folder, 'copy.qlab');
-  copyFileSync(saved.fileOf(await new BundledSampleRun(saved).open()), copy);
-  const database = openDatabase(copy, { readonly: true });
-  try {
-    expect(JSON.parse(database.prepare('SELECT machine FROM run').pluck().get() as string)).toEqual({
-      os: expect.stringMatching(/^\w+$/) as string,
-      cpu: 'unknown',
-      cores: expect.any(Number) as number,
-    });
-    for (const table of listTableNames())
-      for (const row of database.prepare(`SELECT * FROM ${table}`).iterate())
-        expect(JSON.stringify(row)).not.toMatch(/["\s(=]\/\w+\/|[A-Z]:\\\\/);
-  } finally {
-    database.close();
-  }
-});
+it.each(['leader-crash', 'tour-raft', 'tour-paxos'])(
+  'The recording %s is small, and reveals nothing about the machine that recorded it',
+  async (name) => {
+    const [packed, ...others] = listPackedSamples().filter((sample) => sample.name === name);
+    expect(others).toEqual([]);
+    expect(readFileSync(packed?.file ?? '').length).toBeLessThan(400_000);
+    const copy = path.join(folder, 'copy.qlab');
+    copyFileSync(saved.fileOf(await new BundledSampleRun(saved).open(name)), copy);
+    const database = openDatabase(copy, { readonly: true });
+    try {
+      expect(JSON.parse(database.prepare('SELECT machine FROM run').pluck().get() as string)).toEqual({
+        os: expect.stringMatching(/^\w+$/) as string,
+        cpu: 'unknown',
+        cores: expect.any(Number) as number,
+      });
+      for (const table of listTableNames())
+        for (const row of database.prepare(`SELECT * FROM ${table}`).iterate())
+          expect(JSON.stringify(row)).not.toMatch(/["\s(=]\/\w+\/|[A-Z]:\\\\/);
+    } finally {
+      database.close();
+    }
+  },
+);
 
 function runIn(file: string): string {
   const database = openDatabase(file, { readonly: true });

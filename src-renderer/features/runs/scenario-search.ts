@@ -1,0 +1,49 @@
+import { PROTOCOL_INFO, type ProtocolId, type ScenarioSummary } from '../../../src-main/api/index.ts';
+
+/** The groups of scenarios from the simplest to the most advanced, each with what its scenarios show. */
+const GROUPS: Readonly<Record<string, string>> = {
+  Elections: 'How the nodes choose a leader, and what can delay them.',
+  Ballots: 'How Paxos nodes compete to choose a value.',
+  Partitions: 'What happens when the network splits or slows down.',
+  Logs: 'How the nodes keep their logs the same.',
+  Clients: 'What clients see when replies are lost or out of date.',
+  Disks: 'What survives a power loss or a failing disk.',
+  Membership: 'How nodes join and leave a running cluster.',
+  Random: 'Many faults at once, chosen at random.',
+  'Planted bugs': 'The nodes contain a deliberate mistake, and the checks find it.',
+};
+
+export interface ScenarioGroup {
+  readonly name: string;
+  readonly about: string;
+  readonly scenarios: readonly ScenarioSummary[];
+}
+
+/** Groups the scenarios that use the protocol (any, if null) and contain every word of `search`. */
+export function findScenarioGroups(
+  scenarios: readonly ScenarioSummary[],
+  search: string,
+  protocol: ProtocolId | null,
+): ScenarioGroup[] {
+  const words = search.toLowerCase().split(/\s+/);
+  const found = scenarios.filter((scenario) => {
+    const { title, description, group } = scenario;
+    const text = `${title} ${description} ${group} ${PROTOCOL_INFO[scenario.protocol].name}`.toLowerCase();
+    return (
+      (protocol === null || scenario.protocol === protocol) && words.every((word) => text.includes(word))
+    );
+  });
+  return [...new Set([...Object.keys(GROUPS), ...found.map(({ group }) => group)])]
+    .map((name) => ({
+      name,
+      about: GROUPS[name] ?? '',
+      scenarios: found.filter(({ group }) => group === name),
+    }))
+    .filter((group) => group.scenarios.length > 0);
+}
+
+/** Splits a description into its first sentence and the rest, which may be empty. */
+export function splitFirstSentence(text: string): { first: string; rest: string } {
+  const end = /[.?!]\s/.exec(text)?.index ?? text.length;
+  return { first: text.slice(0, end + 1), rest: text.slice(end + 1).trim() };
+}

@@ -1,0 +1,22 @@
+import type { TourHighlight, TourStep } from '../../../src-main/api/index.ts';
+
+const RING = 'outline: 0.1875rem solid var(--accent); outline-offset: 0.25rem;';
+const MARK = 'outline: 0.125rem solid var(--accent); outline-offset: 0.0625rem; border-radius: 0.1875rem;';
+
+/** The line below a node's role. It shows a vote or a commit index, and is hidden together with the votes. */
+const DETAIL_LINE = '[data-tour-node] g:has(> [data-tour-part="role"]) + g:not([data-tour-part])';
+
+function toSelector({ node, part }: TourHighlight): string {
+  if (part === 'legend') return '[data-tour="legend"]';
+  const ofNode = node === undefined ? '[data-tour-node]' : `[data-tour-node="${CSS.escape(node)}"]`;
+  return part === undefined ? ofNode : `${ofNode} [data-tour-part="${part}"]`;
+}
+
+/** Returns the style sheet that highlights what a step talks about, and hides what it has not explained yet. */
+export function buildSpotlightCss({ highlight, hide }: TourStep): string {
+  return [
+    ...highlight.map((target) => `${toSelector(target)} { ${target.part === undefined ? RING : MARK} }`),
+    ...hide.map((part) => `${toSelector({ part })} { visibility: hidden; }`),
+    ...(hide.includes('votes') ? [`${DETAIL_LINE} { visibility: hidden; }`] : []),
+  ].join('\n');
+}

@@ -1,0 +1,75 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch, watchEffect } from 'vue';
+import type { Tour } from '../../../src-main/api/index.ts';
+import { useAppearanceStore } from '../../stores/appearance.ts';
+import { useCursorStore } from '../../stores/cursor.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useSelectionStore } from '../../stores/selection.ts';
+import { useViewStore } from '../../stores/view.ts';
+import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
+import { useLocationStore } from '../places/location-store.ts';
+
+/** Holds the open tour, and moves the run, the view and the cursor to its current step. */
+export const useTourStore = defineStore('tour', () => {
+  const run = useRunStore();
+  const view = useViewStore();
+  const cursor = useCursorStore();
+  const selection = useSelectionStore();
+  const bookmarks = useBookmarksStore();
+  const place = useLocationStore();
+  const tour = shallowRef<Tour | null>(null);
+  const index = ref(0);
+  /** The number of steps whose run is still being opened. */
+  const opening = ref(0);
+
+  const step = computed(() => tour.value?.steps[index.value] ?? null);
+  const isLast = computed(() => index.value + 1 === tour.value?.steps.length);
+  const isShown = computed(
+    () => step.value !== null && view.needsRun && (opening.value > 0 || run.runId === step.value.runId),
+  );
+  watchEffect(() => {
+    view.isGuided = isShown.value && view.name === step.value?.view;
+  });
+
+  /** Shows a step, and plays its time range unless `isPlayed` is false. */
+  async function goTo(to: number, isPlayed = !useAppearanceStore().reducedMotion): Promise<void> {
+    const wanted = tour.value?.steps[to];
+    if (!wanted) return;
+    index.value = to;
+    if (run.runId !== wanted.runId || run.info === null) {
+      opening.value++;
+      await place.go({ runId: wanted.runId, view: wanted.view }).finally(() => opening.value--);
+      // The user may have moved on while the run was opening.
+      if (step.value !== wanted || run.runId !== wanted.runId) return;
+    } else view.show(wanted.view);
+
+    const { atNs, play, range, event, title } = wanted;
+    selection.clear();
+    bookmarks.goTo({ atNs, event, title, fromNs: range?.fromNs ?? null, toNs: range?.toNs ?? null });
+    if (play && isPlayed) cursor.replay({ ...play, sinceNs: play.fromNs, untilNs: atNs });
+  }
+
+  function start(opened: Tour, at = 0): Promise<void> {
+    tour.value = opened;
+    return goTo(at);
+  }
+
+  function leave(): void {
+    if (isShown.value) cursor.pause();
+    tour.value = null;
+  }
+
+  // When the user plays the recording beyond a step, the text follows the cursor like a caption.
+  watch(
+    () => cursor.atNs,
+    (atNs, beforeNs) => {
+      if (!cursor.playing || !isShown.value || atNs <= (step.value?.atNs ?? 0)) return;
+      const passed = (tour.value?.steps ?? []).findLastIndex(
+        (other) => other.runId === run.runId && beforeNs < other.atNs && other.atNs <= atNs,
+      );
+      if (passed > index.value) index.value = passed;
+    },
+  );
+
+  return { tour, index, step, isLast, isShown, start, goTo, leave };
+});

@@ -1,0 +1,79 @@
+/** Records the runs in `resources/samples` on real processes, and packs them for shipping. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir, hostname, tmpdir, type } from 'node:os';
+import path from 'node:path';
+import { compressSampleTrace, getSamplesFolder, listPackedSamples } from '../../src-main/lab/sample.ts';
+import { listTableNames } from '../../src-main/trace/schema.ts';
+import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
+
+const root = path.resolve(import.meta.dirname, '../..');
+const PACKED_BYTES_MAX = 400_000;
+
+export interface Recording<T> {
+  readonly runId: string;
+  /** The result of `prepare`. */
+  readonly story: T;
+  /** Replaces the shipped recording of the same name. */
+  ship(): void;
+}
+
+/**
+ * Runs the scenario `resources/samples/<name>.yaml`.
+ *
+ * @param prepare Reads or changes the trace before it is packed. It throws to reject the recording.
+ */
+export function recordSample<T>(name: string, prepare: (database: SqliteDatabase) => T): Recording<T> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-sample-'));
+  try {
+    const trace = path.join(folder, 'sample.qlab');
+    record(name, trace, path.join(folder, 'home'));
+    const database = openDatabase(trace);
+    const runId = database.prepare('SELECT run_id FROM run').pluck().get() as string;
+    const story = prepare(database);
+    forgetThisMachine(database);
+    requireNothingOfThisMachine(database);
+    database.exec('VACUUM');
+    database.close();
+    const packed = compressSampleTrace(readFileSync(trace));
+    if (packed.length > PACKED_BYTES_MAX) throw new Error(`The sample is too large: ${packed.length} bytes.`);
+    return { runId, story, ship: () => ship(name, runId, packed) };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function ship(name: string, runId: string, packed: Buffer): void {
+  for (const old of listPackedSamples()) if (old.name === name) rmSync(old.file);
+  const file = `${name}.${runId}.qlab.br`;
+  writeFileSync(path.join(getSamplesFolder(), file), packed);
+  console.log(`resources/samples/${file}  ${(packed.length / 1000).toFixed(0)} KB`);
+}
+
+function record(name: string, trace: string, home: string): void {
+  const scenario = path.join(getSamplesFolder(), `${name}.yaml`);
+  const command = ['src-main/cli/main.ts', 'run', scenario, '--trace', trace];
+  const { status } = spawnSync(process.execPath, command, {
+    cwd: root,
+    env: { ...process.env, QUORUM_LAB_HOME: home },
+    stdio: 'inherit',
+  });
+  if (status !== 0) throw new Error('The run did not meet its scenario’s expectations. Record it again.');
+}
+
+/** Removes the details of this machine from the trace, because the sample is distributed to all users. */
+function forgetThisMachine(database: SqliteDatabase): void {
+  const cores = database.prepare("SELECT json_extract(machine, '$.cores') FROM run").pluck().get();
+  const machine = JSON.stringify({ os: type(), cpu: 'unknown', cores });
+  database.prepare('UPDATE run SET machine = ?').run(machine);
+}
+
+function requireNothingOfThisMachine(database: SqliteDatabase): void {
+  const ours = [hostname(), homedir(), tmpdir(), root].map((word) => word.replaceAll(/\W/g, '\\$&'));
+  const named = new RegExp(`(?<![\\w-])(${ours.join('|')})(?![\\w-])`);
+  for (const table of listTableNames())
+    for (const row of database.prepare(`SELECT * FROM ${table}`).iterate()) {
+      const text = JSON.stringify(row);
+      if (named.test(text)) throw new Error(`The sample names this machine in its table ${table}: ${text}`);
+    }
+}
