@@ -56,8 +56,10 @@ steps:
       About three times per second, the leader sends each follower a short message, called a heartbeat. The
       dots on the links are messages.
 
-      The ring on each follower is its election timer. It counts down from a random time, the election
-      timeout, which here is 1.5 to 3 seconds.
+      If the leader falls silent, the others pick a new one. That is called an election.
+
+      The ring on each follower is its election timer. It counts down to an election from a random time, the
+      election timeout, which here is 1.5 to 3 seconds.
 
       Every heartbeat refills the ring. While heartbeats arrive, no timer runs out.
 
@@ -72,10 +74,10 @@ steps:
       is called a write.
 
       Each node keeps a log: a numbered list of entries on its disk. Each square is an entry. n2 adds the
-      write as entry 2, so its log now ends at #2. The digit inside a square says which leader added it: 1
-      is the first. (Every new leader starts with one empty entry.)
+      write as entry 2, so its log now ends at #2. The digit 1 inside a square means that the cluster’s first
+      leader added it. Entry 1 holds no data: every new leader adds such an entry to mark its start.
 
-      Only n2 has the write, so it is not safe yet. The client must wait.
+      Only n2 has the write, so one crash could still lose it. The client must wait.
 
   - title: A majority commits the write
     at: 4.518796056s
@@ -87,9 +89,11 @@ steps:
       replies.
 
       As soon as 3 of 5 nodes have stored it, counting n2 itself, the entry is committed: it can no longer
-      be lost. Its square fills in, and n2 tells the client that the write is done.
+      be lost. Its square fills in, and n2 tells the client that the write is done. We say that n2
+      acknowledges the write.
 
-      n2 does not wait for the rest. The followers learn of the commit from the next heartbeat.
+      n2 does not wait for the other two, although here they are just as quick. The followers
+      learn of the commit from the next heartbeat.
 
   - chapter: An election
     title: The leader crashes
@@ -117,8 +121,9 @@ steps:
       Each election has a number, called a term. That is the digit in the squares. n1 raises its term from 1
       to 2, votes for itself, and sends RequestVote messages to the others.
 
-      A node has one vote per term, and cannot change it. It refuses a candidate whose log is less up to
-      date than its own.
+      A node has one vote per term, and cannot change it. It refuses a candidate whose log is behind its own:
+      one that ends in a lower term, or is shorter in the same term. The others still show their votes from
+      term 1.
 
   - title: Three votes win
     at: 7.012413485s
@@ -128,7 +133,8 @@ steps:
       The candidate counts its own votes. With its own vote and two replies, n1 has 3 of 5. It becomes the
       leader at once, without waiting for more replies.
 
-      A majority can vote for only one node, so a term never has two leaders.
+      A majority can vote for only one node, so a term never has two leaders. A leader’s box shows its last
+      committed entry, such as “commit 2”.
 
       If candidates split the votes and none gets a majority, a timer runs out again and a new term begins.
 
@@ -139,8 +145,8 @@ steps:
     text: |
       We restart n2. Its disk still says term 1, but a heartbeat from n1 says term 2.
 
-      The higher term always wins. n2 is now a follower, and copies the entry that it missed. It does not
-      get its old job back.
+      The higher term always wins. n2 is now a follower, and copies entry 3, with which n1 marked its start.
+      It does not get its old job back.
 
   - chapter: A partition
     title: The network splits
@@ -152,15 +158,17 @@ steps:
       other three nodes. The red links lose every message.
 
       n1 still believes that it leads, and adds a client’s write as entry 4. But only 2 of 5 nodes can store
-      it. That is not a majority, so the entry is not committed.
+      it. That is not a majority, so the entry is not committed. The hollow star and “cannot commit” show
+      what n1 does not know yet.
 
   - title: The majority carries on
     at: 12.097494515s
     play: { from: 10.32254273s, over: 5s }
     highlight: [n3]
     text: |
-      To the other three nodes, the silence looks just like a crash. Their timers run out, and they elect n3
-      in term 3. They are a majority, and they commit a new write as entry 5.
+      To the other three nodes, the silence looks just like a crash. One of their timers runs out, and they
+      elect n3 in term 3. They are a majority, so they commit their own entry 4, which marks the start of n3.
+      Then they commit a new write as entry 5.
 
       Two nodes now have a star, in different terms. That is safe, because only a group with a majority of
       all five nodes can commit.
@@ -191,7 +199,7 @@ steps:
     highlight: [n3.log]
     text: |
       We kill a third node. n3 adds the next write as entry 7, but 2 of 5 nodes cannot commit it. Two nodes
-      could not elect a leader either.
+      could not elect a leader either. (A box shows only the newest entries of a long log.)
 
       The cluster stops rather than risk a wrong answer. Nothing that was committed is lost. When any one of
       the three restarts, there is a majority again and writes continue.
@@ -206,10 +214,11 @@ steps:
       recording.
 
       Paxos says ballot for term, promise for vote, slot for a place in the log, and chosen for committed.
-      Ballot 1.n1 means round 1, started by n1.
+      A ballot is a number and the node that started it, such as 1.n1. The higher number wins, and then the
+      higher node.
 
       The leader n1 has crashed. n5 was down for a while and missed slots 2 and 3. Raft would not let n5
-      lead.
+      lead. The timers are long here, so that we can choose who tries.
 
   - title: In Paxos, any node may lead
     run: 01a2b2a6-d508-701e-a604-01b016cb882e
@@ -217,8 +226,8 @@ steps:
     play: { from: 4.090094108s, over: 7s }
     highlight: [n5]
     text: |
-      We tell n5 to try. It sends Prepare messages with a higher ballot, and the others promise to ignore
-      lower ballots.
+      We tell n5 to try. It sends Prepare messages with ballot 1.n5, which is higher than 1.n1. The others
+      promise to ignore lower ballots.
 
       Each promise also carries the writes that n5 is missing. With 3 of 5 promises, n5 leads, and it has
       slots 2 and 3.

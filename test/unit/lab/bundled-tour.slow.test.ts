@@ -135,6 +135,8 @@ it.each([
   ['leader', 'The leader decides'],
   ['follower', 'They copy what the leader sends'],
   ['heartbeat', 'called a heartbeat'],
+  ['election', 'called an election'],
+  ['acknowledge', 'acknowledges the write'],
   ['client', 'A client is'],
   ['log', 'a log: a numbered list'],
   ['commit', 'committed: it can no longer be lost'],
