@@ -66,8 +66,8 @@ function replay(): void {
     data-testid="election-chip"
   >
     <RoleGlyph :node="{ role: 'leader', status: 'running' }" />
-    <span>{{ sentence }} ·</span>
-    <button type="button" class="cursor-pointer text-accent hover:underline" @click="replay">
+    <span>{{ sentence }}&nbsp;·</span>
+    <button type="button" class="shrink-0 cursor-pointer text-accent hover:underline" @click="replay">
       Replay<span class="max-[1000px]:sr-only"> this election</span>
     </button>
   </div>

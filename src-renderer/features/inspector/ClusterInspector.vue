@@ -119,10 +119,10 @@ const operations = computed(() => displayed.state?.operations ?? null);
       </template>
     </dl>
     <div class="mt-2 flex flex-wrap items-center gap-x-3 gap-y-1">
-      <CommandButton v-if="HAS_LAB" command="run.fork">Fork from here…</CommandButton>
+      <CommandButton v-if="HAS_LAB && !exercises.isOpen" command="run.fork">Fork from here…</CommandButton>
       <ForkOrigin v-if="run.info?.forkedFrom" :from="run.info.forkedFrom" />
     </div>
-    <p v-if="control.ready === true" class="mt-2 text-t2">
+    <p v-if="control.ready === true && !exercises.isOpen" class="mt-2 text-t2">
       Click a node or press its number. Then press <kbd class="key">K</kbd> to kill it,
       <kbd class="key">P</kbd> to pause it or <kbd class="key">R</kbd> to restart it.
     </p>
