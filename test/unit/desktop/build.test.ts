@@ -8,7 +8,7 @@ import { ensureBuilt, isBuildUpToDate } from '../../../src-main/desktop/launcher
 const BUNDLER = `
   import { mkdirSync, writeFileSync } from 'node:fs';
   if (process.env.BUNDLER_FAILS) { console.error('src-main/x.ts: unexpected token'); process.exit(1); }
-  for (const file of ['out/main/main.js', 'out/preload/preload.cjs', 'out/renderer/index.html']) {
+  for (const file of ['out/main/main.js', 'out/preload/preload.cjs', 'out/renderer/index.html', 'out/replay/window.js']) {
     mkdirSync(file.slice(0, file.lastIndexOf('/')), { recursive: true });
     writeFileSync(file, '');
   }`;

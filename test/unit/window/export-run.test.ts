@@ -20,7 +20,21 @@ describe('exporting a run', () => {
     expect(exchange.format).toBe('ndjson');
   });
 
-  it('exports the trace file by default, and can show it in its folder', async () => {
+  it('exports a replay page by default, for a time range if one is given', async () => {
+    lab.on('exportReport', () => null);
+    const exchange = useImportExportStore();
+    exchange.open(run('raft'));
+    await exchange.start();
+    Object.assign(exchange.range, { isLimited: true, fromS: 1.5, toS: 4 });
+    await exchange.start();
+    const params = { runId: RUN, format: 'replay', redact: false, sections: [] };
+    expect(lab.calls.slice(-2)).toEqual([
+      { method: 'exportReport', params },
+      { method: 'exportReport', params: { ...params, range: { fromNs: 1.5e9, toNs: 4e9 } } },
+    ]);
+  });
+
+  it('exports the trace file, and can show it in its folder', async () => {
     const answer = { name: 'a-run.qlab', bytes: 9, events: 3, download: null, shownAs: 'that-file' };
     lab.on('exportTrace', () => answer);
     lab.on('showExport', () => {
@@ -28,6 +42,7 @@ describe('exporting a run', () => {
     });
     const exchange = useImportExportStore();
     exchange.open(run('raft'));
+    exchange.way = 'qlab';
     await exchange.start();
     expect(lab.calls).toContainEqual({
       method: 'exportTrace',

@@ -112,9 +112,9 @@ describe('the strip under a lane', () => {
     class Image {
       readonly width: number;
       readonly data: Uint8ClampedArray;
-      constructor(width: number, height: number) {
+      constructor(data: Uint8ClampedArray, width: number) {
         this.width = width;
-        this.data = new Uint8ClampedArray(4 * width * height);
+        this.data = data;
       }
     }
     class Offscreen {

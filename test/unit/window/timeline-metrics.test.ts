@@ -12,7 +12,7 @@ import {
 } from '../../../src-renderer/components/charts/statistics.ts';
 import { findElection, findFault } from '../../../src-renderer/drawing/spans.ts';
 import { findPeriodWithClosestDuration } from '../../../src-renderer/features/latency/latency-samples.ts';
-import { renderLatencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
+import { renderLatencyChart } from '../../../src-main/report/html/latency-chart.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('the election metrics of a run', () => {
