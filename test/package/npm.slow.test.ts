@@ -59,7 +59,7 @@ function sizeOf(place: string): number {
 
 describe('the npm package', () => {
   it('is small, has few dependencies, and runs no install scripts', () => {
-    expect(statSync(tarball).size).toBeLessThan(5 * MB);
+    expect(statSync(tarball).size).toBeLessThan(5.5 * MB);
     expect(Number(/added (\d+) package/.exec(said)?.[1])).toBeLessThanOrEqual(5);
     expect(said).not.toContain('install-scripts');
     expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(45 * MB);

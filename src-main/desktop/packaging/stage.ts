@@ -18,10 +18,10 @@ interface Manifest {
 /** This dependency is not bundled, because it is compiled for each platform. */
 const NATIVE = 'better-sqlite3';
 /**
- * The files not to ship. `.built-from` is specific to this machine, and the packaging resources are only
- * needed to build packages.
+ * The files not to ship. `.built-from` is specific to this machine, the packaging resources are only
+ * needed to build packages, and only the repository's README shows the animation.
  */
-const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging']);
+const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging', 'resources/docs/images/election.gif']);
 
 /** Empties `folder` and fills it from a finished build. */
 export function stagePackageFiles(root: string, folder: string): void {
