@@ -104,9 +104,10 @@ describe('the commands in the manual', () => {
         mkdirSync(path.join(folder, 'store/latest'), { recursive: true });
         writeFileSync(path.join(folder, 'store/latest/history.edn'), HISTORY);
       }
+      const trace = path.join(folder, 'run.qlab');
+      if (/sqlite3|(report|export) run\.qlab /.test(command) && !existsSync(trace))
+        await runCli('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
       if (command.includes('sqlite3')) {
-        const trace = path.join(folder, 'run.qlab');
-        if (!existsSync(trace)) await runCli('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
         query(folder, command);
         continue;
       }
