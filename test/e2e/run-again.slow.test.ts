@@ -92,10 +92,10 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
 
       await page.keyboard.press('Shift+H');
-      await page.getByRole('searchbox').fill('raft');
+      await page.getByRole('searchbox', { name: 'Find a run' }).fill('raft');
       const rows = page.getByRole('button', { name: /^Open (The leader crashes|3 Paxos nodes)/ });
       await expect.poll(() => rows.count()).toBe(1);
-      await page.getByRole('searchbox').fill('paxos');
+      await page.getByRole('searchbox', { name: 'Find a run' }).fill('paxos');
       await expect.poll(() => rows.count()).toBe(2);
       await takeThemeScreenshots(window, 'again-home');
       await page.getByRole('button', { name: /^More actions for 3 Paxos nodes/ }).press('Enter');
