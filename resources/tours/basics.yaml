@@ -118,8 +118,9 @@ steps:
       The timer of n1 runs out first, so n1 starts an election. It becomes a candidate: a node that wants to
       lead.
 
-      Each election has a number, called a term. That is the digit in the squares. n1 raises its term from 1
-      to 2, votes for itself, and sends RequestVote messages to the others.
+      Each election has a number, called a term. Each square shows the term in which its entry was added.
+      n1 raises its term from 1 to 2, votes for itself, and asks the others for their votes in messages called
+      RequestVote.
 
       A node has one vote per term, and cannot change it. It refuses a candidate whose log is behind its own:
       one that ends in a lower term, or is shorter in the same term. The others still show their votes from
@@ -226,8 +227,8 @@ steps:
     play: { from: 4.090094108s, over: 7s }
     highlight: [n5]
     text: |
-      We tell n5 to try. It sends Prepare messages with ballot 1.n5, which is higher than 1.n1. The others
-      promise to ignore lower ballots.
+      We tell n5 to try. It asks for promises, in messages called Prepare. Its ballot, 1.n5, is higher than
+      1.n1. The others promise to ignore lower ballots.
 
       Each promise also carries the writes that n5 is missing. With 3 of 5 promises, n5 leads, and it has
       slots 2 and 3.
