@@ -6,6 +6,7 @@ import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { TraceReaderProcess } from '../cluster/reader-process.ts';
 import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { toOwnExerciseId } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { findExerciseId, gradeTrace, type TraceQueryFunction } from '../exercises/graded-trace.ts';
 import type { AttemptGrade, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
@@ -139,7 +140,9 @@ function gradeFile(file: string, traceFile: string, known: readonly Exercise[]):
   return withTraceReader(traceFile, async (ask) => {
     const id = await findExerciseId(ask);
     if (id === undefined) return `${file} is not an exercise attempt: no exercise was started in this run.`;
-    const exercise = known.find((one) => one.id === id);
+    // A copy of a built-in exercise from an earlier version differs from today's, and so has an id of its own.
+    const exercise =
+      known.find((one) => one.id === id) ?? known.find((one) => one.id === toOwnExerciseId(id));
     if (exercise === undefined)
       return `${file} is an attempt at "${id}", which is not a built-in exercise. Specify its file with --exercise.`;
     const { runId } = await ask('info', {});

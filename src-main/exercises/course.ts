@@ -81,7 +81,11 @@ const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Co
 function withDistinctId(exercise: Exercise, shipped: readonly Exercise[]): Exercise {
   const same = shipped.find(({ id }) => id === exercise.id);
   if (same === undefined || JSON.stringify(same) === JSON.stringify(exercise)) return exercise;
-  return { ...exercise, id: `${exercise.id}-own` };
+  return { ...exercise, id: toOwnExerciseId(exercise.id) };
+}
+
+export function toOwnExerciseId(builtInId: string): string {
+  return `${builtInId}-own`;
 }
 
 /**
