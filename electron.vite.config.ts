@@ -29,7 +29,7 @@ const entries = {
   'event-writer': source('src-main/trace/recorder/event-writer.ts'),
   reader: source('src-main/trace/reader/main.ts'),
   writer: source('src-main/trace/writer/main.ts'),
-  exchange: source('src-main/trace/exchange/main.ts'),
+  exchange: source('src-main/exchange/main.ts'),
   reporter: source('src-main/report/main.ts'),
   audit: source('src-main/node/audit/main.ts'),
   checker: source('src-main/checks/trace/main.ts'),

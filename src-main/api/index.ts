@@ -21,11 +21,11 @@ export { getAppliedIndex, formatEntryTerm, getLogIndexIfRecorded } from '../trac
 export { parseRecordedCommand } from '../trace/model/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/columns.ts';
 export type { ColumnarRows } from '../trace/model/columns.ts';
-export { escapeMarkup } from '../trace/model/escape-markup.ts';
+export { escapeMarkup } from '../text/escape-markup.ts';
 export { getImportFormat } from '../trace/model/imported.ts';
-export * from '../trace/model/import-summary.ts';
-export type * from '../trace/model/incidents.ts';
-export * from '../trace/model/report-formats.ts';
+export * from '../exchange/model/import-summary.ts';
+export type * from '../exchange/model/incidents.ts';
+export * from '../exchange/model/report-formats.ts';
 export { readSourceLines } from '../trace/model/source-lines.ts';
 export * from '../trace/model/certainty.ts';
 export * from '../trace/model/coverage.ts';
@@ -38,14 +38,14 @@ export * from '../consensus/members.ts';
 export * from '../trace/model/members.ts';
 export { readElectionTimer, type ElectionTimerReading } from '../trace/model/election-timer.ts';
 export { MAJORITY_QUORUMS, resolveQuorumSize, readQuorums, formsQuorum } from '../trace/model/quorums.ts';
-export { appendUnit, formatInteger, formatSize } from '../trace/model/amounts.ts';
-export * from '../trace/model/time-format.ts';
-export { addBomIfNeeded, formatCsvRow } from '../trace/model/csv.ts';
-export * from '../trace/model/describe-leader-loss.ts';
+export { appendUnit, formatInteger, formatSize } from '../text/amounts.ts';
+export * from '../text/time-format.ts';
+export { addBomIfNeeded, formatCsvRow } from '../text/csv.ts';
+export * from '../trace/wording/describe-leader-loss.ts';
 export { getFaultName, isInferredFault } from '../trace/model/faults/inferred.ts';
-export { describeCommand } from '../trace/model/describe-command.ts';
-export { readDeclaredFormat } from '../trace/model/file-formats.ts';
-export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../trace/model/text-decoding.ts';
+export { describeCommand } from '../trace/wording/describe-command.ts';
+export { readDeclaredFormat } from '../text/file-formats.ts';
+export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../text/text-decoding.ts';
 export type * from '../checks/model/verdict.ts';
 export {
   describeOmittedFindings,
@@ -67,7 +67,7 @@ export * from '../experiments/model/results.ts';
 export { sortAscending, quantile } from '../experiments/statistics/quantiles.ts';
 export type { Configuration, FollowerProgressState, ReadMode } from '../consensus/replica.ts';
 export type { Entry, LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
-export * from '../trace/model/exchange-formats.ts';
+export * from '../exchange/model/exchange-formats.ts';
 export type { RunComparisonScope, ComparedEvent } from '../trace/model/run-outline.ts';
 export * from '../trace/model/divergence.ts';
 export * from '../trace/model/faults/fault.ts';
@@ -78,7 +78,7 @@ export * from '../trace/model/faults/failpoint-names.ts';
 export { canCommit } from '../trace/model/can-commit.ts';
 export { isMessageHoldingFault, blocksLink, blocksMessages } from '../trace/model/faults/blocking.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';
-export * from '../trace/model/faults/describe-fault.ts';
+export * from '../trace/wording/describe-fault.ts';
 export { parseRecordedFault } from '../trace/model/faults/recorded-fault.ts';
 export {
   hasBallots,
@@ -92,7 +92,7 @@ export {
   PROTOCOL_INFO,
   getVocabulary,
 } from '../trace/model/protocols.ts';
-export { formatFieldValue } from '../trace/model/format-field-value.ts';
+export { formatFieldValue } from '../trace/wording/format-field-value.ts';
 export { capitalize, RAFT_VOCABULARY } from '../trace/model/protocol-vocabulary.ts';
 export type { ProtocolVocabulary } from '../trace/model/protocol-vocabulary.ts';
 export type { ProtocolId } from '../consensus/protocols.ts';

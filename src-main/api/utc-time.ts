@@ -1,5 +1,5 @@
 /** Converts times in a run to UTC, for the window and the command line. */
-import { formatEventTimestamp } from '../trace/model/time-format.ts';
+import { formatEventTimestamp } from '../text/time-format.ts';
 
 /**
  * Returns the wall-clock time of an event in ISO 8601 format, to the microsecond. Returns undefined if the

@@ -19,7 +19,7 @@ import { writeFindings } from '../cluster/trace-writer.ts';
 import { hasImportedHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
-import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
+import { formatDuration, formatEventTimestamp, formatTimestamp } from '../text/time-format.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';

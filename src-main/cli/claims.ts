@@ -2,7 +2,7 @@
  * `quorum-lab experiment claims`: runs experiments that test the statements made in an introductory article
  * on Paxos and Raft, and prints the verdicts.
  */
-import { appendUnit } from '../trace/model/amounts.ts';
+import { appendUnit } from '../text/amounts.ts';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { readBuiltInClaims, type ClaimFile } from '../experiments/claims/claim-file.ts';

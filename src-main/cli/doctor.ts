@@ -8,7 +8,7 @@ import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { isSourceCheckout } from '../runtime/command-text.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { getUiFolder } from '../lab/ui-files.ts';
-import { formatMilliseconds } from '../trace/model/time-format.ts';
+import { formatMilliseconds } from '../text/time-format.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { diagnoseElectron } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';

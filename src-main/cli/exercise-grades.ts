@@ -20,10 +20,10 @@ import { parseStudentResults } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
-import { addBomIfNeeded, toTerminalSafeCsv } from '../trace/model/csv.ts';
-import { isTraceName } from '../trace/model/exchange-formats.ts';
-import { readDeclaredFormat } from '../trace/model/file-formats.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { addBomIfNeeded, toTerminalSafeCsv } from '../text/csv.ts';
+import { isTraceName } from '../exchange/model/exchange-formats.ts';
+import { readDeclaredFormat } from '../text/file-formats.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
 import { withTraceFile } from './trace-file.ts';
 

@@ -36,7 +36,7 @@ import { withRunFolder } from '../lab/run-folder.ts';
 import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import { parseScheduleActions } from '../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import { runInterruptibly } from './interruptible.ts';
 import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';

@@ -5,7 +5,7 @@ import { PREDICTED_SPLIT_VOTE_RATE_INFO } from '../experiments/model/results.ts'
 import type { ConfidenceInterval, MachineNoiseMetrics } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../experiments/trials/summary.ts';
-import { formatMilliseconds } from '../trace/model/time-format.ts';
+import { formatMilliseconds } from '../text/time-format.ts';
 import { formatTextTable } from './output.ts';
 
 export interface ExperimentOutcome {

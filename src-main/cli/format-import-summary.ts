@@ -3,7 +3,7 @@ import {
   describeSkippedFiles,
   formatFileTimeRange,
   type ImportSummary,
-} from '../trace/model/import-summary.ts';
+} from '../exchange/model/import-summary.ts';
 import { escapeToOneLine, formatTextTable, pluralize } from './output.ts';
 
 export function formatImportSummary(summary: ImportSummary): string {

@@ -2,11 +2,11 @@
 import { describeOmittedFindings, splitByRule } from '../checks/model/finding-groups.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
-import { formatSize } from '../trace/model/amounts.ts';
+import { formatSize } from '../text/amounts.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import { formatTextTable, pluralize } from './output.ts';
 import { countOutcomes } from '../trace/model/rule-outcome.ts';
 

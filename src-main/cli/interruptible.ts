@@ -1,6 +1,6 @@
 /** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
-import { formatEstimatedDuration } from '../trace/model/time-format.ts';
+import { formatEstimatedDuration } from '../text/time-format.ts';
 import { printProgress } from './output.ts';
 
 /**

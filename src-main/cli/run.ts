@@ -31,7 +31,7 @@ import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
 import { saveScenarioVerdict } from '../lab/scenario-verdict.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import { ShutdownProgressReporter } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
 import {

@@ -21,7 +21,7 @@ import { parseSchedule } from '../simulation/schedule/read.ts';
 import { countActionsAndClientCalls, type Schedule } from '../simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
-import { formatDuration, formatEstimatedDuration } from '../trace/model/time-format.ts';
+import { formatDuration, formatEstimatedDuration } from '../text/time-format.ts';
 import { addProtocolOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
 

@@ -24,7 +24,7 @@ const SOURCES: Record<ChildKind, string> = {
   recorder: '../trace/recorder/main.ts',
   reader: '../trace/reader/main.ts',
   writer: '../trace/writer/main.ts',
-  exchange: '../trace/exchange/main.ts',
+  exchange: '../exchange/main.ts',
   reporter: '../report/main.ts',
   audit: '../node/audit/main.ts',
   checker: '../checks/trace/main.ts',

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { ExchangeError, UnrelatedFilesError } from '../trace/exchange/output-file.ts';
+import { ExchangeError, UnrelatedFilesError } from '../exchange/common/output-file.ts';
 import { registerFilesForCleanup } from '../runtime/scratch.ts';
 import type {
   ExportOptions,
@@ -19,8 +19,8 @@ import type {
   ReportOutcome,
   ReportRequest,
   UnpackOptions,
-} from '../trace/exchange/exchange-messages.ts';
-import { removePartialOutput } from '../trace/exchange/partial-output.ts';
+} from '../exchange/exchange-messages.ts';
+import { removePartialOutput } from '../exchange/common/partial-output.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import { SupervisedChildProcess, type ChildExit } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';

@@ -7,7 +7,7 @@ import type { ControllableCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
 import type { CallResult, ClientCall } from '../node/node-messages.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
-import { describeFault } from '../trace/model/faults/describe-fault.ts';
+import { describeFault } from '../trace/wording/describe-fault.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { WorkloadRequest } from '../trace/model/workload.ts';

@@ -3,7 +3,7 @@
  * files list them under the key `moments`.
  */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import {
   conditionInputSchema,
   CONDITION_EXAMPLES,

@@ -3,11 +3,11 @@
  * as single files.
  */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
-import { readDeclaredFormat } from '../trace/model/file-formats.ts';
+import { readDeclaredFormat } from '../text/file-formats.ts';
 import {
   exerciseFileSchema,
   exerciseSchema,

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { stepSchema, stepTimingFields } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';

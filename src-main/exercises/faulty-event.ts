@@ -4,7 +4,7 @@
  */
 import { formatEventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { parseLegacyReason } from '../trace/model/legacy-reasons.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import type { EventPattern } from './faulty-event-schema.ts';
 import type { Exercise } from './exercise.ts';
 import { getLegacyEventDescription } from './legacy-event-descriptions.ts';

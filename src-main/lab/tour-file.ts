@@ -4,7 +4,6 @@ import { z } from 'zod';
 import { MAX_EXERCISE_FILE_CHARS } from '../api/limits.ts';
 import { TOUR_NODE_PARTS, TOUR_VIEWS, type Tour, type TourHighlight, type TourPart } from '../api/tour.ts';
 import { parseDuration } from '../scenarios/duration.ts';
-import { toJsonSchema } from '../scenarios/language/json-schema.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import { readStoredYaml } from '../scenarios/yaml-file.ts';
 import type { SingleTraceQueryFunction } from './recorded-scenario.ts';
@@ -50,7 +49,7 @@ const stepSchema = z
       refuse('the range must end after it starts', 'range', 'to');
   });
 
-const tourSchema = z.strictObject({
+export const tourSchema = z.strictObject({
   format: z.literal('quorum-lab/tour', 'a tour must start with "format: quorum-lab/tour"'),
   version: z.literal(1, 'this version of Quorum Lab supports only version 1 tours'),
   title,
@@ -130,12 +129,4 @@ export async function createTourFromBookmarks(
   const text = `# To add highlights and slow motion, see "Tours" in Help.\n${stringify(tour)}`;
   parseTour('the tour of these bookmarks', text);
   return text;
-}
-
-export function buildTourJsonSchema(): object {
-  return {
-    ...toJsonSchema(tourSchema),
-    title: 'Quorum Lab tour',
-    description: 'A guided tour of recorded runs. See resources/docs/tours.md for every field.',
-  };
 }

@@ -21,11 +21,11 @@ import type {
   ExportOutcome,
   ImportOutcome,
   ImportExportProgress,
-} from '../trace/exchange/exchange-messages.ts';
-import { ExchangeError } from '../trace/exchange/output-file.ts';
-import { buildExportFileName, type GroupChoice } from '../trace/model/exchange-formats.ts';
+} from '../exchange/exchange-messages.ts';
+import { ExchangeError } from '../exchange/common/output-file.ts';
+import { buildExportFileName, type GroupChoice } from '../exchange/model/exchange-formats.ts';
 import { findSqliteHeader, readFileHead } from '../trace/reader/compressed-header.ts';
-import { buildReportFileName } from '../trace/model/report-formats.ts';
+import { buildReportFileName } from '../exchange/model/report-formats.ts';
 import type { DataRoot } from './data-root.ts';
 import { NO_PDF_IN_BROWSER, type HostEnvironment } from './host.ts';
 import type { CheckableTrace } from './trace-checks.ts';

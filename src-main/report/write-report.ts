@@ -14,17 +14,17 @@ import type {
   ImportExportProgress,
   ReportOutcome,
   ReportRequest,
-} from '../trace/exchange/exchange-messages.ts';
+} from '../exchange/exchange-messages.ts';
 import {
   ExchangeError,
   rejectExistingFile,
   rejectSourceAsOutput,
   writeExportAtomically,
   writeStandardOutput,
-} from '../trace/exchange/output-file.ts';
-import type { ExportOutput } from '../trace/exchange/output-file.ts';
-import { getImportScratchFolder } from '../trace/exchange/partial-output.ts';
-import { copyTrace } from '../trace/exchange/trace-copy.ts';
+} from '../exchange/common/output-file.ts';
+import type { ExportOutput } from '../exchange/common/output-file.ts';
+import { getImportScratchFolder } from '../exchange/common/partial-output.ts';
+import { copyTrace } from '../exchange/qlab/trace-copy.ts';
 import { openTrace } from '../trace/reader/open.ts';
 import { renderReportPage } from './html/report-page.ts';
 import { LIGHT_TOKENS } from './light-tokens.ts';

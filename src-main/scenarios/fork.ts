@@ -21,7 +21,7 @@ import type { Schedule } from '../simulation/schedule/schedule.ts';
 import { capitalize } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import type { WorkloadRequest } from '../trace/model/workload.ts';
 import { removeSideFiles } from '../trace/side-files.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';

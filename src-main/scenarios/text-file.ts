@@ -1,6 +1,6 @@
 /** Reads a user's text file in any supported encoding. */
 import { readFileSync } from 'node:fs';
-import { TextDecodingError, decodeTextFile } from '../trace/model/text-decoding.ts';
+import { TextDecodingError, decodeTextFile } from '../text/text-decoding.ts';
 
 /** An error in a user's file. The message gives the file, line and column, and says what was expected. */
 export class FileError extends Error {}

@@ -13,7 +13,7 @@ import {
   STATE_CHANGING_EVENT_KINDS,
 } from '../trace/model/reducer.ts';
 import { AwaitableClusterState, type ObservedClusterState } from '../control/live-state.ts';
-import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTimestamp } from '../text/time-format.ts';
 import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
 import { ABORT_REASON_REPLACED_BY_FORK } from './performing/step-run-config.ts';
 import { isSoakTest } from './performing/soak.ts';

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IMPORT_LIMITS, startExport, startImport } from '../../src-main/cluster/exchange-process.ts';
 import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { createAppBackend } from '../../src-main/lab/lab.ts';
-import { withTrace, sampleStates } from '../unit/trace/exchange/exchange-helpers.ts';
-import { etcdLog } from '../unit/trace/exchange/server-logs/written-logs.ts';
+import { withTrace, sampleStates } from '../unit/exchange/exchange-helpers.ts';
+import { etcdLog } from '../unit/exchange/server-logs/written-logs.ts';
 import { startCluster, type TestCluster } from './test-cluster.ts';
 import { runCli } from './run-cli.ts';
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { simulate } from '../unit/report/report-helpers.ts';
-import { ExchangeFolder } from '../unit/trace/exchange/exchange-helpers.ts';
+import { ExchangeFolder } from '../unit/exchange/exchange-helpers.ts';
 import { runCli } from './run-cli.ts';
 
 const folder = new ExchangeFolder();

@@ -9,7 +9,7 @@ import type { TraceCheckStatus } from '../../src-main/api/contract.ts';
 import type { TraceCheckResult } from '../../src-main/checks/model/verdict.ts';
 import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
 import { TraceCheckManager, type CheckableTrace } from '../../src-main/lab/trace-checks.ts';
-import { ExchangeFolder } from '../unit/trace/exchange/exchange-helpers.ts';
+import { ExchangeFolder } from '../unit/exchange/exchange-helpers.ts';
 import { brokenTrace } from '../e2e/harness/broken-trace.ts';
 
 const RUN = '0199a0b2-7c1e-7000-8000-000000000001';

@@ -1,7 +1,7 @@
 /** Tests the Timeline in the desktop app. All tests of a saved run share one window and one trace. */
 import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { formatTimestamp } from '../../src-main/trace/model/time-format.ts';
+import { formatTimestamp } from '../../src-main/text/time-format.ts';
 import { skipIfMissing } from '../runner/missing.ts';
 import type { DrawnFrame } from '../../src-renderer/features/timeline/frame-log.ts';
 import { expectAccessible } from './harness/accessible.ts';

@@ -4,14 +4,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { buildClaimJsonSchema } from '../../src-main/experiments/claims/json-schema.ts';
-import { buildScenarioJsonSchema } from '../../src-main/scenarios/language/json-schema.ts';
-import {
-  buildExerciseJsonSchema,
-  buildExercisePackJsonSchema,
-} from '../../src-main/exercises/json-schema.ts';
-import { buildExperimentJsonSchema } from '../../src-main/experiments/trials/json-schema.ts';
-import { buildTourJsonSchema } from '../../src-main/lab/tour-file.ts';
+import { buildClaimJsonSchema } from './json-schemas/claims.ts';
+import { buildScenarioJsonSchema } from './json-schemas/scenario.ts';
+import { buildExerciseJsonSchema, buildExercisePackJsonSchema } from './json-schemas/exercise.ts';
+import { buildExperimentJsonSchema } from './json-schemas/experiment.ts';
+import { buildTourJsonSchema } from './json-schemas/tour.ts';
 import { formatGeneratedFile } from './formatted.ts';
 
 const SCHEMAS = {

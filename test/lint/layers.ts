@@ -40,14 +40,17 @@ const groups: readonly (readonly string[])[] = [
   ['cluster', 'simulation'],
   ['node'],
   ['checks'],
+  ['exchange'],
   ['trace'],
   ['runtime'],
+  ['text'],
   ['consensus'],
 ];
 
 /** Pure modules inside a layer's folder. Any code that may import that folder may import them too. */
 const pureParts: Readonly<Record<string, readonly string[]>> = {
-  trace: ['trace/model'],
+  trace: ['trace/model', 'trace/wording'],
+  exchange: ['exchange/model'],
   checks: ['checks/model'],
   experiments: ['experiments/statistics', 'experiments/model'],
   exercises: ['exercises/model'],
@@ -69,6 +72,8 @@ const sharedWithReport = [
 function chainLayer(folder: string, behind: readonly string[]): Layer {
   if (folder === 'consensus')
     return { path: main(folder), mayImport: (pureParts[folder] ?? []).map(main), packages: [] };
+  // This layer needs zod only to word the errors of a schema.
+  if (folder === 'text') return { path: main(folder), mayImport: [], packages: ['zod'] };
   const inner = [folder, ...behind].flatMap((name) => [name, ...(pureParts[name] ?? [])]);
   const mayImport = inner.filter((name) => name !== folder).map(main);
   if (folder === 'report') mayImport.push(...sharedWithReport.map(inWindow));
@@ -138,23 +143,32 @@ export const layers: readonly Layer[] = [
   },
   {
     path: main('trace/model'),
-    mayImport: [main('consensus'), main('consensus/members.ts')],
+    mayImport: [main('text'), main('consensus'), main('consensus/members.ts')],
     typesOnlyFrom: [main('consensus')],
     // This layer needs zod, because one schema validates faults from both the UI and scenarios.
     packages: ['zod'],
   },
+  ...['trace/wording', 'exchange/model'].map((folder) => ({
+    path: main(folder),
+    mayImport: [main('trace/model'), main('text'), main('consensus'), main('consensus/members.ts')],
+    typesOnlyFrom: [main('consensus')],
+    packages: [],
+  })),
   {
     path: main('checks/model'),
-    mayImport: [main('trace/model'), main('consensus'), main('consensus/members.ts')],
+    mayImport: [main('trace/model'), main('text'), main('consensus'), main('consensus/members.ts')],
     packages: [],
   },
   { path: main('experiments/statistics'), mayImport: [], packages: [] },
   { path: main('experiments/model'), mayImport: [], packages: [] },
-  { path: main('exercises/model'), mayImport: [main('trace/model')], packages: [] },
+  { path: main('exercises/model'), mayImport: [main('trace/model'), main('text')], packages: [] },
   {
     path: main('api'),
     mayImport: [
       main('trace/model'),
+      main('trace/wording'),
+      main('exchange/model'),
+      main('text'),
       main('checks/model'),
       main('experiments/statistics'),
       main('experiments/model'),
@@ -176,7 +190,10 @@ export const layers: readonly Layer[] = [
 const loadedByWindow = new Set([
   main('replay'),
   main('api'),
+  main('text'),
   main('trace/model'),
+  main('trace/wording'),
+  main('exchange/model'),
   main('checks/model'),
   main('experiments/statistics'),
   main('experiments/model'),

@@ -5,7 +5,7 @@ import path from 'node:path';
 import {
   createLeaderLossQuery,
   describeLeaderLoss,
-} from '../../src-main/trace/model/describe-leader-loss.ts';
+} from '../../src-main/trace/wording/describe-leader-loss.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import type { ReportedLeader } from './cluster.ts';
 

@@ -1,15 +1,15 @@
 /** Reads the calls of a history file in any supported format. */
-import { isCasMismatch } from '../../trace/exchange/history-line.ts';
-import type { HistoryOp } from '../../trace/exchange/history-line.ts';
-import { resolveHistoryFiles, readHistoryOps } from '../../trace/exchange/history-source.ts';
-import { ExchangeError } from '../../trace/exchange/output-file.ts';
+import { isCasMismatch } from '../../exchange/history/history-line.ts';
+import type { HistoryOp } from '../../exchange/history/history-line.ts';
+import { resolveHistoryFiles, readHistoryOps } from '../../exchange/history/history-source.ts';
+import { ExchangeError } from '../../exchange/common/output-file.ts';
 import {
   isClientOp,
   InvocationMatcher,
   type PendingInvocation,
-} from '../../trace/exchange/invocation-matcher.ts';
-import { detectHistoryFormat } from '../../trace/exchange/detect-format.ts';
-import type { HistoryFormat as ReadFormat } from '../../trace/model/exchange-formats.ts';
+} from '../../exchange/history/invocation-matcher.ts';
+import { detectHistoryFormat } from '../../exchange/detect-format.ts';
+import type { HistoryFormat as ReadFormat } from '../../exchange/model/exchange-formats.ts';
 import type { HistoryCall } from './history-call.ts';
 
 /** Maps the format names of `quorum-lab check-history` to the format names of the importer. */

@@ -4,7 +4,7 @@
  */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';
-import { formatMilliseconds } from '../../trace/model/time-format.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 
 /** The median and maximum lag of stale reads. An up-to-date read has a lag of 0. */
 export interface StaleReadStatistics {

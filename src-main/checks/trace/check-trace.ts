@@ -1,5 +1,5 @@
 /** Checks a trace: the protocol's invariants and the linearizability of the client history. */
-import { formatEventTimestamp } from '../../trace/model/time-format.ts';
+import { formatEventTimestamp } from '../../text/time-format.ts';
 import { createInvariantChecker } from '../model/checks.ts';
 import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
 import type { ModelOptions } from '../histories/interpret.ts';

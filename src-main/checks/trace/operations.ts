@@ -2,7 +2,7 @@
 import type { Operation } from '../model/linearizability/operation.ts';
 import { readInheritedOperations } from './inherited-operations.ts';
 import type { OperationInApplyOrder } from '../model/linearizability/witness.ts';
-import { CAS_MISMATCH_ERROR } from '../../trace/exchange/history-line.ts';
+import { CAS_MISMATCH_ERROR } from '../../exchange/history/history-line.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
 interface Row {

@@ -3,8 +3,8 @@
  * too many events to be checked again.
  */
 import type { EventId, TraceEvent } from '../../trace/model/events.ts';
-import { EVENT_FIELD_SCHEMAS } from '../../trace/exchange/event-field-schemas.ts';
-import { validateFields } from '../../trace/exchange/field-schema.ts';
+import { EVENT_FIELD_SCHEMAS } from '../../exchange/common/event-field-schemas.ts';
+import { validateFields } from '../../exchange/common/field-schema.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
 import { queryFindings } from '../../trace/reader/queries/overview.ts';
 import { LINEARIZABILITY_CHECK_ID, RULE_IDS, type RuleId } from '../model/rule-book.ts';

@@ -7,8 +7,8 @@ import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { readSampleTrace } from '../../lab/sample.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
-import { formatSize } from '../../trace/model/amounts.ts';
-import { escapeMarkup } from '../../trace/model/escape-markup.ts';
+import { formatSize } from '../../text/amounts.ts';
+import { escapeMarkup } from '../../text/escape-markup.ts';
 
 interface DemoRun {
   /** The page's file name without the extension. */

@@ -2,7 +2,7 @@
  * Builds the results table for a class of students. There is one row per student and exercise, combining all
  * of the student's attempts.
  */
-import { formatCsvRow, type CsvCell } from '../../trace/model/csv.ts';
+import { formatCsvRow, type CsvCell } from '../../text/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { ObjectiveResult, StudentResultRow, StudentSubmission } from './results.ts';
 import { findFirstAnsweredAttempt } from './understanding.ts';

@@ -1,5 +1,5 @@
 /** Computes a claim's metrics from the trials of its experiments. */
-import { appendUnit } from '../../trace/model/amounts.ts';
+import { appendUnit } from '../../text/amounts.ts';
 import type { ClaimMetric } from '../model/claim.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import { estimateGrowthExponent } from '../statistics/growth.ts';

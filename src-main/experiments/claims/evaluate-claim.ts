@@ -2,7 +2,7 @@
  * Computes whether a claim (a testable statement about Raft or Paxos) holds, from the results of its
  * experiments.
  */
-import { appendUnit } from '../../trace/model/amounts.ts';
+import { appendUnit } from '../../text/amounts.ts';
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../model/claim.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { findExperimentForMetric, type ClaimFile, type MetricDefinition } from './claim-file.ts';

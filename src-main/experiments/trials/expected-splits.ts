@@ -3,7 +3,7 @@
  * experiment.
  */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { computeSplitVoteProbability } from '../split-votes/closed-form.ts';
 import { PlaceholderResolver, SINGLE_PLACEHOLDER_PATTERN } from './parameters.ts';
 

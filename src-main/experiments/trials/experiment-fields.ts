@@ -1,6 +1,6 @@
 /** The schema of an experiment file, before its parameter grid is expanded into scenarios. */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { ENGINES } from '../../scenarios/evaluate-scenario.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { TRIALS_MAX } from '../model/results.ts';

@@ -5,7 +5,7 @@ import { parseOperationId } from '../../consensus/kv/sessions.ts';
 import type { ChainHash, Configuration, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClusterState, NodeState } from '../../trace/model/state.ts';
-import { formatTimestamp } from '../../trace/model/time-format.ts';
+import { formatTimestamp } from '../../text/time-format.ts';
 import { workloadRequestSchema, type WorkloadRequest } from '../../trace/model/workload.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { getClusterStateAt } from '../../trace/reader/queries/state-at.ts';

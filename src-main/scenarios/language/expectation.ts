@@ -3,7 +3,7 @@
  * run.
  */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { LINEARIZABILITY_CHECK_ID, RULE_IDS } from '../../checks/model/rule-book.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
 import { durationSchema } from './durations.ts';

@@ -4,7 +4,7 @@
  * is recorded in a trace, and is used by scenarios that are generated from interactive runs.
  */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { FAILPOINT_NAMES } from '../../trace/model/faults/failpoint-names.ts';
 import type { Fault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';

@@ -3,7 +3,7 @@
  * it leaves the cluster in.
  */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { durationSchema } from './durations.ts';
 import { durationRangeSchema } from './amounts.ts';
 

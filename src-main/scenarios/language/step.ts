@@ -1,6 +1,6 @@
 /** The schema for a scenario step: its timing, its action and its duration. */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../../trace/model/limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { workloadRequestSchema } from '../../trace/model/workload.ts';
 import { durationSchema } from './durations.ts';

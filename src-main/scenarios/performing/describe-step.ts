@@ -1,5 +1,5 @@
 /** Formats a step for use in messages to the user, in nearly the same syntax as the scenario file. */
-import { describeFault } from '../../trace/model/faults/describe-fault.ts';
+import { describeFault } from '../../trace/wording/describe-fault.ts';
 import { getStepFault, type ScenarioStep } from '../language/step.ts';
 
 const SILENT = ['at', 'after', 'when', 'within', 'refused', 'awaited', 'for', 'as'];

@@ -4,7 +4,7 @@ import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
-import { formatMilliseconds } from '../../trace/model/time-format.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
 import {
   parseWriteAvailabilityExpectation,
   IN_FLIGHT_GRACE_PERIOD_MS,

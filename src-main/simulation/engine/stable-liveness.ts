@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventHeader, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
-import { formatDuration } from '../../trace/model/time-format.ts';
+import { formatDuration } from '../../text/time-format.ts';
 import type { LivenessCheckPhase } from '../schedule/schedule.ts';
 import type { SimulationViolation } from './finding.ts';
 

@@ -9,7 +9,7 @@ import {
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import { formatTimestamp } from '../../trace/model/time-format.ts';
+import { formatTimestamp } from '../../text/time-format.ts';
 import type { ScheduleAction, ForkOrigin, Schedule, LivenessCheckPhase } from '../schedule/schedule.ts';
 
 /**

@@ -3,7 +3,7 @@
  * run as a trace.
  */
 import path from 'node:path';
-import { formatTimestamp } from '../../trace/model/time-format.ts';
+import { formatTimestamp } from '../../text/time-format.ts';
 import { writeSimulatedTrace } from '../write-trace.ts';
 import type { SimulationForkResult, SimulationForkRequest } from './fork-request.ts';
 import { assertSamePrefix } from './same-prefix.ts';

@@ -4,14 +4,13 @@
  * I/O.
  */
 import { FULL_COVERAGE, createPartialCoverage, type Coverage } from './coverage.ts';
-import type { ImportFormat } from './exchange-formats.ts';
 import { getImportFormat } from './imported.ts';
 
 /**
  * An import format that is produced by another tool, that is, any format except Quorum Lab's own NDJSON. That
  * one is excluded because its files state which aspects of the run they record.
  */
-export type ExternalFormat = Exclude<ImportFormat, 'ndjson'>;
+export type ExternalFormat = keyof typeof FORMAT_COVERAGE;
 
 /** What a Jepsen history records. It includes the faults that the nemesis injected, but no other failures. */
 const JEPSEN_HISTORY = createPartialCoverage({ clients: 'full', faults: 'partial', times: 'exact' });
@@ -31,7 +30,7 @@ const RAFT_LIBRARY_TRACE = createPartialCoverage({
   times: 'exact',
 });
 
-const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
+const FORMAT_COVERAGE = {
   'etcd-ndjson': RAFT_LIBRARY_TRACE,
   'ccf-ndjson': { ...RAFT_LIBRARY_TRACE, votes: 'partial' },
   maelstrom: JEPSEN_HISTORY,
@@ -47,7 +46,7 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
     faults: 'partial',
     times: 'approximate',
   }),
-};
+} satisfies Record<string, Coverage>;
 
 /**
  * Returns which aspects of a run (such as votes or messages) an import format records.

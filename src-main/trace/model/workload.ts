@@ -1,6 +1,6 @@
 /** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
-import { createRangeErrorOptions } from './limit-errors.ts';
+import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 
 // Disable zod's JIT before any schema is created. Otherwise zod tests whether `eval` is available, which
 // violates the content security policy of the UI, where this module is also loaded.

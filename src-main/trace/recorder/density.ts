@@ -3,7 +3,7 @@
  * individually.
  */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
-import { describeEvent } from '../model/describe.ts';
+import { describeEvent } from '../wording/describe.ts';
 import { formatEventId } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { getLatencyBucketIndex } from '../model/latency.ts';

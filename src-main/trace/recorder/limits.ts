@@ -1,7 +1,7 @@
 /** Enforces the size limits of a trace. Events are never dropped, so reaching a limit ends the run. */
 import { statSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { formatShortSize } from '../model/amounts.ts';
+import { formatShortSize } from '../../text/amounts.ts';
 import type { TraceLimits } from '../trace-messages.ts';
 
 /** The default free space to leave on the disk. Closing the trace needs some of it. */

@@ -5,7 +5,7 @@
 import { parseRecordedCommand } from '../model/parse-recorded-command.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { formatEventId } from '../model/events.ts';
-import { describeEvent } from '../model/describe.ts';
+import { describeEvent } from '../wording/describe.ts';
 import { summarizeOperations } from '../model/latency.ts';
 import { NOTABLE_EVENT_KINDS, isNotable } from '../model/notable.ts';
 import type { LiveSnapshot } from '../model/live-snapshot.ts';

@@ -7,7 +7,7 @@ import {
   SIMULATION_JSON_FIELD_DOCS,
   THROUGHPUT_JSON_FIELD_DOCS,
   TRACE_BENCH_JSON_FIELD_DOCS,
-} from '../../../src-main/cli/json-fields.ts';
+} from './reference/json-fields.ts';
 import { code, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 

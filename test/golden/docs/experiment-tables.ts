@@ -1,7 +1,7 @@
 /** Generates the tables of the fields of experiment and claim files, with their defaults. */
-import { METRIC_FIELD_DOCS } from '../../../src-main/experiments/claims/json-schema.ts';
+import { METRIC_FIELD_DOCS } from '../json-schemas/claims.ts';
 import { experimentFieldsSchema } from '../../../src-main/experiments/trials/experiment-fields.ts';
-import { EXPERIMENT_FIELD_DOCS } from '../../../src-main/experiments/trials/json-schema.ts';
+import { EXPERIMENT_FIELD_DOCS } from '../json-schemas/experiment.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
-import { FAULT_DOCS } from '../../../src-main/trace/model/faults/fault-docs.ts';
+import { FAULT_DOCS } from './reference/fault-docs.ts';
 import { delayDistributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 import {
   findFaultCatalogueEntry,

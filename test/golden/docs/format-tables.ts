@@ -2,12 +2,12 @@
  * Generates the reference for the trace format: tables, columns, event fields, and the queries in
  * `resources/sql`.
  */
-import { EVENT_FIELD_SCHEMAS } from '../../../src-main/trace/exchange/event-field-schemas.ts';
-import type { FieldSchemas } from '../../../src-main/trace/exchange/field-schema.ts';
-import { EVENT_DOCS } from '../../../src-main/trace/model/event-docs.ts';
+import { EVENT_FIELD_SCHEMAS } from '../../../src-main/exchange/common/event-field-schemas.ts';
+import type { FieldSchemas } from '../../../src-main/exchange/common/field-schema.ts';
+import { EVENT_DOCS } from './reference/event-docs.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
 import { getExpectedSchemaObjects } from '../../../src-main/trace/schema.ts';
-import { TABLE_DOCS } from '../../../src-main/trace/schema-docs.ts';
+import { TABLE_DOCS } from './reference/schema-docs.ts';
 import { code, table } from './markdown.ts';
 import { queriesIn, sqlIn } from './sql.ts';
 import type { TableMaker } from './tables.ts';

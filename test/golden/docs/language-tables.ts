@@ -9,21 +9,16 @@ import {
   expectationSchema,
   isWholeRunExpectation,
 } from '../../../src-main/scenarios/language/expectation.ts';
-import { EXPECTATION_DOCS } from '../../../src-main/scenarios/language/expectation-docs.ts';
+import { EXPECTATION_DOCS } from './reference/expectation-docs.ts';
 import {
   CLUSTER_FIELD_DOCS,
   SCENARIO_FIELD_DOCS,
   NEMESIS_FIELD_DOCS,
   WORKLOAD_FIELD_DOCS,
-} from '../../../src-main/scenarios/language/field-docs.ts';
+} from './reference/field-docs.ts';
 import { nemesisSchema } from '../../../src-main/scenarios/language/nemesis.ts';
 import { getStepFault, stepSchema } from '../../../src-main/scenarios/language/step.ts';
-import {
-  FAULT_EXAMPLES,
-  STEP_MODIFIER_DOCS,
-  STEP_DOCS,
-  type FieldDoc,
-} from '../../../src-main/scenarios/language/step-docs.ts';
+import { FAULT_EXAMPLES, STEP_MODIFIER_DOCS, STEP_DOCS, type FieldDoc } from './reference/step-docs.ts';
 import { scenarioSchema } from '../../../src-main/scenarios/scenario.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';

@@ -1,6 +1,6 @@
 /** Generates the tables of protocol options and profiles. */
 import type { OptionSchema } from '../../../src-main/consensus/option-schema.ts';
-import { OPTION_DESCRIPTIONS } from '../../../src-main/consensus/option-descriptions.ts';
+import { OPTION_DESCRIPTIONS } from './reference/option-descriptions.ts';
 import {
   PROTOCOLS,
   type AllProtocolOptions,

@@ -7,7 +7,7 @@ import {
   findSubmissionWarnings,
 } from '../../../src-main/exercises/model/result-rows.ts';
 import type { StudentSubmission } from '../../../src-main/exercises/model/results.ts';
-import { toTerminalSafeCsv } from '../../../src-main/trace/model/csv.ts';
+import { toTerminalSafeCsv } from '../../../src-main/text/csv.ts';
 import { parseStudentResults, serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
 
 /** Builds a graded attempt. Runs are numbered in the order in which they started. */

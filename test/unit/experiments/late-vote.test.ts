@@ -5,7 +5,7 @@ import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { ExchangeFolder, withTrace } from '../trace/exchange/exchange-helpers.ts';
+import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());

@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
-import { formatDuration } from '../../../src-main/trace/model/time-format.ts';
+import { formatDuration } from '../../../src-main/text/time-format.ts';
 import { findIncidents } from '../../../src-renderer/features/summary/find-incidents.ts';
-import { ExchangeFolder, withTrace } from '../trace/exchange/exchange-helpers.ts';
-import { etcdLog } from '../trace/exchange/server-logs/written-logs.ts';
+import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
+import { etcdLog } from '../exchange/server-logs/written-logs.ts';
 import { report, simulate } from './report-helpers.ts';
 
 const folder = new ExchangeFolder();

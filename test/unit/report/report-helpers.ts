@@ -5,9 +5,9 @@ import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.t
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import type { ReportRequest } from '../../../src-main/trace/exchange/exchange-messages.ts';
-import { REPORT_SECTION_NAMES } from '../../../src-main/trace/model/report-formats.ts';
-import { FRESH_ID, type ExchangeFolder } from '../trace/exchange/exchange-helpers.ts';
+import type { ReportRequest } from '../../../src-main/exchange/exchange-messages.ts';
+import { REPORT_SECTION_NAMES } from '../../../src-main/exchange/model/report-formats.ts';
+import { FRESH_ID, type ExchangeFolder } from '../exchange/exchange-helpers.ts';
 
 /** Simulates a scenario of three nodes, and returns its trace. */
 export async function simulate(folder: ExchangeFolder, fields: object): Promise<string> {

@@ -6,10 +6,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { LIGHT_COLOURS } from '../../../src-main/report/light-tokens.ts';
 import { applyBookmarkChange } from '../../../src-main/trace/bookmarks.ts';
 import { writeFindings } from '../../../src-main/trace/findings.ts';
-import { escapeMarkup } from '../../../src-main/trace/model/escape-markup.ts';
+import { escapeMarkup } from '../../../src-main/text/escape-markup.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { ExchangeFolder, FRESH_ID, withTrace } from '../trace/exchange/exchange-helpers.ts';
-import { etcdLog } from '../trace/exchange/server-logs/written-logs.ts';
+import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange/exchange-helpers.ts';
+import { etcdLog } from '../exchange/server-logs/written-logs.ts';
 import { report, simulate } from './report-helpers.ts';
 
 const folder = new ExchangeFolder();

@@ -1,11 +1,11 @@
 /** Tests the formatting of sizes and durations at the boundaries between units. */
 import { expect, it } from 'vitest';
-import { formatSize } from '../../../src-main/trace/model/amounts.ts';
+import { formatSize } from '../../../src-main/text/amounts.ts';
 import {
   formatDuration,
   formatEstimatedDuration,
   formatMilliseconds,
-} from '../../../src-main/trace/model/time-format.ts';
+} from '../../../src-main/text/time-format.ts';
 
 it.each([
   ...[[0, '0 B'] as const, [999, '999 B'] as const, [1_000, '1.0 kB'] as const],

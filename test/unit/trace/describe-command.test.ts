@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeCommand, describeOperatorEvent } from '../../../src-main/trace/model/describe-command.ts';
+import { describeCommand, describeOperatorEvent } from '../../../src-main/trace/wording/describe-command.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import {
   BASIC_PAXOS_VOCABULARY,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeEvent } from '../../../src-main/trace/model/describe.ts';
+import { describeEvent } from '../../../src-main/trace/wording/describe.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const cases: [source: string, payload: EventPayload, sentence: string][] = [

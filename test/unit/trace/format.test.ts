@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
 import { SimulatedEventSpoolWriter } from '../../../src-main/simulation/spools.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
-import { TABLE_DOCS } from '../../../src-main/trace/schema-docs.ts';
+import { TABLE_DOCS } from '../../golden/docs/reference/schema-docs.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { APPLICATION_ID, SCHEMA_VERSION, getExpectedSchemaObjects } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

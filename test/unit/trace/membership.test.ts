@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { describeEvent } from '../../../src-main/trace/model/describe.ts';
+import { describeEvent } from '../../../src-main/trace/wording/describe.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { NodeState } from '../../../src-main/trace/model/state.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';

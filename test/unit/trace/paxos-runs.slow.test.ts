@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
-import { exportTrace } from '../../../src-main/trace/exchange/export.ts';
+import { exportTrace } from '../../../src-main/exchange/export.ts';
 import type {
   AcceptorReplyStatus,
   BallotPhase,

@@ -1,6 +1,6 @@
 /** Tests decoding text files in common encodings, and rejecting other files with a specific error. */
 import { expect, it } from 'vitest';
-import { TextDecodingError, decodeTextFile } from '../../../src-main/trace/model/text-decoding.ts';
+import { TextDecodingError, decodeTextFile } from '../../../src-main/text/text-decoding.ts';
 
 const TEXT = 'key: é\nother: 選挙 🗳\n';
 

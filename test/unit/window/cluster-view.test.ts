@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageRow } from '../../../src-main/api/index.ts';
-import {
-  formatDuration,
-  formatMilliseconds,
-  formatTimestamp,
-} from '../../../src-main/trace/model/time-format.ts';
+import { formatDuration, formatMilliseconds, formatTimestamp } from '../../../src-main/text/time-format.ts';
 import { parseConsoleLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import {
   formatMessageLabel,

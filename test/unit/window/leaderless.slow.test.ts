@@ -12,7 +12,7 @@ import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
 import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { formatMilliseconds } from '../../../src-main/trace/model/time-format.ts';
+import { formatMilliseconds } from '../../../src-main/text/time-format.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

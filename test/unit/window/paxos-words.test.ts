@@ -3,7 +3,7 @@ import { getUnsupportedCommandReason, getVocabulary } from '../../../src-main/ap
 import type { EventDetail, MessageDetail, NodeState, TraceEvent } from '../../../src-main/api/index.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
 import { getNextBallot, getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
-import { describeEvent } from '../../../src-main/trace/model/describe.ts';
+import { describeEvent } from '../../../src-main/trace/wording/describe.ts';
 import { toTermTableCell } from '../../../src-main/trace/model/protocol-vocabulary.ts';
 import { parseEntryTarget } from '../../../src-renderer/features/following/follow-target.ts';
 import { formatSegmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';

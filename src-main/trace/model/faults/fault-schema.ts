@@ -1,6 +1,6 @@
 /** The schemas that validate faults in external input. Nodes do not load this module; they use `fault.ts`. */
 import { z } from 'zod';
-import { createRangeErrorOptions } from '../limit-errors.ts';
+import { createRangeErrorOptions } from '../../../text/limit-errors.ts';
 import { FAILPOINT_NAMES } from './failpoint-names.ts';
 import { REGIONS } from './regions.ts';
 

@@ -1,5 +1,5 @@
 /** Looks up single events and adds their descriptions. */
-import { describeEvent } from '../../model/describe.ts';
+import { describeEvent } from '../../wording/describe.ts';
 import { formatEventId } from '../../model/events.ts';
 import type { EventId, TraceEvent } from '../../model/events.ts';
 import type { EventDetail } from '../../model/rows.ts';

@@ -5,7 +5,7 @@ import {
   listComparedEventKinds,
 } from '../../model/run-outline.ts';
 import type { ComparedEvent } from '../../model/run-outline.ts';
-import { describeEvent } from '../../model/describe.ts';
+import { describeEvent } from '../../wording/describe.ts';
 import { formatEventId } from '../../model/events.ts';
 import type { EventId } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';

@@ -5,7 +5,7 @@ import { checkHistoryLinearizability } from '../../../../src-main/checks/histori
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import type { ExchangeFolder } from '../../trace/exchange/exchange-helpers.ts';
+import type { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
 
 export interface HistoryResult {
   readonly verdict: string;

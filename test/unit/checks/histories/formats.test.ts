@@ -3,7 +3,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openHistory, readHistory } from '../../../../src-main/checks/histories/read-history.ts';
-import { ExchangeFolder, withTrace } from '../../trace/exchange/exchange-helpers.ts';
+import { ExchangeFolder, withTrace } from '../../exchange/exchange-helpers.ts';
 import { checkFileAndTrace } from './check-file-and-trace.ts';
 
 const folder = new ExchangeFolder();

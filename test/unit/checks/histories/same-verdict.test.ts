@@ -6,7 +6,7 @@ import { readHistory } from '../../../../src-main/checks/histories/read-history.
 import type { LinearizabilityVerdict } from '../../../../src-main/checks/model/verdict.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { ExchangeFolder } from '../../trace/exchange/exchange-helpers.ts';
+import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
 import { checkFileAndTrace, type HistoryResult } from './check-file-and-trace.ts';
 
 const folder = new ExchangeFolder();

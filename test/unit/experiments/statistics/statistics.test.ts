@@ -5,7 +5,7 @@ import {
   incompleteBeta,
   logGamma,
 } from '../../../../src-main/experiments/statistics/binomial.ts';
-import { computeBootstrapInterval } from '../../../../src-main/experiments/statistics/bootstrap.ts';
+import { computeBootstrapInterval } from './bootstrap.ts';
 import {
   computeDistanceToQuantiles,
   sampleEmpiricalCdf,

@@ -1,0 +1,155 @@
+/** Imports a client history and the logs of its servers as one run. */
+import { mergeCoverage } from '../../trace/model/coverage.ts';
+import type { HistoryFormat } from '../model/exchange-formats.ts';
+import { getImportFormatCoverage } from '../../trace/model/format-coverage.ts';
+import { HistoryRecorder, readJobOps, surveyHistory, type HistorySurvey } from '../history/history-import.ts';
+import { HistoryTimes } from '../history/history-times.ts';
+import type { ImportedRun, ImportJob } from '../common/import-job.ts';
+import type { InputFile } from '../common/input-files.ts';
+import { ExchangeError } from '../common/output-file.ts';
+import { toCommonClock } from '../server-logs/clocks.ts';
+import type { ClusterLogSummary } from '../server-logs/cluster-survey.ts';
+import type { ImportNote } from '../server-logs/import-notes.ts';
+import { importServerLogs, type InterleavedEvents } from '../server-logs/server-logs-import.ts';
+import { RUN_NS_MAX, UNTIMED_STEP_NS, type SourceClock } from '../common/source-clock.ts';
+import { alignHistory, type HistoryPlacement, type WallClockRange } from './align-history.ts';
+import { NodeMatcher } from './node-matcher.ts';
+import { readTestTimes } from './test-times.ts';
+
+/** The files that came with a history. */
+export interface CompanionFiles {
+  readonly logs: readonly [InputFile, ...InputFile[]];
+  /** Jepsen's own files, which may give the wall-clock time of the history. */
+  readonly testFiles: readonly InputFile[];
+  /** True if the logs were only found next to the history, so that it may be imported without them. */
+  readonly isOptional: boolean;
+}
+
+/**
+ * @param job The job that would import the history alone.
+ * @throws ExchangeError if the history or the logs cannot be imported.
+ */
+export function importHistoryWithLogs(
+  job: ImportJob,
+  format: HistoryFormat,
+  { logs, testFiles }: CompanionFiles,
+): ImportedRun {
+  const withProgress = (from: number, to: number): ImportJob => ({
+    ...job,
+    progress: (done, total) => job.progress(from * total + (to - from) * done, total),
+  });
+  const [history = logs[0]] = job.inputs;
+  const survey = surveyHistory(withProgress(0, 0.25), format);
+  const test = readTestTimes(history, testFiles);
+  const ops = readJobOps(withProgress(0.75, 1), format);
+  let placement: HistoryPlacement | undefined;
+  let run: ImportedRun;
+  try {
+    run = importServerLogs(
+      { ...withProgress(0.25, 0.75), file: logs[0].file, inputs: logs },
+      (cluster, clock) => {
+        placement = alignHistory(survey.times, format === 'jepsen', test, getLoggedRange(cluster));
+        return new InterleavedHistory({ job, format, survey, ops }, placement, cluster, clock);
+      },
+    );
+  } finally {
+    ops.return(undefined);
+  }
+  const { header } = run;
+  const { imported } = header.options as { imported: { unknown: readonly string[] } };
+  const alignment = placement?.alignment;
+  return {
+    ...run,
+    header: {
+      ...header,
+      title: `${job.name.slice(0, 80)} with server logs (imported)`,
+      options: {
+        imported: {
+          ...imported,
+          unknown: imported.unknown.filter((aspect) => aspect !== 'clients'),
+          history: { format, file: history.label, lines: survey.ops },
+        },
+      },
+      coverage: {
+        ...mergeCoverage(header.coverage, getImportFormatCoverage(format, true)),
+        ...(alignment && { alignment }),
+      },
+    },
+  };
+}
+
+function getLoggedRange({ servers, clocks }: ClusterLogSummary): WallClockRange {
+  const times = servers.flatMap(({ logs }, at) => {
+    const clock = clocks[at];
+    const ownTimes = logs.flatMap(({ firstUs, lastUs }) => [firstUs, lastUs]);
+    return clock === undefined ? ownTimes : ownTimes.map((atUs) => toCommonClock(clock, atUs));
+  });
+  return { fromUs: Math.min(...times), toUs: Math.max(...times) };
+}
+
+interface OpenHistory {
+  readonly job: ImportJob;
+  readonly format: HistoryFormat;
+  readonly survey: HistorySurvey;
+  readonly ops: ReturnType<typeof readJobOps>;
+}
+
+/** Records the history in its own order, so that it has the same verdict as when it is imported alone. */
+class InterleavedHistory implements InterleavedEvents {
+  readonly firstUs: number;
+  readonly #clock: SourceClock;
+  readonly #nodes: NodeMatcher;
+  readonly #recorder: HistoryRecorder;
+  readonly #ops: OpenHistory['ops'];
+  readonly #times = new HistoryTimes();
+  readonly #placement: HistoryPlacement;
+  /** The wall-clock time at which the history's clock reads zero in the run. */
+  readonly #originUs: number;
+  /** The operation that was read but is not due yet. Its time is `#times.lastNs`. */
+  #next: Parameters<HistoryRecorder['record']> | undefined;
+
+  constructor(
+    { job, format, survey, ops }: OpenHistory,
+    placement: HistoryPlacement,
+    cluster: ClusterLogSummary,
+    clock: SourceClock,
+  ) {
+    const { firstNs } = survey.times;
+    this.#clock = clock;
+    this.#placement = placement;
+    this.#originUs = placement.originUs ?? getLoggedRange(cluster).toUs + (UNTIMED_STEP_NS - firstNs) / 1e3;
+    this.firstUs = Math.floor(this.#originUs + firstNs / 1e3);
+    this.#nodes = new NodeMatcher(cluster);
+    this.#recorder = new HistoryRecorder(job, format, survey, clock, (name) => this.#nodes.translate(name));
+    this.#ops = ops;
+  }
+
+  recordUntil(atUs: number, startUs: number): void {
+    const offsetNs = Math.round((this.#originUs - startUs) * 1e3);
+    for (this.#next ??= this.#read(); this.#next !== undefined; this.#next = this.#read()) {
+      const atNs = offsetNs + this.#times.lastNs;
+      if (atNs > (atUs - startUs) * 1e3) return;
+      if (atNs >= RUN_NS_MAX)
+        throw new ExchangeError(
+          'The history and the logs together exceed the maximum run length. Import only the logs from the time of the test.',
+        );
+      this.#clock.lineAt(atNs);
+      this.#recorder.record(...this.#next);
+    }
+  }
+
+  describe(): ImportNote[] {
+    const toUs = this.#originUs + this.#times.lastNs / 1e3;
+    return [
+      { text: this.#placement.note, fromUs: this.firstUs, toUs },
+      ...this.#nodes.describe().map((text) => ({ text })),
+    ];
+  }
+
+  #read(): Parameters<HistoryRecorder['record']> | undefined {
+    const { done, value } = this.#ops.next();
+    if (done === true) return undefined;
+    this.#times.advance(value.op);
+    return [value.op, value.line];
+  }
+}

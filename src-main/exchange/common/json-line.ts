@@ -1,0 +1,96 @@
+/**
+ * Parses one line of untrusted JSON. Rejects excessive nesting, and field names that are special in
+ * JavaScript.
+ */
+import { EdnNumeral } from '../history/edn.ts';
+import type { NumberedLine } from './lines.ts';
+import { ExchangeError } from './output-file.ts';
+
+export type JsonFields = Readonly<Record<string, unknown>>;
+
+const DEPTH_MAX = 64;
+const RESERVED: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
+/**
+ * A quick test for whether a line may contain a field name that is special in JavaScript, such as
+ * `__proto__`, even if it is written with escapes.
+ */
+const MAYBE_RESERVED = /"(?:__proto__|constructor|prototype)"\s*:|\\u00[0-9a-f]{2}/i;
+
+/** A quick test for a number that JavaScript might round. */
+const MAYBE_LONG = /(?:^|[^\d.])\d{16}/;
+
+/**
+ * Parses one line as a JSON object.
+ *
+ * @param keepsNumbers If true, integers beyond 2^53 are returned as `EdnNumeral` instead of being rounded.
+ * @throws ExchangeError with the line, the column if known, and a suggested fix.
+ */
+export function parseJsonLine(
+  file: string,
+  { number, text }: NumberedLine,
+  remedy: string,
+  { keepsNumbers = false }: { readonly keepsNumbers?: boolean } = {},
+): JsonFields {
+  if (depthExceeds(text, DEPTH_MAX))
+    throw createLineError(file, number, `the JSON is nested more than ${DEPTH_MAX} levels deep`, remedy);
+  let value: unknown;
+  try {
+    if (keepsNumbers && MAYBE_LONG.test(text)) value = JSON.parse(text, keepNumber);
+    else value = MAYBE_RESERVED.test(text) ? JSON.parse(text, refuseReserved) : JSON.parse(text);
+  } catch (error) {
+    const { message } = error as Error;
+    const column = /position (\d+)/.exec(message)?.[1];
+    const where = column === undefined ? '' : ` (column ${Number(column) + 1})`;
+    throw createLineError(
+      file,
+      number,
+      error instanceof ReservedName ? message : `invalid JSON${where}`,
+      remedy,
+    );
+  }
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw createLineError(file, number, 'expected a JSON object', remedy);
+  return value as JsonFields;
+}
+
+/**
+ * Creates an error that points to a line of a file. The message has the form
+ * `<file>, line <line>: <what>. <remedy>`.
+ */
+export function createLineError(file: string, line: number, what: string, remedy: string): ExchangeError {
+  return new ExchangeError(`${file}, line ${line}: ${what}. ${remedy}`);
+}
+
+class ReservedName extends Error {}
+
+function refuseReserved(this: unknown, name: string, value: unknown): unknown {
+  if (RESERVED.has(name)) throw new ReservedName(`the field name ${name} is not allowed`);
+  return value;
+}
+
+function keepNumber(
+  this: unknown,
+  name: string,
+  value: unknown,
+  context?: { readonly source?: string },
+): unknown {
+  const { source = '' } = context ?? {};
+  const isRounded = typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(source);
+  return refuseReserved.call(this, name, isRounded ? new EdnNumeral(source) : value);
+}
+
+function depthExceeds(text: string, depthMax: number): boolean {
+  let depth = 0;
+  let quoted = false;
+  for (let at = 0; at < text.length; at++) {
+    const character = text.charCodeAt(at);
+    if (quoted) {
+      if (character === 0x5c) at++;
+      else if (character === 0x22) quoted = false;
+    } else if (character === 0x22) quoted = true;
+    else if (character === 0x7b || character === 0x5b) {
+      if (++depth > depthMax) return true;
+    } else if (character === 0x7d || character === 0x5d) depth--;
+  }
+  return false;
+}

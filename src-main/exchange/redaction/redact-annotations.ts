@@ -1,0 +1,104 @@
+/** Redacts the texts that describe a run: its findings, its bookmarks and the notes of its import. */
+import type { TraceRedactor } from './redaction.ts';
+import type { AnnotationRow } from '../native/native-format.ts';
+import { splitImportNote } from '../server-logs/import-notes.ts';
+
+/**
+ * The rules whose findings mention only nodes, terms, log entries and operations. The findings of all other
+ * rules, including unknown ones, may contain keys and values.
+ */
+const RULES_WITHOUT_CLIENT_DATA: ReadonlySet<unknown> = new Set([
+  'election-safety',
+  'leader-append-only',
+  'leader-completeness',
+  'log-matching',
+  'monotonic',
+  'vote-durability',
+  'committed-is-durable',
+  'configuration',
+  'exactly-once',
+  'acknowledged-never-lost',
+  'liveness',
+  'one-value-a-ballot',
+  'promises-kept',
+  'safe-value',
+  'chosen-once',
+  'learned-was-chosen',
+]);
+const REDACTED_FINDING =
+  'The rule was violated here. The details are redacted because they contain client data.';
+
+/** Matches the import notes that name only servers and times. The others may name files and hosts. */
+const NOTE_ABOUT_SERVERS =
+  /^(?:The clock of|The log of|No log was provided for|These servers do not log|The logs contradict each other:) /;
+/** The fields of `options.imported` that hold counts or an importer's fixed words. */
+const FIXED_IMPORT_FIELDS = ['format', 'lines', 'times', 'startedAt', 'unknown', 'workedOut', 'written'];
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Redacts the description of an import. Unknown fields and the names of files are removed. */
+export function redactImportDescription(imported: Fields, redaction: TraceRedactor): Fields {
+  const redact = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(redact);
+    if (typeof value !== 'string') return redaction.tree(value);
+    // The name of this library looks like a path.
+    return value === 'hashicorp/raft'
+      ? value
+      : redaction.withoutAddresses(value.replace(/ v?\d+\.\d+\.\S+$/, ''));
+  };
+  const kept = FIXED_IMPORT_FIELDS.filter((name) => name in imported);
+  return {
+    ...Object.fromEntries(kept.map((name) => [name, redact(imported[name])])),
+    ...('remarks' in imported && {
+      remarks: listNotesAboutServers(imported).map((note) => redaction.sentence(note)),
+    }),
+  };
+}
+
+export function redactFinding(row: AnnotationRow, redaction: TraceRedactor): AnnotationRow {
+  const { rule, text, detail } = row;
+  return {
+    ...withRedactedEvent(row, redaction),
+    text: RULES_WITHOUT_CLIENT_DATA.has(rule) ? redaction.sentence(String(text)) : REDACTED_FINDING,
+    detail: typeof detail === 'string' ? redactDetail(detail, redaction) : null,
+  };
+}
+
+/**
+ * Gives a bookmark a neutral title and no note, unless it is an unedited import note about the servers.
+ *
+ * @param options The options of the original run.
+ */
+export function redactBookmark(row: AnnotationRow, options: object, redaction: TraceRedactor): AnnotationRow {
+  const { imported } = options as { imported?: Fields | null };
+  const text = listNotesAboutServers(imported ?? {}).find((one) => {
+    const { title, note } = splitImportNote(one);
+    return title === row['title'] && note === row['note'];
+  });
+  return {
+    ...withRedactedEvent(row, redaction),
+    ...(text === undefined
+      ? { title: 'Redacted bookmark', note: '' }
+      : splitImportNote(redaction.sentence(text))),
+  };
+}
+
+function listNotesAboutServers({ remarks }: Fields): string[] {
+  return Array.isArray(remarks)
+    ? remarks.filter((note): note is string => typeof note === 'string' && NOTE_ABOUT_SERVERS.test(note))
+    : [];
+}
+
+function withRedactedEvent(row: AnnotationRow, redaction: TraceRedactor): AnnotationRow {
+  const { event } = row;
+  return typeof event === 'string' ? { ...row, event: redaction.eventId(event) } : row;
+}
+
+/** Redacts a finding's detail, keeping the references to its events. */
+function redactDetail(detail: string, redaction: TraceRedactor): string {
+  try {
+    return JSON.stringify(redaction.tree(JSON.parse(detail)));
+  } catch {
+    return redaction.hash(detail);
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * The consensus facts that can be extracted from a server's log line, such as a vote or a role change.
+ * Members are identified as they are in the line: by id, address or name. The types are the same for all
+ * supported systems.
+ */
+import type { VoteLogComparison } from '../../consensus/reasons.ts';
+import type { LogIndex, Role, Term } from '../../consensus/replica.ts';
+import type { ServerWarningKind } from '../../trace/model/events.ts';
+
+/** A member's id, address or name, as it appears in a line. */
+export type MemberRef = string;
+
+/** The index and term of the last entry in a Raft log. */
+export interface LastLogPosition {
+  readonly index: LogIndex;
+  readonly term: Term;
+}
+
+export interface LoggedMembers {
+  readonly voters: readonly MemberRef[];
+  readonly outgoing: readonly MemberRef[];
+  readonly learners: readonly MemberRef[];
+  readonly learnersNext: readonly MemberRef[];
+  readonly autoLeave: boolean;
+}
+
+export type LogFact =
+  /** This member wrote the log. */
+  | { readonly kind: 'self'; readonly member: MemberRef }
+  /**
+   * The other facts of the line concern only this Raft group, in which the server's replica is `member`. Once a
+   * group has been chosen, this becomes a `self` fact.
+   */
+  | { readonly kind: 'replica'; readonly group: string; readonly member: MemberRef }
+  /** This member did not write the log. */
+  | { readonly kind: 'other'; readonly member: MemberRef }
+  /** The server discovered this member. The first member that a process discovers is itself. */
+  | { readonly kind: 'joined'; readonly member: MemberRef }
+  /** All these references identify one member. `called` is its human-readable name. */
+  | { readonly kind: 'alias'; readonly refs: readonly MemberRef[]; readonly called?: string }
+  | { readonly kind: 'version'; readonly system: string; readonly version: string }
+  /** The process has started, but has not created its Raft node yet. */
+  | { readonly kind: 'begin' }
+  /** The Raft node starts with this state. */
+  | {
+      readonly kind: 'start';
+      readonly term: Term | undefined;
+      readonly applied: LogIndex | undefined;
+      readonly last: LastLogPosition | undefined;
+    }
+  /** The process received a signal and is shutting down gracefully. */
+  | { readonly kind: 'stop'; readonly signal: string }
+  /**
+   * A role change. `term` is undefined if the line does not give it. `mayBePre` means that the candidacy may
+   * be only a pre-vote; a `preVotes` fact, or a later line with the same role, shows whether it was.
+   */
+  | {
+      readonly kind: 'role';
+      readonly to: Role;
+      readonly term: Term | undefined;
+      readonly mayBePre?: true;
+    }
+  /**
+   * The line reveals the server's current term, or that it is leader, without reporting a change.
+   * `outrankedBy` is a member that sent it a higher term in a message that is not specific to leaders.
+   */
+  | {
+      readonly kind: 'status';
+      readonly term?: Term | undefined;
+      readonly isLeader?: true;
+      readonly outrankedBy?: MemberRef;
+    }
+  /** The server uses pre-votes before it starts an election. */
+  | { readonly kind: 'preVotes' }
+  /**
+   * The reason for the next role change. Member references in the text are enclosed in braces. `isAlone`
+   * means that the leader was running but could not reach a quorum. `isFallback` means that an earlier line
+   * may have given the real reason.
+   */
+  | {
+      readonly kind: 'because';
+      readonly reason: string;
+      readonly term?: Term;
+      readonly isAlone?: true;
+      readonly isFallback?: true;
+    }
+  | {
+      readonly kind: 'ask';
+      readonly pre: boolean;
+      readonly to: MemberRef;
+      readonly term: Term;
+      readonly last: LastLogPosition | undefined;
+    }
+  /** This member replies to a candidate. `reason` is a clause that explains the vote. */
+  | {
+      readonly kind: 'cast';
+      readonly pre: boolean;
+      readonly candidate: MemberRef;
+      readonly term: Term | undefined;
+      readonly granted: boolean;
+      readonly reason: string;
+      /** Set if the vote was rejected because the candidate's log is behind. */
+      readonly behind?: VoteLogComparison;
+    }
+  /** This member, a candidate, received a vote reply. This includes its own vote. */
+  | {
+      readonly kind: 'answer';
+      readonly pre: boolean;
+      readonly voter: MemberRef;
+      readonly term: Term;
+      readonly granted: boolean;
+    }
+  /**
+   * The leader that this member follows, or undefined if it lost its leader. `term` is undefined if the line
+   * does not give it. `isHearsay` means that it learned the leader from other members, possibly for a term
+   * that it has not entered.
+   */
+  | {
+      readonly kind: 'leader';
+      readonly leader: MemberRef | undefined;
+      readonly term: Term | undefined;
+      readonly isHearsay?: true;
+      /** The leader that it had until now, if the line names one, and the term of that leader. */
+      readonly former?: { readonly member: MemberRef; readonly term: Term | undefined };
+    }
+  /** This leader is replicating entries to `follower`. */
+  | { readonly kind: 'follower'; readonly follower: MemberRef }
+  | { readonly kind: 'members'; readonly members: LoggedMembers }
+  | { readonly kind: 'link'; readonly peer: MemberRef; readonly isUp: boolean; readonly reason: string }
+  | {
+      readonly kind: 'snapshot';
+      readonly stage: 'saved' | 'sending' | 'sent' | 'installed';
+      readonly index: LogIndex;
+      readonly term: Term | undefined;
+      readonly peer?: MemberRef;
+    }
+  | {
+      readonly kind: 'transfer';
+      readonly stage: 'started' | 'ended';
+      readonly to: MemberRef;
+      readonly reason: string;
+    }
+  /** A warning. `tookMs` is undefined if the line gives no duration. */
+  | { readonly kind: 'complaint'; readonly about: ServerWarningKind; readonly tookMs: number | undefined };

@@ -1,0 +1,105 @@
+/** Describes the Paxos events for which Raft's terminology would be misleading. This module does no I/O. */
+import type { TraceEvent } from '../model/events.ts';
+import type { ProtocolVocabulary } from '../model/protocol-vocabulary.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+
+type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+
+/** Describes an event in Paxos terms. Returns undefined if the description is the same as in Raft. */
+export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
+  const { source } = event;
+  const { number, reason } = words;
+  switch (event.kind) {
+    case 'role':
+      return describeRole(event, words);
+    case 'term':
+      return `${source} moves from ballot ${number(event.from)} to ${number(event.to)}: ${reason(event.reason)}`;
+    case 'vote':
+      return event.candidate === source
+        ? `${source} promises its own ballot ${number(event.term)}`
+        : `${source} promises ballot ${number(event.term)}${inSlot(event.slot)} to ${event.candidate}: ${reason(event.reason)}`;
+    case 'ballot':
+      return describeBallot(event, words);
+    case 'leader':
+      if (event.leader === null) return `${source} has no known leader in ballot ${number(event.term)}`;
+      return event.leader === source
+        ? `${source} leads ballot ${number(event.term)}`
+        : `${source} follows ${event.leader} in ballot ${number(event.term)}`;
+    case 'tally': {
+      const whose = event.voter === source ? 'its own promise' : `${event.voter}'s promise`;
+      const verb = event.granted ? 'counts' : 'is denied';
+      return `${source} ${verb} ${whose} for ballot ${number(event.term)}: ${event.votes} of ${event.needed} needed`;
+    }
+    case 'accept': {
+      const { first, last, term, ballot } = event;
+      const from = term === ballot ? '' : ` (first proposed in ballot ${number(term)})`;
+      return `${source} accepts ${slots(first, last)} in ballot ${number(ballot)}${from}`;
+    }
+    case 'choose': {
+      const how = event.peer === undefined ? 'knows' : `learns from ${event.peer}`;
+      return `${source} ${how} that ${slots(event.first, event.last)} (ballot ${number(event.term)}) ${areChosen(event)}`;
+    }
+    case 'commit': {
+      const last = event.to;
+      const first = event.from + 1;
+      return `${source} knows that ${slots(first, last)} ${areChosen({ first, last })}, as are all earlier slots`;
+    }
+    case 'refuse': {
+      const whose = event.peer === source ? '' : ` from ${event.peer}`;
+      return `${source} rejects ${event.what}${whose}: ${reason(event.reason)}`;
+    }
+    default:
+      return undefined;
+  }
+}
+
+function describeRole(
+  { source, to, from, term, reason }: EventOfKind<'role'>,
+  words: ProtocolVocabulary,
+): string {
+  const ballot = `ballot ${words.number(term)}`;
+  const why = words.reason(reason);
+  if (to === 'leader') return `${source} becomes leader of ${ballot}: ${why}`;
+  if (to === 'candidate')
+    return from === 'candidate'
+      ? `${source} retries with ${ballot}: ${why}`
+      : `${source} prepares ${ballot}: ${why}`;
+  // In basic Paxos, a node has no ballot when it takes its role at startup, so the sentence does not mention
+  // one.
+  return `${source} becomes ${words.roles[to]}${words.isLed ? ` in ${ballot}` : ''}: ${why}`;
+}
+
+function inSlot(slot: number | undefined): string {
+  return slot === undefined ? '' : ` in slot ${slot}`;
+}
+
+function describeBallot(event: EventOfKind<'ballot'>, { number, reason }: ProtocolVocabulary): string {
+  const { source, stage, slot, by, pauseMs } = event;
+  const ballot = `ballot ${number(event.ballot)}`;
+  const why = reason(event.reason);
+  switch (stage) {
+    case 'begun':
+      return `${source} starts ${ballot} for slot ${slot}: ${why}`;
+    case 'proposed':
+      return `${source} proposes a value for slot ${slot} in ${ballot}: ${why}`;
+    case 'chosen':
+      return `The value that ${source} proposed for slot ${slot} in ${ballot} is chosen: ${why}`;
+    case 'ended':
+      return `${source} abandons ${ballot} for slot ${slot}: ${why}`;
+    case 'outbid': {
+      const next =
+        pauseMs === undefined || pauseMs === 0
+          ? 'retries immediately'
+          : `backs off for ${formatMilliseconds(pauseMs)}`;
+      return `${source}'s ${ballot} for slot ${slot} is preempted by ${by === undefined ? 'a higher ballot' : number(by)}: ${why}. ${source} ${next}`;
+    }
+  }
+}
+
+function slots(first: number, last: number): string {
+  return first === last ? `slot ${first}` : `slots ${first}–${last}`;
+}
+
+function areChosen({ first, last }: { readonly first: number; readonly last: number }): string {
+  return first === last ? 'is chosen' : 'are chosen';
+}

@@ -1,0 +1,161 @@
+/**
+ * Documents each kind of event for the manual: which process records it, and what its less obvious fields
+ * mean.
+ */
+import type { EventKind } from '../../../../src-main/trace/model/events.ts';
+
+export interface EventDoc {
+  readonly by: 'lab' | 'node' | 'leader' | 'candidate' | 'lab, node' | 'load' | 'recorder';
+  readonly says: string;
+}
+
+export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
+  'run-started': {
+    by: 'lab',
+    says: 'The run starts. `nodes` lists the initial nodes. `simulated` is set for a scenario in virtual time, where `forMs` is its time limit',
+  },
+  'run-stopped': { by: 'lab', says: '' },
+  inherited: {
+    by: 'lab',
+    says: 'The log entries that the nodes of a [forked run](fork.md) start with, including compacted ones. If `hash` is absent, the entries are Paxos values that were accepted but not known to be chosen',
+  },
+  'process-spawned': {
+    by: 'lab',
+    says: 'A node’s process was started, at the start of the run or later. `of` is its incarnation number, which increases with each restart',
+  },
+  'process-ready': { by: 'lab', says: '' },
+  'process-exited': { by: 'lab', says: 'A node’s process exited. `error` is its last error message' },
+  'process-paused': { by: 'lab', says: '' },
+  'process-resumed': { by: 'lab', says: '' },
+  operator: {
+    by: 'lab, node',
+    says: 'A command was issued. `origin` is the window, console, scenario or command line. In a forked run, the first command is `fork`',
+  },
+  'fault-started': {
+    by: 'lab',
+    says: 'A fault was injected. On the nodes listed in `confirmedBy`, it takes effect with their `fault-applied` event. On all other nodes it takes effect immediately',
+  },
+  'fault-ended': { by: 'lab', says: 'Every node has lifted the fault' },
+  'fault-applied': {
+    by: 'node',
+    says: 'The fault takes effect on this node. Not recorded in the simulation, where faults take effect immediately',
+  },
+  'fault-lifted': { by: 'node', says: 'The fault stops affecting this node. Not recorded in the simulation' },
+  'node-started': {
+    by: 'node',
+    says: 'The state that the node loaded from disk. `hash` is the log hash at `applied`. `log` lists ranges of entries with the same `term` (in Paxos, also the same `ballot`). `configuration` is the active configuration',
+  },
+  'node-stopped': { by: 'node', says: '' },
+  role: { by: 'node', says: '' },
+  term: { by: 'node', says: '' },
+  vote: {
+    by: 'node',
+    says: 'The node voted for a candidate, or made a Paxos promise. `slot` is set if the promise covers only that slot',
+  },
+  leader: { by: 'node', says: 'The node’s view of who is the leader changed' },
+  tally: {
+    by: 'candidate',
+    says: 'A candidate counted a vote. `pre` marks a pre-vote, whose term is the one that the candidate would enter',
+  },
+  ballot: {
+    by: 'node',
+    says: 'Basic Paxos: progress of the node’s own ballot. `by` is the ballot that preempted it, and `pauseMs` is the backoff before the next one',
+  },
+  accept: {
+    by: 'node',
+    says: 'Paxos: the node accepted values. `ballot` is the current ballot, and `term` is the ballot in which the values were first proposed. `entries` is present only on the original proposer',
+  },
+  choose: {
+    by: 'node',
+    says: 'Like `accept`, for values known to be chosen. `peer` is the node that reported them',
+  },
+  append: {
+    by: 'node',
+    says: 'Entries were appended to the log. `hash` is the hash of the log up to `last`. `entries` is present only on the node that created them',
+  },
+  truncate: { by: 'node', says: 'Entries that conflict with the leader’s log were removed' },
+  commit: {
+    by: 'node',
+    says: 'The commit index advanced from `from` to `to`. `hash` is the hash of the log up to `to`',
+  },
+  apply: {
+    by: 'node',
+    says: 'The entries `from` to `to`, inclusive, were applied. `skipped` lists duplicates of operations that had already been applied',
+  },
+  configuration: {
+    by: 'node',
+    says: '`adopted`: the configuration is in the log, so the node uses it. `committed`: its entry is committed. `rolled-back`: the entry was removed, and this older configuration is active again. `restored`: it was loaded from disk or a snapshot. `index` is the entry that holds it, or 0 for the initial configuration',
+  },
+  progress: {
+    by: 'leader',
+    says: 'The leader’s view of a follower. `inFlight` counts unacknowledged messages with entries',
+  },
+  lease: {
+    by: 'leader',
+    says: 'A lease was acquired or lost; renewals are not recorded. `forMs` is its duration on the leader’s clock, unless it is renewed',
+  },
+  reads: {
+    by: 'node',
+    says: 'Progress of reads that bypass the log. `mode` is `read-index` or `lease`. `ids` lists the operations, and is empty if another node forwarded the reads. `round` is the heartbeat round that the reads wait for, or 0 if they do not wait',
+  },
+  transfer: { by: 'leader', says: '' },
+  snapshot: {
+    by: 'node',
+    says: '`saved`: the node saved its own state. `sending` and `sent`: the leader started or finished sending a snapshot to a follower (`peer`) that needs compacted entries. `receiving`: the follower has `bytes` of `total`. `installed`: its log now starts after `index`. `keepsBehind` (Paxos): slots after `index` are kept',
+  },
+  compact: {
+    by: 'node',
+    says: 'The log was compacted. `to` is the last entry that was removed, and `term` is its term',
+  },
+  restore: { by: 'node', says: 'The state machine was restored from a snapshot' },
+  refuse: {
+    by: 'node',
+    says: 'The node rejected something. `what` is a message type, or a request from a client or operator',
+  },
+  'timer-armed': {
+    by: 'node',
+    says: '`routine` marks the first timer of a process, and a reset of the election timer by a message from the leader. Of several resets that a node processes together, only the last is recorded',
+  },
+  'timer-fired': { by: 'node', says: '' },
+  'persist-begun': { by: 'node', says: 'A disk write started' },
+  'persist-completed': { by: 'node', says: '' },
+  send: {
+    by: 'node',
+    says: 'A message was sent. The event is always recorded before the message can be delivered. If the message carries log entries, `body` only identifies them (`count`, `first`, `last`, `terms`), and their content is in the `append` event of the node that created them. For a snapshot chunk, `data` is its length',
+  },
+  arrive: { by: 'node', says: 'The message reached the receiving process. Link faults are applied next' },
+  deliver: { by: 'node', says: 'The receiving node processed the message' },
+  drop: { by: 'node', says: 'The message, or this copy of it, will never be delivered' },
+  hold: { by: 'node', says: 'The receiver holds the message back because of the fault `fault`' },
+  release: {
+    by: 'node',
+    says: 'A held message was released. `twice` means that it was delivered and a copy is still held',
+  },
+  request: {
+    by: 'node',
+    says: 'A node received a client request. `read` is `read-index`, `lease` or `stale`, and is absent if the operation goes through the log',
+  },
+  answer: {
+    by: 'node',
+    says: 'A node replied to a client. `index` is the operation’s log entry or, for a read that bypasses the log, the applied index at which it was served',
+  },
+  link: { by: 'node', says: 'A connection changed state. `inbound` marks a connection that the peer opened' },
+  complaint: {
+    by: 'node',
+    says: 'An external server logged a warning `times` times within `forNs`. `about` is `slow-disk`, `slow-apply`, `slow-heartbeat`, `slow-read`, `defragmentation`, `full-buffer`, `clock` or `quota`',
+  },
+  invoke: {
+    by: 'load',
+    says: 'A client started an operation. `waitedNs` is how long after its scheduled time the call started. In an imported history, `written` is the original call (`f`, `key`, and `value` as EDN text)',
+  },
+  complete: {
+    by: 'load',
+    says: 'A client’s operation completed. `isRead` marks an acknowledged `get` by one of the lab’s own clients. In an imported history, `written` is the original result. `isUnequal` means that a compare-and-set found a different value',
+  },
+  gap: { by: 'recorder', says: 'Some events are missing from the trace, because they could not be read' },
+  forgotten: { by: 'recorder', says: 'A time range whose detailed events were discarded; see below' },
+  verdict: {
+    by: 'lab',
+    says: 'The final verdict of each rule. It is recorded when the trace keeps details only around findings (`--keep windows`) and so cannot be checked again. `keys` is the number of keys that clients used',
+  },
+};

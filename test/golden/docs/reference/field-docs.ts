@@ -1,0 +1,53 @@
+/**
+ * The manual's reference text for the top-level fields of a scenario and for the fields of the nemesis (the
+ * random fault injector). A field that is missing here causes a compile error.
+ */
+import type { Scenario } from '../../../../src-main/scenarios/scenario.ts';
+import type { NemesisPlan } from '../../../../src-main/scenarios/language/nemesis.ts';
+
+export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], string>> = {
+  nodes: 'the number of nodes, from 1 to 9',
+  profile: 'the profile (a named set of timers and options) to start from; see [Profiles](#profiles)',
+  protocol:
+    '`raft`, `paxos` or `basic-paxos`; defaults to the profile’s protocol. Options that this protocol lacks are ignored, and the run lists them',
+  options: 'overrides for the profile’s options; an unsafe combination is rejected with the reason',
+  awaitLeader:
+    'if `false`, the steps start as soon as all nodes are up and connected, without waiting for a leader. A `campaign` step can then choose the first leader, provided that the election timeouts are too long for any other node to start an election. The scenarios for Figures 7 and 8 of the Raft paper work this way',
+};
+
+export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], string>> = {
+  clients:
+    'the number of clients; each sends its next request as soon as it gets a reply (after a pause of 2 to 12 ms in the simulation)',
+  perSecond:
+    'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md))',
+  keys: 'the number of distinct keys',
+  valueBytes: 'the size of each value in bytes',
+  readRatio: 'the fraction of operations that are reads, from 0 to 1',
+};
+
+export const SCENARIO_FIELD_DOCS: Readonly<
+  Record<Exclude<keyof Scenario, 'format' | 'version' | 'cluster' | 'workload'>, string>
+> = {
+  title: 'the name of the run',
+  description: 'a description of what the scenario shows',
+  group: 'the heading under which Home lists the scenario',
+  engines:
+    'the engines that can run the scenario. `[process]` excludes the simulation, which cannot fill disks or corrupt files',
+  bug: 'a [planted bug](planted-bugs.md) that every node runs with; the protocol must support it. If the scenario expects a `finding` for the rule that detects the bug, violations of other rules are allowed too',
+  patience:
+    'how long a client waits for a reply before the outcome becomes unknown; defaults to five times the maximum election timeout, limited to between 2 s and 20 s',
+  steps: 'the steps to run; their timing starts when there is a leader',
+  expect: 'the expectations to check after the last step',
+};
+
+export const NEMESIS_FIELD_DOCS: Readonly<Record<keyof NemesisPlan, string>> = {
+  for: 'how long the nemesis (the random fault injector) keeps injecting faults',
+  every: 'the range from which the interval between two faults is chosen at random',
+  lasting: 'the range from which the duration of each fault is chosen at random',
+  atOnce: 'the maximum number of faults that are active at once',
+  weights:
+    'restricts the nemesis to these kinds of fault, with relative weights: `{ kill: 3, partition: 4 }`',
+  stable:
+    'what happens to the nodes outside the healthy majority in the final stable phase: they are killed (`crash`), isolated (`cut`), partly connected (`bridge`), treated in any of these ways (`random`), or left healthy (`healed`)',
+  seed: 'a seed for the nemesis that is independent of the run’s seed',
+};

@@ -1,0 +1,89 @@
+/** Descriptions of the `--json` output fields. The tables in the manual are generated from them. */
+import type { ThroughputResult, TracedThroughputMeasurement } from '../../../../src-main/bench/throughput.ts';
+import type { TraceBenchResult } from '../../../../src-main/bench/traces.ts';
+import type { ScenarioResult } from '../../../../src-main/scenarios/evaluate-scenario.ts';
+import type { SimulationReport } from '../../../../src-main/cli/simulate.ts';
+
+type Fields<Printed> = Readonly<Record<keyof Printed, string>>;
+
+export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
+  ok: 'true if the exit code is 0',
+  engine: 'the engine that ran the scenario: `process` or `simulation`',
+  protocol: 'the protocol that ran',
+  nodes: 'the number of nodes',
+  seed: 'the seed for all random choices',
+  runId: 'the id of the run',
+  failure: 'the step that failed and why, or null',
+  interrupted: 'true if the run was stopped before its steps finished; `ok` is then false',
+  expectations:
+    'a list of the expectations, each with `text`, `met` and `measured`. An item also has `judged: false` if it could not be evaluated, `atMs` if it failed at a known time, and `step` if a step declared it',
+  elections: 'a list of the elections, each with its phases, `leaderlessMs` and `downtimeMs`',
+  leaderless:
+    'every period in which no leader could commit, with or without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
+  downUnasked: 'nodes that exited unexpectedly: `node`, `atMs`, `how`, `error`; absent if there were none',
+  ballots:
+    'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',
+  operations:
+    'client operations: `invoked`, `acknowledged`, `failed`, `unknown`, `lost` (null if it cannot be determined)',
+  messages: 'the number of messages `sent`, `delivered` and `dropped`',
+  findings: 'a list of the findings, each with `rule` and `text`',
+  rules:
+    'a list of the rules, each with `id`, `verdict` (`holds`, `violated` or `unknown`), `checked`, `violations` and `reason`; the last item is `linearizability`',
+  memory:
+    'the memory use of each `process`: `firstBytes`, `maxBytes` and `lastBytes`. It is empty for a simulation, or if the system does not report memory use',
+  trace:
+    'the recorded trace: its `file`, the number of `events`, `messages` and `gaps`, and whether it is `complete`',
+};
+
+export const SIMULATION_JSON_FIELD_DOCS: Fields<SimulationReport> = {
+  violations:
+    'a list of the violations, sorted by seed, each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`',
+  schedules:
+    'the number of schedules run; the command stops at the 20th violation, or at the first if a bug is planted',
+  schedulesPerSecond: 'the number of schedules run per second, summed over all threads',
+  messages: 'the number of messages delivered',
+  wallSeconds: 'the elapsed time',
+  traceHash: 'a SHA-256 hash over every event of every schedule, for checking that two runs were identical',
+};
+
+export const THROUGHPUT_JSON_FIELD_DOCS: Fields<ThroughputResult> = {
+  nodes: 'the number of nodes',
+  valueBytes: 'the size of each value',
+  keys: 'the number of keys',
+  seconds: 'the duration of each measurement',
+  warmUpSeconds: 'the warm-up time before each measurement',
+  protocol: 'the protocol that ran',
+  profile: 'the profile that set the timers and options',
+  versions: 'the versions of the lab and its runtime',
+  machine: 'the machine that ran the benchmark: `os`, `cpu` and `cores`',
+  traced: 'the results with tracing on: one item per number of clients, with the fields listed below',
+  untraced: 'the results with tracing off, with the same fields except `events` and `gaps`',
+};
+
+export const LOAD_LEVEL_JSON_FIELD_DOCS: Fields<TracedThroughputMeasurement> = {
+  clients: 'the number of closed-loop clients',
+  opsPerSecond: 'acknowledged puts per second',
+  p50Ms: 'the median latency from invocation to acknowledgement, measured in the client process',
+  p99Ms: 'the 99th percentile latency',
+  acknowledged: 'the number of acknowledged operations',
+  failed: 'the number of operations that failed or have an unknown outcome',
+  events: 'the number of events in the trace, including the warm-up',
+  gaps: 'the number of gaps in the trace',
+};
+
+export const TRACE_BENCH_JSON_FIELD_DOCS: Fields<TraceBenchResult> = {
+  events: 'the number of events recorded',
+  fileBytes: 'the size of the trace file',
+  bytesPerEvent: 'the file size per event',
+  recordEventsPerSecond:
+    'events recorded per second, measured from reading the per-process event files (spools) until the trace is closed, including building its indexes and summary tables and the fsync',
+  recordEventsPerProcessorSecond:
+    'events recorded per second of CPU time, which is less affected by other load on the machine',
+  openMs: 'the time from starting a reader process to its first response, best of three',
+  stateAtMsP95: 'the 95th percentile time to query the cluster state, over 100 random points in the run',
+  windowQueryMsP95:
+    'the 95th percentile time of the Timeline’s queries, at the zoom level where they are slowest',
+  zooms:
+    'the time that the Timeline’s queries take for one view, at eight zoom levels (from the whole run down to 20 µs) and 20 random positions each. It is measured until the responses arrive, before they are parsed',
+  verifyMBPerSecond: 'the verification rate for an external trace, in millions of bytes per second',
+};

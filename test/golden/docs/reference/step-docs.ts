@@ -1,0 +1,202 @@
+/** Reference text for the fields of a step. A field that is missing here causes a compile error. */
+import type { FaultFieldName } from '../../../../src-main/scenarios/language/faults.ts';
+import type { ScenarioStep } from '../../../../src-main/scenarios/language/step.ts';
+
+export interface FieldDoc {
+  /** Examples in YAML syntax, without the enclosing braces. */
+  readonly examples: readonly string[];
+  readonly says: string;
+}
+
+/**
+ * The step fields that modify the step's action (its timing or name, for example) and are not actions
+ * themselves.
+ */
+type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition' | 'awaited' | 'refused';
+
+export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
+  at: {
+    examples: ['at: 3s'],
+    says: 'starts the step this long after the beginning of the scenario or, inside a `repeat` or `parallel` block, after the beginning of the block',
+  },
+  when: { examples: ['when: leader elected'], says: 'starts the step when this condition becomes true' },
+  after: {
+    examples: ['after: 2s', 'after: 1s to 2s', 'after: 2 to 3 heartbeats'],
+    says: 'starts the step this long after the previous one, or after the `when` condition became true; a range gives a random delay',
+  },
+  within: {
+    examples: ['within: 20s'],
+    says: 'the timeout for the step’s wait or command (default: 60 s)',
+  },
+  for: { examples: ['for: 5s'], says: 'heals a fault after this time' },
+  as: {
+    examples: ['as: cut'],
+    says: 'names an operation, or names a fault for use in `heal: cut`, `cut is over` and `during: cut`',
+  },
+  refused: {
+    examples: ['refused: expected', 'refused: allowed', 'refused: "is down"'],
+    says: 'expects the step to be rejected (`expected`), tolerates a rejection (`allowed`), or expects a rejection whose message contains the given text. The rejection is recorded in the trace',
+  },
+  transition: {
+    examples: ['transition: simple', 'transition: joint', 'transition: joint-explicit'],
+    says: 'how the membership changes. By default, joint consensus is used if more than one voter is added or removed; `joint-explicit` waits for `leave: joint`',
+  },
+  awaited: {
+    examples: ['awaited: false'],
+    says: 'for a membership change: sends the request to the leader once and does not wait for the reply. Removed nodes are not stopped',
+  },
+};
+
+const CALL =
+  'sends one client operation. With `node: n2`, the client tries n2 first; add `only: true` to try no other node. `outcome` states the expected result (`ok`, `fail` or `unknown`), and `awaited: false` continues without waiting for the reply';
+
+/**
+ * The documentation of each step action, keyed by field name. A null value means that the field is documented
+ * together with the preceding one.
+ */
+export const STEP_DOCS: Readonly<
+  Record<Exclude<keyof ScenarioStep, FaultFieldName | Qualifier>, FieldDoc | null>
+> = {
+  heal: {
+    examples: ['heal: all', 'heal: cut'],
+    says: '`all` heals every fault, resumes paused nodes and restarts nodes that are down; a name heals only that fault. If a node cannot start from its disk, the step is rejected, but all other nodes are still healed',
+  },
+  resume: { examples: ['resume: n2'], says: 'resumes a paused node' },
+  restart: {
+    examples: ['restart: killed'],
+    says: 'restarts a node from its disk; the step is rejected if the node cannot start from it',
+  },
+  release: {
+    examples: ['release: { on: n2, from: n1, count: 1 }', 'release: { on: n2, how: drop }'],
+    says: 'delivers held messages in the order in which they arrived. `how: drop` discards them instead, and `how: twice` duplicates them. `messages: [AppendEntries]` selects them by type, `skip: 2` leaves the two oldest held, and `newest: true` with a `count` delivers the newest ones first',
+  },
+  stepping: {
+    examples: ['stepping: on', 'stepping: off'],
+    says: 'turns step-by-step mode on or off. In this mode, all clocks are frozen and every message is held',
+  },
+  step: { examples: ['step: 3'], says: 'in step-by-step mode, delivers this many messages, oldest first' },
+  workload: {
+    examples: ['workload: { clients: 20 }'],
+    says: 'changes the number of clients; the other fields are the same as in the top-level `workload`',
+  },
+  options: {
+    examples: ['options: { heartbeatMs: 50 }'],
+    says: 'changes these timers or options on every node',
+  },
+  put: { examples: ['put: { key: x, value: 1 }'], says: CALL },
+  get: {
+    examples: ['get: { key: x, read: stale, node: $old, answer: stale }'],
+    says: 'reads a key, with the same options as `put`. `read` selects the read mode: `log`, `read-index`, `lease` or `stale`. `value` states the expected value (`null` if the key must not exist). `answer` states whether the result must reflect the scenario’s latest write (`current`) or an older one (`stale`)',
+  },
+  cas: {
+    examples: ['cas: { key: x, from: 1, to: 2 }'],
+    says: 'like `put`, but writes only if the key’s value is `from`',
+  },
+  delete: { examples: ['delete: { key: x }'], says: 'like `put`, but deletes the key' },
+  campaign: { examples: ['campaign: n2'], says: 'makes the node start an election immediately' },
+  forgetLeader: { examples: ['forgetLeader: n2'], says: 'makes the node forget the current leader' },
+  transfer: {
+    examples: ['transfer: n3', 'transfer: follower'],
+    says: 'transfers leadership; `follower` picks any running voter. Does nothing if the node is already the leader',
+  },
+  add: {
+    examples: ['add: { node: n6, as: voter }'],
+    says: 'starts a node and adds it to the cluster, as a `learner` by default',
+  },
+  promote: { examples: ['promote: n6'], says: 'makes a learner a voter once it has caught up' },
+  demote: { examples: ['demote: n2'], says: 'makes a voter a learner' },
+  remove: { examples: ['remove: [n1, n2]'], says: 'removes nodes from the cluster and stops them' },
+  leave: { examples: ['leave: joint'], says: 'leaves a joint configuration entered with `joint-explicit`' },
+  replace: {
+    examples: ['replace: n3'],
+    says: 'removes a node, gives it an empty disk and adds it back as a learner. In Paxos the node stays a member but can only learn, not vote',
+  },
+  snapshot: {
+    examples: ['snapshot: all'],
+    says: 'takes a snapshot of the applied state and compacts the log',
+  },
+  copyDisk: {
+    examples: ['copyDisk: n2'],
+    says: 'saves a copy of the node’s disk, which a later `staleDisk` fault restores',
+  },
+  let: {
+    examples: ['let: { $old: leader }'],
+    says: 'names the node that matches now, such as the current leader, so that later steps can refer to that same node',
+  },
+  wait: {
+    examples: ['wait: n2 is caught up', 'wait: { operations: 500 }'],
+    says: 'waits until the condition is true, or until this many operations are acknowledged',
+  },
+  expect: {
+    examples: ['expect: [{ leaderWithin: 2s }]'],
+    says: 'checks the expectations at this step and records the results; the run continues either way',
+  },
+  stable: {
+    examples: ['stable: { healthy: [n1, n3], commitWithin: 2s, noLeaderChange: 3s }'],
+    says: 'checks liveness while the listed nodes form a healthy, connected majority. In this example, the cluster must commit within 2 s and then keep its leader for 3 s. The step ends when both have happened or the `liveness` rule is violated',
+  },
+  nemesis: { examples: ['nemesis: { for: 40s }'], says: 'injects random faults; see below' },
+  repeat: {
+    examples: [
+      'repeat: { times: 3, every: 2s, steps: [{ kill: leader }, { restart: killed }] }',
+      'repeat: { soak: true, steps: [{ nemesis: { for: 40s } }] }',
+    ],
+    says: 'repeats the steps a number of `times`, or for a duration such as `for: 10s`. With `soak: true`, the steps run once, unless the command line gives `--for 10m`; they then repeat until that time has passed',
+  },
+  parallel: {
+    examples: ['parallel: [[{ kill: n1 }], [{ after: 1s, kill: n2 }]]'],
+    says: 'runs several lists of steps concurrently',
+  },
+  say: { examples: ['say: The leader dies'], says: 'adds a caption to the recording' },
+  handOver: {
+    examples: ['handOver: { exercise: lost-leader }', 'point: right', 'answer: { question: who, choice: 1 }'],
+    says: 'used in the scenarios that are generated from an [exercise](writing-exercises.md)',
+  },
+  point: null,
+  answer: null,
+  end: { examples: ['end: run'], says: 'ends the run; must be the last step' },
+};
+
+/** An example step for each fault. The manual's page on faults explains what they do. */
+export const FAULT_EXAMPLES: Readonly<Record<FaultFieldName, readonly string[]>> = {
+  partition: [
+    'partition: { groups: [[n1, n2], [rest]] }',
+    'partition: { isolate: leader }',
+    'partition: { halves: random }',
+    'partition: { ring: majority }',
+    'partition: { oneWay: { from: n1, to: n2 } }',
+    'partition: { bridge: n3 }',
+    'partition: { links: [n1>n2] }',
+  ],
+  delay: ['delay: { on: all, by: 20ms }', 'delay: { wan: { n1: virginia, n2: ireland } }'],
+  loss: ['loss: { on: to n2, share: 10% }'],
+  duplicate: ['duplicate: { on: all, share: 10% }'],
+  reorder: ['reorder: { on: all, share: 10%, by: 50ms }'],
+  replay: ['replay: { on: all, share: 10%, after: 1s }'],
+  rate: ['rate: { on: of n3, bytesPerSecond: 10000 }'],
+  clog: ['clog: { on: from n1 }'],
+  hold: ['hold: { on: from leader, messages: AppendEntries }'],
+  corrupt: ['corrupt: { on: all, share: 1% }'],
+  reset: ['reset: { on: all, every: 500ms }'],
+  halfOpen: ['halfOpen: { on: to n2 }'],
+  slice: ['slice: { on: all, bytes: 10, gap: 1ms }'],
+  slowClose: ['slowClose: { on: all, by: 2s }'],
+  kill: ['kill: leader', 'kill: { node: leader, at: vote-before-write }'],
+  stop: ['stop: n2'],
+  pause: ['pause: n2'],
+  cpuStall: ['cpuStall: { node: n2, busy: 50ms, every: 200ms }'],
+  slowApply: ['slowApply: n2'],
+  clockStep: ['clockStep: { node: n2, by: -2s }'],
+  clockDrift: ['clockDrift: { node: n2, rate: 1.1 }'],
+  clockStrobe: ['clockStrobe: { node: n2, by: 200ms, every: 1s }'],
+  clockFreeze: ['clockFreeze: all'],
+  slowDisk: ['slowDisk: { node: n2, write: 20ms }'],
+  failingSync: ['failingSync: n2'],
+  fullDisk: ['fullDisk: n2'],
+  lyingDisk: ['lyingDisk: all'],
+  powerLoss: ['powerLoss: { node: n2, kept: 0.5 }'],
+  bitRot: ['bitRot: n2'],
+  staleDisk: ['staleDisk: n2'],
+  wipedDisk: ['wipedDisk: n2'],
+  fault: ['fault: { type: kill, node: n2 }'],
+};

@@ -1,0 +1,10 @@
+import { tourSchema } from '../../../src-main/lab/tour-file.ts';
+import { toJsonSchema } from './scenario.ts';
+
+export function buildTourJsonSchema(): object {
+  return {
+    ...toJsonSchema(tourSchema),
+    title: 'Quorum Lab tour',
+    description: 'A guided tour of recorded runs. See resources/docs/tours.md for every field.',
+  };
+}

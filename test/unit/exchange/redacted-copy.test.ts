@@ -1,0 +1,172 @@
+/** Plants a marker in everything that redaction must remove, and searches the bytes of the copy for it. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
+import { applyBookmarkChange } from '../../../src-main/trace/bookmarks.ts';
+import { writeFindings } from '../../../src-main/trace/findings.ts';
+import { openDatabase, type SqliteDatabase } from '../../../src-main/trace/sqlite.ts';
+import { sampleHeader } from '../trace/sample-run.ts';
+import { ExchangeFolder, FRESH_ID, withTrace } from './exchange-helpers.ts';
+import { etcdLog } from './server-logs/written-logs.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+const MARKER = /zq[a-z]{4}/i;
+const findMarker = (file: string): string | undefined => MARKER.exec(readFileSync(file, 'latin1'))?.[0];
+
+function edit<T>(file: string, use: (database: SqliteDatabase) => T): T {
+  const database = openDatabase(file);
+  try {
+    return use(database);
+  } finally {
+    database.close();
+  }
+}
+
+function addBookmark(file: string): void {
+  const place = { id: FRESH_ID, atNs: 5, event: null, fromNs: null, toNs: null };
+  const texts = { title: 'The log of zqtitle', note: 'zqnote', createdAt: '2026-01-02T03:04:05.000Z' };
+  edit(file, (database) => applyBookmarkChange(database, { kind: 'add', bookmark: { ...place, ...texts } }));
+}
+
+/** Returns what a report says about a run, with the nodes numbered in order. */
+async function summarize(file: string): Promise<string> {
+  const { rules, linearizability } = await checkTrace(file);
+  return withTrace(file, (trace) => {
+    const { nodes, coverage, startedAt } = trace.query('info', {});
+    const answers = (['elections', 'leaderless', 'faults', 'figures'] as const).map((name) =>
+      trace.query(name, {}),
+    );
+    const verdicts = [linearizability.verdict, ...rules.map(({ verdict, checked }) => [verdict, checked])];
+    return JSON.stringify([coverage, startedAt, answers, verdicts], undefined, 1).replaceAll(
+      /[\w-]+/g,
+      (word) => (nodes.includes(word) ? `node ${nodes.indexOf(word)}` : word),
+    );
+  });
+}
+
+async function importLogs(rename: (text: string) => string, names = ['ada', 'bob']): Promise<string> {
+  const logs = folder.file('zqfolder');
+  mkdirSync(logs);
+  for (const name of names) writeFileSync(join(logs, `zqfile-${name}.log`), rename(etcdLog({ name })));
+  writeFileSync(join(logs, 'zqskipped.log'), 'zqline\n');
+  return (await folder.imported(logs)).out;
+}
+
+describe('a redacted copy of a lab run', () => {
+  let run: string;
+  let copy: string;
+  beforeAll(async () => {
+    run = folder.file('qlab');
+    const schedule = generateSchedule(7);
+    await writeSimulatedTrace(schedule, run, {
+      ...sampleHeader([...schedule.voters]),
+      ...{ title: 'zqtitle', profile: 'zqprofile', scenario: 'title: zqscenario' },
+      machine: { os: 'zqsystem', cpu: 'zqmodel', cores: 2 },
+    });
+    addBookmark(run);
+    edit(run, (database) => {
+      database.exec(
+        `UPDATE event SET body = json_set(body, '$.key', 'zqname' || (body ->> '$.key')) WHERE kind = 'invoke'`,
+      );
+      database.exec(
+        `UPDATE event SET body = json_set(body, '$.reason', 'zqreason') WHERE kind = 'run-stopped'`,
+      );
+      const finding = { atNs: 5, event: 'n1/1/1', events: ['n1/1/1'] };
+      writeFindings(database, [
+        { ...finding, rule: 'election-safety', text: 'n1 and n2 both led term 2 (Raft §5.2.1).' },
+        { ...finding, rule: 'linearizability', text: 'c1 read zqvalue from zqname.' },
+      ]);
+    });
+    copy = await folder.copied(run, { redact: true });
+  });
+
+  it('contains no marker', () => {
+    expect(findMarker(run)).toBeDefined();
+    expect(findMarker(copy)).toBeUndefined();
+  });
+
+  it('has the same elections, faults and verdicts', async () => {
+    expect(await summarize(copy)).toBe(await summarize(run));
+  });
+
+  it('has readable findings and bookmarks', () => {
+    withTrace(copy, (trace) => {
+      expect(trace.query('findings', {}).findings.map(({ text }) => text)).toEqual([
+        'n1 and n2 both led term 2 (Raft §5.2.1).',
+        expect.stringContaining('The details are redacted'),
+      ]);
+      expect(trace.query('bookmarks', {}).bookmarks).toMatchObject([
+        { title: 'Redacted bookmark', note: '' },
+      ]);
+    });
+  });
+
+  it('has no log hash with which a guessed command could be confirmed', () => {
+    const listHashes = (file: string): Set<unknown> =>
+      edit(file, (database) => {
+        const hashes =
+          "SELECT atom FROM event, json_tree(body) AS field WHERE field.key = 'hash' AND atom > 0";
+        return new Set(database.prepare(hashes).pluck().all());
+      });
+    const [original, redacted] = [listHashes(run), listHashes(copy)];
+    expect(redacted.size).toBe(original.size);
+    expect([...redacted].filter((hash) => original.has(hash))).toEqual([]);
+  });
+});
+
+describe('a redacted copy of server logs', () => {
+  it('has aliases instead of server names, and the same elections and verdicts', async () => {
+    const run = await importLogs((text) => text.replaceAll(/\b(ada|bob|eve)\b/g, 'zqhost-$1'));
+    addBookmark(run);
+    const copy = await folder.copied(run, { redact: true });
+    expect(findMarker(copy)).toBeUndefined();
+    expect(await summarize(copy)).toBe(await summarize(run));
+    withTrace(copy, (trace) => {
+      expect(trace.query('info', {})).toMatchObject({
+        nodes: ['server-1', 'server-2', 'server-3'],
+        options: { imported: { format: 'server-logs' } },
+      });
+      expect(trace.query('bookmarks', {}).bookmarks.map(({ title }) => title)).toContain(
+        'No log was provided for server-3.',
+      );
+    });
+  });
+
+  it('tells a server named "a" from the article', async () => {
+    const run = await importLogs((text) => text.replaceAll(/\bada\b/g, 'a'), ['bob', 'eve']);
+    const copy = await folder.copied(run, { redact: true });
+    const texts = withTrace(copy, (trace) => [
+      ...trace.query('bookmarks', {}).bookmarks.map(({ title }) => title),
+      ...trace.query('events', { fromNs: 0, toNs: 1e12, limit: 500 }).events.map(({ text }) => text),
+    ]).join('\n');
+    expect(texts).toContain('No log was provided for server-1.');
+    expect(texts).toMatch(/ a (?:higher term|leader)/);
+    expect(texts).not.toMatch(/server-1 (?:higher term|leader)/);
+  });
+});
+
+it('a redacted copy of a history has no key, value, error or host', async () => {
+  const nemesis = (f: string, value: string): string =>
+    `{:process :nemesis, :type :info, :f :${f}, :value ${value}}`;
+  const history = [
+    '{:process 0, :type :invoke, :f :write, :value ["zqname" "zqvalue"]}',
+    '{:process 0, :type :info, :f :write, :value ["zqname" "zqvalue"], :error "zqerror"}',
+    nemesis('kill', '["zqhost"]'),
+    nemesis('start', '["zqhost"]'),
+    nemesis('start-partition', '[:isolated {"zqhost" #{"zqpeer"}}]'),
+    nemesis('start-packet', 'nil, :parameters {:zqfield 1, :node "zqnode", :reason "zqreason"}'),
+  ];
+  const { out } = await folder.imported(folder.write('zqfile.edn', history.join('\n')));
+  const copy = await folder.copied(out, { redact: true });
+  expect(findMarker(copy)).toBeUndefined();
+  expect(withTrace(copy, (trace) => trace.query('faults', {}).faults.map(({ targets }) => targets))).toEqual([
+    ['server-1'],
+    ['server-2>server-1'],
+    [],
+  ]);
+});
