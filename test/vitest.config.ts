@@ -1,7 +1,7 @@
 import path from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
-import { compileCacheFolder } from '../src-main/cluster/compile-cache.ts';
+import { compileCacheFolder } from '../src-main/processes/compile-cache.ts';
 import { FILES_AT_ONCE, windowsAtOnce } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Generates time ranges at each zoom level, and runs the queries that the Timeline view makes for a range.
  */
-import type { TraceReaderProcess } from '../cluster/reader-process.ts';
+import type { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 
 export interface ZoomLevelQueryLatency {

@@ -4,9 +4,9 @@
  */
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
-import { TraceReaderProcess } from '../cluster/reader-process.ts';
-import { TraceVerifier } from '../cluster/verification.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
+import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
+import { TraceVerifier } from '../trace-tasks/verification.ts';
 import { createSeededRandom } from '../node/random.ts';
 import { generateLongSchedule, runLongSchedule } from '../simulation/long-run.ts';
 import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';

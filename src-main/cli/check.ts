@@ -11,11 +11,11 @@ import { LINEARIZABILITY_CHECK_ID, type RuleId } from '../checks/model/rule-book
 import { explainCoverageGap } from '../checks/model/rule-needs.ts';
 import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
-import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../cluster/check-trace-file.ts';
-import { migrateTrace } from '../cluster/migration.ts';
-import { TraceReaderProcess } from '../cluster/reader-process.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
-import { writeFindings } from '../cluster/trace-writer.ts';
+import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../trace-tasks/check-trace-file.ts';
+import { migrateTrace } from '../trace-tasks/migration.ts';
+import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
+import { writeFindings } from '../trace-tasks/trace-writer.ts';
 import { hasImportedHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';

@@ -4,8 +4,8 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { TraceReaderProcess } from '../cluster/reader-process.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
 import { toOwnExerciseId } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { findExerciseId, gradeTrace, type TraceQueryFunction } from '../exercises/graded-trace.ts';

@@ -6,8 +6,8 @@ import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { RequestRejectedError } from '../cluster/cluster.ts';
-import { TraceReaderProcess } from '../cluster/reader-process.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
 import { parseDuration } from '../scenarios/duration.ts';
 import {
   describeCommittedEntries,

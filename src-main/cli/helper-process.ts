@@ -1,6 +1,6 @@
 /** Runs an import, an export or a report in its own process, with progress and Ctrl+C. */
-import type { ImportExportTask } from '../cluster/exchange-process.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
+import type { ImportExportTask } from '../trace-tasks/exchange-process.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
 import type { ImportExportProgress } from '../exchange/exchange-messages.ts';
 import { ExchangeError } from '../exchange/common/output-file.ts';
 import { onInterrupt } from './interruptible.ts';

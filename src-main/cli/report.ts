@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Command } from 'commander';
 import { v7 as uuid } from 'uuid';
-import { startReport } from '../cluster/exchange-process.ts';
+import { startReport } from '../trace-tasks/exchange-process.ts';
 import { isSourceCheckout } from '../runtime/command-text.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { parseDuration } from '../scenarios/duration.ts';

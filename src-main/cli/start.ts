@@ -1,6 +1,6 @@
 /** Enables the compile cache and runs the requested command. */
 import module from 'node:module';
-import { compileCacheFolder } from '../cluster/compile-cache.ts';
+import { compileCacheFolder } from '../processes/compile-cache.ts';
 import { getAppVersion } from '../runtime/version.ts';
 
 // Enable the cache before loading anything else, or those modules would be compiled again.

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { getAppVersion } from '../runtime/version.ts';
 import { rejectSourceAsOutput } from '../exchange/common/output-file.ts';
-import { startExport, startImport } from '../cluster/exchange-process.ts';
+import { startExport, startImport } from '../trace-tasks/exchange-process.ts';
 import {
   EXPORT_FORMATS,
   IMPORT_FORMATS,

@@ -1,6 +1,6 @@
 /** Lets a command read a trace that the user named, whether or not it is compressed. */
 import path from 'node:path';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
 import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 
@@ -11,7 +11,7 @@ import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 export async function withTraceFile<T>(given: string, work: (traceFile: string) => Promise<T>): Promise<T> {
   const file = path.resolve(given);
   if (!isCompressedTrace(file)) return work(file);
-  const { unpackTraceFile } = await import('../cluster/exchange-process.ts');
+  const { unpackTraceFile } = await import('../trace-tasks/exchange-process.ts');
   const scratch = createScratchFolder('unpacked');
   const out = path.join(scratch.folder, 'run.qlab');
   const reaper = new ChildProcessReaper();

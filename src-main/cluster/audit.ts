@@ -1,7 +1,7 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
 import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../node/audit/audit-messages.ts';
-import { SupervisedChildProcess } from './child.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export type { CompleteAuditResult } from '../node/audit/audit-messages.ts';
 

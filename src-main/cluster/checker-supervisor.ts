@@ -9,20 +9,14 @@ import type {
   MessageFromLiveChecker,
   LiveCheckStatus,
   MessageToLiveChecker,
+  RunVerdict,
 } from '../checks/live/live-check-messages.ts';
 import type { RuleStatus } from '../checks/live/run-checks.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { LiveCheckResults } from '../trace/model/live-snapshot.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
-import { SupervisedChildProcess } from './child.ts';
-import type { ChildProcessReaper } from './reaper.ts';
-
-export interface RunVerdict {
-  readonly rules: LiveCheckStatus['rules'];
-  readonly keys: number;
-  /** The first findings of each rule, in order of arrival. */
-  readonly findings: readonly NewFinding[];
-}
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 const RESTART_MS = 100;
 const EXIT_GRACE_MS = 5_000;

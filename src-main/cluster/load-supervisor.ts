@@ -13,8 +13,8 @@ import type {
   MessageToLoadGenerator,
 } from '../node/node-messages.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { SupervisedChildProcess, wasKilled } from './child.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess, wasKilled } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { deriveProcessSeed } from '../node/stream-seed.ts';
 
 export interface Workload {

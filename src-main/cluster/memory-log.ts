@@ -1,5 +1,5 @@
 /** Tracks the memory use of each process of a run. */
-import { readProcessUsage } from './process-usage.ts';
+import { readProcessUsage } from '../processes/process-usage.ts';
 
 /**
  * The name and pid of each running process. Node processes are named by their node id, and the others are

@@ -15,11 +15,11 @@ import type {
 import type { EventId, EventPayload } from '../trace/model/events.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import { copyDisk } from '../node/disk/disk-damage.ts';
-import { PendingResponses } from './pending-responses.ts';
-import { SupervisedChildProcess, wasKilled } from './child.ts';
+import { PendingResponses } from '../processes/pending-responses.ts';
+import { SupervisedChildProcess, wasKilled } from '../processes/child.ts';
 import { ACKNOWLEDGEMENT_TIMEOUT_MS } from './acknowledgements.ts';
 import type { ClusterMember } from './member.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { RequestRejectedError } from './refused.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import { deriveProcessSeed } from '../node/stream-seed.ts';

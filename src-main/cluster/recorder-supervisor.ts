@@ -14,9 +14,9 @@ import type {
 import type { EventPayload, Nanoseconds } from '../trace/model/events.ts';
 import type { RecorderStatusSnapshot } from '../trace/model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
-import { SupervisedChildProcess, wasKilled, type ChildExit } from './child.ts';
-import { setIdlePriority } from './priority.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess, wasKilled, type ChildExit } from '../processes/child.ts';
+import { setIdlePriority } from '../processes/priority.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface RecordingConfig {
   traceFile: string;

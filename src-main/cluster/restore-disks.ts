@@ -5,8 +5,8 @@ import type {
   RestoredClusterState,
   RestoreRequest,
 } from '../node/restore/restore-messages.ts';
-import { SupervisedChildProcess } from './child.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { RequestRejectedError } from './refused.ts';
 
 /** The starting state of a forked run, whose disks have already been written. */

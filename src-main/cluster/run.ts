@@ -28,12 +28,13 @@ import {
   type ForkedCluster,
 } from './forked-start.ts';
 import { SupervisorEventWriter } from './lab-spool.ts';
-import { CheckerSupervisor, type RunVerdict } from './checker-supervisor.ts';
+import type { RunVerdict } from '../checks/live/live-check-messages.ts';
+import { CheckerSupervisor } from './checker-supervisor.ts';
 import { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS } from './member.ts';
 import { NodeSupervisor } from './node-supervisor.ts';
 import { ClusterPorts } from './ports.ts';
-import { ChildProcessReaper } from './reaper.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
 import { RecorderSupervisor } from './recorder-supervisor.ts';
 import type { ForkedRunInitialState } from './restore-disks.ts';
 import { MessageStepModeController } from './step-mode.ts';

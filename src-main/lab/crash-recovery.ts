@@ -20,7 +20,7 @@ export async function recoverAfterCrash(notify: (text: string) => void): Promise
   // Import these lazily, because most starts have nothing to recover.
   const [{ RecordingRegistry }, { ChildProcessReaper }] = await Promise.all([
     import('./recording-registry.ts'),
-    import('../cluster/reaper.ts'),
+    import('../processes/reaper.ts'),
   ]);
   const reaper = new ChildProcessReaper();
   try {

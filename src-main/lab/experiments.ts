@@ -13,8 +13,8 @@ import type {
   TrialEngine,
 } from '../experiments/model/results.ts';
 import type { StreamSnapshot } from '../api/contract.ts';
-import { SupervisedChildProcess } from '../cluster/child.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 type Snapshot = StreamSnapshot<'experiments'>;
 

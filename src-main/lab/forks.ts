@@ -1,7 +1,7 @@
 /** Forks runs: starts a new run from the state that another run had at a given time. */
 import { existsSync, rmSync } from 'node:fs';
 import type { ForkResponse, ForkRequest, RunId } from '../api/contract.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import {
   describeCommittedEntries,

@@ -6,7 +6,7 @@ import { v7 as uuid } from 'uuid';
 import type { ApiMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
 import type { Tour } from '../api/tour.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
 import { parseStudentResults } from '../exercises/results-file.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';

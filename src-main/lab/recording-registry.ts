@@ -10,8 +10,8 @@ import { hostname } from 'node:os';
 import path from 'node:path';
 import { z } from 'zod';
 import type { RunId } from '../api/contract.ts';
-import { recoverInterruptedTrace, type RecoveryProgress } from '../cluster/recover-trace.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import { recoverInterruptedTrace, type RecoveryProgress } from '../trace-tasks/recover-trace.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import {
   isProcessPossiblyRunning,
   getUniqueProcessId,

@@ -1,6 +1,6 @@
 /** Repeats a recorded run, either live on real processes or as a simulation that runs to completion. */
 import type { RerunResponse, RerunRequest, RunId } from '../api/contract.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { simulateInChildProcess } from '../scenarios/fork.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import { prepareRerun, type PreparedRerun } from './prepare-rerun.ts';

@@ -1,6 +1,6 @@
 /** Provides access to all runs, so that callers do not need to know whether a run is live or saved. */
 import type { RunId, RunSummary, StreamSnapshot } from '../api/contract.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { DataRoot } from './data-root.ts';

@@ -2,12 +2,12 @@
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { TraceCopyInProgress, RunId, RunSummary, TraceVerificationStatus } from '../api/contract.ts';
-import { unpackTraceFile } from '../cluster/exchange-process.ts';
-import { migrateTrace } from '../cluster/migration.ts';
-import { writeBookmark } from '../cluster/trace-writer.ts';
-import { TraceReaderProcess } from '../cluster/reader-process.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
-import { recoverInterruptedTrace } from '../cluster/recover-trace.ts';
+import { unpackTraceFile } from '../trace-tasks/exchange-process.ts';
+import { migrateTrace } from '../trace-tasks/migration.ts';
+import { writeBookmark } from '../trace-tasks/trace-writer.ts';
+import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { recoverInterruptedTrace } from '../trace-tasks/recover-trace.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';

@@ -5,8 +5,8 @@
 import type { TraceCheckStatus, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import type { TraceCheckResult } from '../checks/model/verdict.ts';
-import { checkTraceFile, type CheckTraceOptions } from '../cluster/check-trace-file.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import { checkTraceFile, type CheckTraceOptions } from '../trace-tasks/check-trace-file.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { readFileSizeAndMtime } from './catalogue.ts';
 
 /** A trace to check. */

@@ -1,6 +1,6 @@
 /** A small pool of reader processes, with one per open run. */
 import type { RunId } from '../api/contract.ts';
-import type { TraceReaderProcess } from '../cluster/reader-process.ts';
+import type { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 
 const READER_IDLE_MS = 60_000;
 const READERS_MAX = 4;

@@ -13,9 +13,9 @@ import {
   startExport,
   startImport,
   startReport,
-} from '../cluster/exchange-process.ts';
-import type { ImportExportLimits, ImportExportTask } from '../cluster/exchange-process.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+} from '../trace-tasks/exchange-process.ts';
+import type { ImportExportLimits, ImportExportTask } from '../trace-tasks/exchange-process.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import type {
   ExportOptions,
   ExportOutcome,

@@ -1,7 +1,7 @@
 /** Verifies external traces in the background, one at a time, and reports the results. */
 import type { RunId, TraceVerificationStatus as VerificationState } from '../api/contract.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
-import { TraceVerifier } from '../cluster/verification.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { TraceVerifier } from '../trace-tasks/verification.ts';
 
 /** The delay before verification starts, so that the UI's first queries are served first. */
 const BEGIN_MS = 400;

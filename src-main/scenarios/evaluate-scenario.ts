@@ -4,12 +4,12 @@
  */
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import type { CompleteAuditResult } from '../cluster/audit.ts';
-import { checkTraceFile, toRunVerdict } from '../cluster/check-trace-file.ts';
-import type { RunVerdict } from '../cluster/checker-supervisor.ts';
+import { checkTraceFile, toRunVerdict } from '../trace-tasks/check-trace-file.ts';
+import type { RunVerdict } from '../checks/live/live-check-messages.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
-import { TraceReaderProcess } from '../cluster/reader-process.ts';
-import { ChildProcessReaper } from '../cluster/reaper.ts';
-import { writeFindings } from '../cluster/trace-writer.ts';
+import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
+import { ChildProcessReaper } from '../processes/reaper.ts';
+import { writeFindings } from '../trace-tasks/trace-writer.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import type { FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';

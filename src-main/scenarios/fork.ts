@@ -6,8 +6,8 @@
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { SupervisedChildProcess } from '../cluster/child.ts';
-import type { ChildProcessReaper } from '../cluster/reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { restoreDisks, type ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import { isProtocolId, parseProtocolId, getProtocol, type ProtocolOptions } from '../consensus/protocols.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';

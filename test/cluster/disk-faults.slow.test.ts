@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
 import type { DiskAuditResult } from '../../src-main/node/audit/audit-messages.ts';
-import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/processes/reaper.ts';
 import { ClusterOperator } from '../../src-main/control/operator.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
 import { startCluster, type TestCluster } from './test-cluster.ts';

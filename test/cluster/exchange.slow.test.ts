@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { IMPORT_LIMITS, startExport, startImport } from '../../src-main/cluster/exchange-process.ts';
-import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { IMPORT_LIMITS, startExport, startImport } from '../../src-main/trace-tasks/exchange-process.ts';
+import { ChildProcessReaper } from '../../src-main/processes/reaper.ts';
 import { createAppBackend } from '../../src-main/lab/lab.ts';
 import { withTrace, sampleStates } from '../unit/exchange/exchange-helpers.ts';
 import { etcdLog } from '../unit/exchange/server-logs/written-logs.ts';

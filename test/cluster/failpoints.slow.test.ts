@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
-import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/processes/reaper.ts';
 import { FAILPOINT_NAMES } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import { sized } from '../full-size.ts';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { childEntryPath } from '../../src-main/cluster/child-entries.ts';
+import { childEntryPath } from '../../src-main/processes/child-entries.ts';
 import { ClusterPorts } from '../../src-main/cluster/ports.ts';
 import { createVoterConfiguration } from '../../src-main/consensus/configuration.ts';
 import { RAFT_DEFAULTS } from '../../src-main/consensus/raft/options.ts';

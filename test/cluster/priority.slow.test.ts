@@ -5,7 +5,7 @@ import { getPriority } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { setIdlePriority } from '../../src-main/cluster/priority.ts';
+import { setIdlePriority } from '../../src-main/processes/priority.ts';
 
 describe('setIdlePriority', () => {
   it('lowers the priority of the given process only', async () => {

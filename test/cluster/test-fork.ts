@@ -1,8 +1,8 @@
 /** Test helpers that fork a real cluster from a point in another run. */
 import path from 'node:path';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
-import { TraceReaderProcess } from '../../src-main/cluster/reader-process.ts';
-import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { TraceReaderProcess } from '../../src-main/trace-tasks/reader-process.ts';
+import { ChildProcessReaper } from '../../src-main/processes/reaper.ts';
 import { findLeader, AwaitableClusterState } from '../../src-main/control/live-state.ts';
 import type { RestoredClusterState } from '../../src-main/node/restore/restore-messages.ts';
 import { prepareFork, type ForkPoint } from '../../src-main/scenarios/fork.ts';

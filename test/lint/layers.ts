@@ -38,6 +38,8 @@ const groups: readonly (readonly string[])[] = [
   ['scenarios'],
   ['control'],
   ['cluster', 'simulation'],
+  ['trace-tasks'],
+  ['processes'],
   ['node'],
   ['checks'],
   ['exchange'],

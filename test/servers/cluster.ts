@@ -6,7 +6,7 @@ import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ClusterPorts } from '../../src-main/cluster/ports.ts';
-import { ChildProcessReaper } from '../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../src-main/processes/reaper.ts';
 import { Links } from './links.ts';
 import { WORK_MS_MAX, type Member, type Program } from './program.ts';
 import { until } from './waiting.ts';

@@ -39,3 +39,10 @@ export type MessageFromLiveChecker =
   /** The last message before the checker exits. */
   | { kind: 'finished'; standing: LiveCheckStatus; findings: readonly NewFinding[] }
   | { kind: 'failed'; error: string };
+
+export interface RunVerdict {
+  readonly rules: LiveCheckStatus['rules'];
+  readonly keys: number;
+  /** The first findings of each rule, in order of arrival. */
+  readonly findings: readonly NewFinding[];
+}

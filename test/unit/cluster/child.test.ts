@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wasKilled } from '../../../src-main/cluster/child.ts';
+import { wasKilled } from '../../../src-main/processes/child.ts';
 
 it.each([
   ['linux', null, 'SIGKILL', undefined, true],

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ProcessWatchdog } from '../../../src-main/cluster/process-watchdog.ts';
+import { ProcessWatchdog } from '../../../src-main/processes/process-watchdog.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());

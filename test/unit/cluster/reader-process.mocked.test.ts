@@ -1,8 +1,8 @@
 /** Tests the timeouts of a trace reader process, with a fake process and fake timers. */
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { TraceReaderProcess } from '../../../src-main/cluster/reader-process.ts';
-import type { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { TraceReaderProcess } from '../../../src-main/trace-tasks/reader-process.ts';
+import type { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import type { MessageFromReader } from '../../../src-main/trace/trace-messages.ts';
 
 interface FakeChild {
@@ -12,7 +12,7 @@ interface FakeChild {
   readonly startMsMax: number;
 }
 const children = vi.hoisted((): FakeChild[] => []);
-vi.mock('../../../src-main/cluster/child.ts', () => ({
+vi.mock('../../../src-main/processes/child.ts', () => ({
   CHILD_STARTUP_TIMEOUT_MS: 30_000,
   SupervisedChildProcess: class {
     readonly pid = 1;

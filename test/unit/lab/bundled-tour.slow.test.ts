@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { TourStep } from '../../../src-main/api/tour.ts';
-import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { BundledSampleRun } from '../../../src-main/lab/sample.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { parseTour } from '../../../src-main/lab/tour-file.ts';

@@ -3,7 +3,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { compressSampleTrace, BundledSampleRun, listPackedSamples } from '../../../src-main/lab/sample.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { SCHEMA_VERSION, listTableNames } from '../../../src-main/trace/schema.ts';

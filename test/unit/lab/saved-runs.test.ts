@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { RunCatalogue, readFileSizeAndMtime } from '../../../src-main/lab/catalogue.ts';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ChildProcessReaper } from '../../../src-main/cluster/reaper.ts';
+import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { getTraceFilePath } from '../../../src-main/lab/run-folder.ts';
 import { RunManager } from '../../../src-main/lab/runs.ts';
 import { RerunManager } from '../../../src-main/lab/reruns.ts';

@@ -7,7 +7,7 @@ import type { QueryableTrace } from '../queryable-trace.ts';
 
 /**
  * The time limit of one search. It is short because a search blocks other queries, and because the reader
- * process of an external trace is killed after three seconds of work (see `cluster/reader-process.ts`).
+ * process of an external trace is killed after three seconds of work (see `trace-tasks/reader-process.ts`).
  */
 const SEARCH_MS_MAX = 1_000;
 /**

@@ -1,8 +1,8 @@
 /** Runs a writer process that changes the bookmarks or findings of a saved trace. */
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
 import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from './child.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 const WRITE_MS_MAX = 10_000;
 

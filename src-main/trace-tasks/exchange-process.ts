@@ -22,9 +22,9 @@ import type {
 } from '../exchange/exchange-messages.ts';
 import { removePartialOutput } from '../exchange/common/partial-output.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
-import { SupervisedChildProcess, type ChildExit } from './child.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess, type ChildExit } from '../processes/child.ts';
+import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface ImportExportTask<T> {
   readonly outcome: Promise<T>;

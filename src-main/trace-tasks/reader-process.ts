@@ -7,10 +7,10 @@ import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { MessageFromReader, MessageToReader } from '../trace/trace-messages.ts';
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
-import { SupervisedChildProcess, CHILD_STARTUP_TIMEOUT_MS } from './child.ts';
+import { SupervisedChildProcess, CHILD_STARTUP_TIMEOUT_MS } from '../processes/child.ts';
 import { getMigrationLimits, type MigrationLimits } from './migration.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface TraceReaderOptions {
   /**

@@ -2,10 +2,10 @@
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import type { MessageFromReader, MessageToReader, VerificationScope } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from './child.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import { readProcessUsage } from './process-usage.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import { readProcessUsage } from '../processes/process-usage.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface VerificationProgress {
   /** The fraction that is done, from 0 to 1. */

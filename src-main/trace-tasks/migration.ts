@@ -4,9 +4,9 @@
  */
 import { statSync } from 'node:fs';
 import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from './child.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface MigrationLimits extends ProcessLimits {
   readonly heapMibMax: number;

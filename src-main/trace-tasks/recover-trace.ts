@@ -4,8 +4,8 @@
  */
 import { existsSync, rmSync } from 'node:fs';
 import type { MessageFromRecorder, MessageToRecorder } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from './child.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 /** A callback that receives the number of bytes of recorded events that are still to be imported. */
 export type RecoveryProgress = (backlogBytes: number) => void;

@@ -10,10 +10,10 @@ import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { CheckRequest, MessageFromChecker } from '../checks/trace/check-messages.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
-import { SupervisedChildProcess } from './child.ts';
-import type { RunVerdict } from './checker-supervisor.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
-import type { ChildProcessReaper } from './reaper.ts';
+import { SupervisedChildProcess } from '../processes/child.ts';
+import type { RunVerdict } from '../checks/live/live-check-messages.ts';
+import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export type { TraceCheckResult } from '../checks/model/verdict.ts';
 
