@@ -8,12 +8,15 @@ import type { Nanoseconds, SourceId } from './model/events.ts';
 import type { RecorderStatusSnapshot } from './model/live-snapshot.ts';
 import type { QueryName, QueryParams } from './model/queries.ts';
 import type { BookmarkChange, NewFinding } from './model/rows.ts';
+import type { RunSystem } from './model/run-system.ts';
 
 /** The metadata of a run that is known before its first event. */
 export interface RunHeader {
   runId: string;
   title: string;
   protocol: string;
+  /** Absent for the lab's own nodes, and for imports. */
+  system?: RunSystem;
   profile: string;
   options: object;
   nodes: NodeId[];

@@ -1,7 +1,7 @@
 /** The protocol definition of basic Paxos. */
 import { validatePaxosDiskReuse, countVotersNeededForProgress } from '../paxos/options.ts';
 import type { Protocol } from '../protocol-definition.ts';
-import { BASIC_PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
+import { BASIC_PAXOS_UNSUPPORTED_COMMANDS } from '../unsupported-commands.ts';
 import {
   BASIC_PAXOS_DEFAULTS,
   BASIC_PAXOS_OPTION_SCHEMAS,

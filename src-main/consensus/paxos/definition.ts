@@ -1,6 +1,6 @@
 /** The protocol definition of Multi-Paxos. */
 import type { Protocol } from '../protocol-definition.ts';
-import { PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
+import { PAXOS_UNSUPPORTED_COMMANDS } from '../unsupported-commands.ts';
 import {
   validatePaxosOptionChanges,
   validatePaxosOptions,

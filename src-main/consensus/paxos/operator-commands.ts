@@ -7,16 +7,7 @@ import { validatePaxosOptionChanges, type PaxosOptionChanges } from './options.t
 import { changeLeader } from './roles.ts';
 import { handleSnapshotCommand } from './snapshot.ts';
 import { resetElectionTimer, describeKnownLeader, type PaxosState } from './state.ts';
-
-const FIXED = 'Paxos membership is fixed when the cluster starts';
-
-/** The operator commands that Multi-Paxos does not support, each with the reason. */
-export const PAXOS_UNSUPPORTED_COMMANDS = {
-  'change-membership': FIXED,
-  'leave-joint': FIXED,
-  'transfer-leadership':
-    'Paxos has no leadership transfer: any node that starts a ballot can win, even if its log is behind',
-} as const satisfies Partial<Record<OperatorInput['kind'], string>>;
+import { PAXOS_UNSUPPORTED_COMMANDS } from '../unsupported-commands.ts';
 
 /** Executes an operator command, or records why it was rejected. */
 export function handleOperatorCommand(paxos: PaxosState, command: OperatorInput): void {

@@ -44,6 +44,7 @@ import type {
   EventDensityBucket,
   TimelineMarker,
 } from './timeline-rows.ts';
+import type { RunSystem } from './run-system.ts';
 
 /**
  * `complete`: the trace was closed cleanly. `recording`: the recorder is still writing it. `truncated`: a
@@ -59,6 +60,8 @@ export interface TraceInfo {
   statusReason: string | null;
   schemaVersion: number;
   protocol: string;
+  /** Absent for the lab's own nodes, and for imports from other tools. */
+  system?: RunSystem;
   profile: string;
   /** Every node that was ever part of the run, in numerical order. */
   nodes: NodeId[];

@@ -8,6 +8,7 @@ import { openDatabase, enableFullSync } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { insertCoverage } from '../coverage-rows.ts';
+import { toSystemVersions } from '../model/run-system.ts';
 
 /** The size to which the write-ahead log is truncated after a reader has made it grow. */
 const WAL_KEPT_BYTES = 32 * 1024 * 1024;
@@ -161,7 +162,7 @@ function insertRun(database: SqliteDatabase, header: RunHeader): void {
       header.seed,
       header.startedAt,
       header.scenario,
-      JSON.stringify(header.versions),
+      JSON.stringify({ ...header.versions, ...toSystemVersions(header.system) }),
       JSON.stringify(header.machine),
     );
 }

@@ -12,6 +12,7 @@ import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { countBallots } from './ballots.ts';
 import { readAllNodes } from './state-at.ts';
+import { readRunSystem } from '../../model/run-system.ts';
 
 const FINDINGS_MAX = 1_000;
 const DISCARDED_RANGES_MAX = 1_000;
@@ -39,6 +40,8 @@ interface RunRow {
 export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const row = trace.statement('SELECT * FROM run').get() as RunRow;
   const { status, reason } = readTraceStatus(trace);
+  const versions = JSON.parse(row.versions) as Record<string, string>;
+  const system = readRunSystem(versions);
   return {
     runId: row.run_id,
     title: row.title,
@@ -46,6 +49,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     statusReason: reason,
     schemaVersion: SCHEMA_VERSION,
     protocol: row.protocol,
+    ...(system && { system }),
     profile: row.profile,
     nodes: readAllNodes(trace),
     seed: row.seed,
@@ -61,7 +65,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     fileBytes: trace.readFileBytes(),
     options: JSON.parse(row.options) as object,
     scenario: row.scenario,
-    versions: JSON.parse(row.versions) as Record<string, string>,
+    versions,
     machine: JSON.parse(row.machine) as TraceInfo['machine'],
     coverage: trace.coverage,
     forgotten: forgotten(trace),
