@@ -25,6 +25,7 @@ import type { ForkSourceRun, QueryName, TraceStatus } from '../trace/model/queri
 import type { BookmarkRow } from '../trace/model/rows.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
 import type { CourseSummary, ExerciseAttempt, StudentActionRecord } from './exercise-types.ts';
+import type { Abilities } from '../trace/model/abilities.ts';
 
 /** The id of a run, a UUIDv7. */
 export type RunId = string;
@@ -43,6 +44,8 @@ export interface AvailableFeatures {
   version: string;
   /** Whether nodes can be paused with SIGSTOP. */
   pause: FeatureAvailability;
+  /** What each system cannot do, by system id. A system that is not listed has no limits. */
+  systemAbilities?: Record<string, Abilities>;
   /** Whether a native dialog for opening files is available. Without one, the UI uploads the file. */
   openDialog: FeatureAvailability;
   /** Whether reports can be saved as PDF. HTML is always available. */

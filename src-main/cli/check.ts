@@ -7,8 +7,8 @@ import {
   RELATED_FINDINGS_HEADING,
   type RuleFindings,
 } from '../checks/model/finding-groups.ts';
-import { LINEARIZABILITY_CHECK_ID, type RuleId } from '../checks/model/rule-book.ts';
-import { explainCoverageGap } from '../checks/model/rule-needs.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
+import { isBeyondCoverage } from '../checks/model/rule-needs.ts';
 import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
 import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../trace-tasks/check-trace-file.ts';
@@ -97,15 +97,18 @@ async function saveFindings(
 
 /**
  * True if the check passed. An unknown verdict fails, unless this kind of trace cannot provide the evidence:
- * a client history says nothing about servers, their logs show too little for most rules, and a Raft library's trace says nothing about clients.
+ * a client history says nothing about servers, their logs show too little for most rules, and a Raft library's trace says nothing about clients. Likewise, another system may never show some rules.
  */
-function isClean({ rules, linearizability, coverage }: TraceCheckResult): boolean {
-  if (isProtocolTrace(coverage))
-    return rules.every(
-      ({ id, verdict, checked, reason }) =>
-        verdict === 'holds' ||
-        (verdict === 'unknown' && reason === explainCoverageGap(id as RuleId, coverage, checked)),
-    );
+export function isClean({ rules, linearizability, coverage, system, gaps }: TraceCheckResult): boolean {
+  const noneFails = rules.every(
+    (rule) => rule.verdict === 'holds' || isBeyondCoverage(rule.id, rule, coverage),
+  );
+  if (system !== undefined) {
+    const ofClients = { ...linearizability, checked: linearizability.operations };
+    const isExcused = isBeyondCoverage(LINEARIZABILITY_CHECK_ID, ofClients, coverage);
+    return gaps === 0 && noneFails && (ofClients.verdict === 'linearizable' || isExcused);
+  }
+  if (isProtocolTrace(coverage)) return noneFails;
   const doRulesHold = rules.every(
     ({ verdict }) => verdict === 'holds' || (verdict === 'unknown' && hasImportedHistory(coverage)),
   );

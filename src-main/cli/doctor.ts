@@ -12,7 +12,7 @@ import { formatMilliseconds } from '../text/time-format.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { diagnoseElectron } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';
-import { explainPauseUnsupported } from '../runtime/platform.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 export interface DiagnosticResult {
   /** `needed`: clusters cannot run without it. `optional`: without it a feature is unavailable or slower. */
@@ -179,7 +179,7 @@ async function ports(): Promise<DiagnosticResult> {
 }
 
 function pause(): DiagnosticResult {
-  const obstacle = explainPauseUnsupported();
+  const obstacle = getAbilities({ platform: process.platform }).pause;
   return {
     weight: 'optional',
     what: 'Pausing nodes',

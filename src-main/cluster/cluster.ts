@@ -26,7 +26,7 @@ import { RequestRejectedError } from './refused.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
-import { explainPauseUnsupported } from '../runtime/platform.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
 export { RequestRejectedError } from './refused.ts';
@@ -54,6 +54,10 @@ export class Cluster implements RunningCluster {
 
   get protocol(): ProtocolId {
     return parseProtocolId(this.#run.config.header.protocol);
+  }
+
+  get platform(): string {
+    return process.platform;
   }
 
   get sameCommitted(): readonly NodeId[] {
@@ -268,7 +272,7 @@ export class Cluster implements RunningCluster {
     const node = this.node(id);
     if (node.alive && !node.ready)
       throw new RequestRejectedError(`${id} is still starting. Copy its disk once it is up.`);
-    const obstacle = node.alive ? explainPauseUnsupported() : undefined;
+    const obstacle = node.alive ? getAbilities(this).pause : undefined;
     if (obstacle !== undefined)
       throw new RequestRejectedError(
         `${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`,

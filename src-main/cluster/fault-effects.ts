@@ -8,19 +8,19 @@ import {
 } from '../node/disk/disk-damage.ts';
 import { applyPowerLoss } from '../node/disk/power-loss.ts';
 import { createSeededRandom } from '../node/random.ts';
-import { explainPauseUnsupported } from '../runtime/platform.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
 import { checkFaultPrecondition } from '../trace/model/faults/preconditions.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
 import { RequestRejectedError } from './refused.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 const KEPT_STEPS = 2 ** 32;
 
 /** Throws {@link RequestRejectedError} if the node, its disk or the operating system does not allow the fault. */
 export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): void {
   const { type } = fault;
-  const obstacle = type === 'pause' ? explainPauseUnsupported() : undefined;
+  const obstacle = type === 'pause' ? getAbilities({ platform: process.platform }).pause : undefined;
   if (obstacle !== undefined)
     throw new RequestRejectedError(`${obstacle}, so nodes cannot be paused on this system.`);
   const refusal = checkFaultPrecondition(fault, node);

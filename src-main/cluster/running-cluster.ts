@@ -20,6 +20,7 @@ import type { Workload } from './load-supervisor.ts';
 import type { ClusterMember, QueryableNodeState } from './member.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
 import type { ClusterRunResult } from './run.ts';
+import type { Abilities } from '../trace/model/abilities.ts';
 
 /**
  * The operations that both real and simulated clusters support. Each throws or rejects with `RequestRejectedError`
@@ -28,6 +29,10 @@ import type { ClusterRunResult } from './run.ts';
  */
 export interface ControllableCluster {
   readonly protocol: ProtocolId;
+  /** What the cluster's system cannot do. Use `getAbilities(cluster)` to include its protocol and platform. */
+  readonly systemAbilities?: Abilities;
+  /** The operating system of the cluster's processes. Absent in the simulation. */
+  readonly platform?: string;
   /** All nodes that have not been removed. */
   readonly nodes: readonly QueryableNodeState[];
   node(id: NodeId): QueryableNodeState;

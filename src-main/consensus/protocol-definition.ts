@@ -1,15 +1,7 @@
 /**
  * The {@link Protocol} interface, which bundles everything that the app needs to run a consensus protocol.
  */
-import type {
-  Configuration,
-  LogIndex,
-  Milliseconds,
-  NodeId,
-  OperatorInput,
-  StorageRow,
-  StorageId,
-} from './replica.ts';
+import type { Configuration, LogIndex, Milliseconds, NodeId, StorageRow, StorageId } from './replica.ts';
 import type { OptionSchema } from './option-schema.ts';
 import type { InspectableReplica } from './status.ts';
 
@@ -91,8 +83,6 @@ export interface Protocol<Options extends TimerSettings, Bug extends string> {
   create(config: ReplicaConfig<Options, Bug>): InspectableReplica;
   readonly options: ProtocolOptionSpec<Options>;
   readonly bugs: readonly Bug[];
-  /** Operator commands that this protocol does not support, each with the reason. */
-  readonly refuses?: Readonly<Partial<Record<OperatorInput['kind'], string>>>;
 }
 
 /** Returns `bug` if it is one of this protocol's planted bugs, and otherwise undefined. */

@@ -13,7 +13,8 @@ import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { WorkloadRequest } from '../trace/model/workload.ts';
 import type { CommandContext } from './command-deadline.ts';
 import type { ClusterObserver } from './live-state.ts';
-import { ClusterOperator, type MembershipRequest } from './operator.ts';
+import { ClusterOperator, sentence, type MembershipRequest } from './operator.ts';
+import { explainMissingFault, getAbilities } from '../trace/model/abilities.ts';
 
 const KEYS = 100;
 const VALUE_BYTES = 128;
@@ -113,6 +114,11 @@ export class CommandExecutor {
     order: CommandContext,
   ): Promise<CommandResult> {
     const { cause } = order;
+    const { systemAbilities } = this.#cluster;
+    const missing = getAbilities({ systemAbilities });
+    const why =
+      command.kind === 'inject' ? explainMissingFault(missing, command.fault) : missing[command.kind];
+    if (why !== undefined) throw new RequestRejectedError(sentence(why));
     switch (command.kind) {
       case 'kill':
       case 'pause':

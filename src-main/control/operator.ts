@@ -6,7 +6,7 @@
 import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
 import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
-import { getProtocol, type AnyProtocolOptionChanges } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, MembershipChange, NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { NodeState } from '../trace/model/state.ts';
@@ -24,6 +24,7 @@ import {
   type ObservedClusterState,
 } from './live-state.ts';
 import type { ControllableCluster } from '../cluster/running-cluster.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 /** A set of membership changes that are made together. */
 export interface MembershipRequest {
@@ -173,7 +174,7 @@ export class ClusterOperator {
     this.#cluster.node(node);
     if (known === undefined || !isMember(known, node))
       throw new RequestRejectedError(`${node} is not a member.`);
-    const isSettled = getProtocol(this.#cluster.protocol).refuses?.['change-membership'] !== undefined;
+    const isSettled = getAbilities(this.#cluster)['change-membership'] !== undefined;
     if (isSettled) return this.#cluster.replaceDisk(node, order.cause);
     await this.change([{ kind: 'remove', node }], 'auto', order);
     await this.#cluster.replaceDisk(node, order.cause);
@@ -269,9 +270,9 @@ export class ClusterOperator {
     );
   }
 
-  /** Throws if the protocol does not support the command, because retrying it would never succeed. */
+  /** Throws if the cluster does not support the command, because retrying it would never succeed. */
   #assertSupported(kind: OperatorInput['kind']): void {
-    const why = getProtocol(this.#cluster.protocol).refuses?.[kind];
+    const why = getAbilities(this.#cluster)[kind];
     if (why !== undefined) throw new RequestRejectedError(sentence(why));
   }
 
@@ -385,7 +386,7 @@ function comesBackAs(node: NodeId): string {
 }
 
 /** Turns a reason into a sentence, without capitalizing a leading node name. */
-function sentence(reason: string): string {
+export function sentence(reason: string): string {
   const first = /^n\d/.test(reason) ? reason.charAt(0) : reason.charAt(0).toUpperCase();
   return `${first}${reason.slice(1)}.`;
 }

@@ -2,11 +2,11 @@
  * Describes the environment that the backend runs in, either the desktop app or the browser server, and its
  * capabilities.
  */
-import { explainPauseUnsupported } from '../runtime/platform.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import type { AvailableFeatures } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { UPLOAD_BYTES_MAX } from './file-opener.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 const CLIENTS_MAX = 256;
 export const NO_PDF_IN_BROWSER = 'To get a PDF in a browser, save the report as HTML, open it and print it.';
@@ -29,7 +29,7 @@ export interface HostEnvironment {
 }
 
 export function getHostCapabilities(host: HostEnvironment, dataFolder: string): AvailableFeatures {
-  const noPause = explainPauseUnsupported();
+  const noPause = getAbilities({ platform: process.platform }).pause;
   return {
     host: host.kind,
     platform: process.platform,

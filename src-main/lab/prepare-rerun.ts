@@ -26,6 +26,7 @@ import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import { createScenarioFromRecording, type SingleTraceQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 /** A rerun that is ready to start, together with the preview that the user sees before starting it. */
 export interface PreparedRerun extends RerunPlan {
@@ -208,9 +209,9 @@ function flawOfSchedule({ bug, actions }: Schedule, protocol: ProtocolId): strin
 }
 
 function flawOfAction(action: ScheduleAction, protocol: ProtocolId): string | undefined {
-  const { refuses } = getProtocol(protocol);
-  if (action.kind === 'join') return refuses?.['change-membership'];
-  if (action.kind === 'operator') return refuses?.[action.command.kind];
+  const missing = getAbilities({ protocol });
+  if (action.kind === 'join') return missing['change-membership'];
+  if (action.kind === 'operator') return missing[action.command.kind];
   const step =
     action.kind === 'fault' ? { fault: action.fault } : action.kind === 'options' ? action : undefined;
   return step === undefined

@@ -5,6 +5,7 @@ import { isLeaderlessProtocol, getProtocolName } from '../trace/model/protocols.
 import {
   findStepUnsupportedByPlatform,
   findStepUnsupportedByProtocol,
+  findStepUnsupportedBySystem,
 } from './language/unsupported-features.ts';
 import { flattenSteps } from './language/step.ts';
 import { splitOptionsByProtocolSupport } from './options.ts';
@@ -12,6 +13,7 @@ import { readProfile, resolveProfileOptions } from './profile.ts';
 import { formatUnsupportedBugMessage, type Scenario } from './scenario.ts';
 import { FileError } from './text-file.ts';
 import { getYamlFieldLocation } from './yaml-file.ts';
+import type { Abilities } from '../trace/model/abilities.ts';
 
 export interface ClusterSetup {
   readonly protocol: ProtocolId;
@@ -58,15 +60,23 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
 /**
  * Call this before a scenario starts on real processes.
  * @param source the scenario's file and text, so that the error can name the line
- * @throws FileError if a step needs something that this operating system lacks
+ * @param system the system to run, if it is not the lab's own nodes
+ * @throws FileError if the scenario needs something that the system or this operating system lacks
  */
 export function assertPlatformSupportsScenario(
-  { title, steps, engines }: Scenario,
+  { title, steps, engines, bug }: Scenario,
   source?: { readonly file: string; readonly text: string },
+  system?: { readonly id: string; readonly abilities: Abilities },
 ): void {
-  const flaw = findStepUnsupportedByPlatform(steps, process.platform);
+  const noBugs = bug === undefined ? undefined : system?.abilities['planted-bugs'];
+  const ofSystem =
+    noBugs === undefined
+      ? system && findStepUnsupportedBySystem(system.id, system.abilities, steps)
+      : { path: ['bug'], message: noBugs };
+  const flaw = ofSystem ?? findStepUnsupportedByPlatform(steps, process.platform);
   if (flaw === undefined) return;
   const place = source === undefined ? '' : `${getYamlFieldLocation(source.file, source.text, flaw.path)}: `;
+  if (ofSystem !== undefined) throw new FileError(`${place}"${title}" cannot run: ${flaw.message}.`);
   const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
   throw new FileError(
     `${place}"${title}" cannot run on real processes on this system: ${flaw.message}. Run it ${simulate}on Linux or macOS.`,

@@ -21,6 +21,7 @@ import { appliesToProtocol, isWholeRunExpectation, type Expectation } from './la
 import type { ExpectationResult } from './performing/expectation-result.ts';
 import { createUnevaluatedResult } from './performing/unevaluated-expectations.ts';
 import type { Scenario } from './scenario.ts';
+import { isBeyondCoverage } from '../checks/model/rule-needs.ts';
 
 export interface ScenarioResult {
   ok: boolean;
@@ -144,11 +145,7 @@ export async function evaluateScenario(
       const findings = [...verdict.findings, ...ofDisks];
       await writeFindings(run.traceFile, runId, run.verdict ? ofDisks : findings, reaper);
       const { named } = run;
-      const doubts = verdict.rules.flatMap(({ rule, verdict, reason }) =>
-        verdict === 'unknown'
-          ? [`${rule} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`]
-          : [],
-      );
+      const doubts = listDoubts(verdict, info);
       const lost = lostWrites(audited, verdict);
       const outcome = {
         elections,
@@ -171,6 +168,19 @@ export async function evaluateScenario(
   } finally {
     reaper.close();
   }
+}
+
+/** Describes the unknown rules that fail `noFinding`. Unless the trace has a gap, a rule that the system can never show does not. */
+export function listDoubts(
+  { rules }: Pick<RunVerdict, 'rules'>,
+  { coverage, gaps }: Pick<TraceInfo, 'coverage' | 'gaps'>,
+): string[] {
+  return rules
+    .filter((one) => one.verdict === 'unknown' && (gaps > 0 || !isBeyondCoverage(one.rule, one, coverage)))
+    .map(
+      ({ rule, reason }) =>
+        `${rule} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`,
+    );
 }
 
 /** True if the expectation has failed in a way that no continuation of the run could reverse. */

@@ -1,6 +1,5 @@
 /** Generates a scenario that repeats the commands and faults of a recorded run. */
 import { Document, isCollection, visit } from 'yaml';
-import { getProtocol } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { OperationTarget, RecordedCommand, RequestedMembershipChange } from '../trace/model/commands.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
@@ -9,6 +8,7 @@ import type { Fault } from '../trace/model/faults/fault.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
+import { getAbilities } from '../trace/model/abilities.ts';
 
 /** The event kinds that are needed to generate the scenario. */
 export const REQUIRED_EVENT_KINDS = ['run-started', 'operator', ...TRACKED_EVENT_KINDS] as const;
@@ -104,8 +104,7 @@ class StepGenerator {
   #expectedTransfer: { readonly node: NodeId; readonly term: number } | undefined;
 
   constructor(events: readonly TraceEvent[], nodes: readonly NodeId[], protocol: string | undefined) {
-    this.#supportsTransfer =
-      protocol === undefined || getProtocol(protocol).refuses?.['transfer-leadership'] === undefined;
+    this.#supportsTransfer = getAbilities({ protocol }).transfer === undefined;
     this.#events = sortRoleChangesFirst(events);
     const started = events.find((event) => event.kind === 'run-started');
     const first = started?.kind === 'run-started' ? started.nodes : nodes;

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { formatDuration, getUnsupportedCommandReason } from '../../src-main/api/index.ts';
-import type { Command, CommandResult } from '../../src-main/api/index.ts';
+import { formatDuration, getAbilities } from '../../src-main/api/index.ts';
+import type { Ability, Command, CommandResult } from '../../src-main/api/index.ts';
 import { getErrorMessage } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useBridge, useConnectionStore } from './bridge.ts';
@@ -38,9 +38,17 @@ export const useClusterControlStore = defineStore('control', () => {
     return true;
   });
 
-  /** Returns the reason why the run's protocol does not support a command, or null if it does. */
-  function lacks(command: Command['kind']): string | null {
-    return getUnsupportedCommandReason(run.protocol, command) ?? null;
+  const missing = computed(() => {
+    const { systemAbilities: bySystem = {}, platform } = connection.capabilities ?? {};
+    const system = run.info?.system?.id;
+    const systemAbilities = system === undefined ? undefined : bySystem[system];
+    return getAbilities({ systemAbilities, protocol: run.protocol, platform });
+  });
+
+  /** Returns the reason why the run's system, protocol or platform lacks an ability, or null if it has it. */
+  function lacks(ability: Ability): string | null {
+    const reason = missing.value[ability];
+    return reason === undefined ? null : `${reason}.`;
   }
 
   /**

@@ -4,16 +4,18 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { explainPauseUnsupported } from '../../src-main/runtime/platform.ts';
 import { listFailures, ScenarioFolder, type ScenarioOutcome } from './scenario-folder.ts';
 import { runCli } from './run-cli.ts';
+import { getAbilities } from '../../src-main/trace/model/abilities.ts';
 
 /**
  * The scenario steps that copy a node's disk. Windows cannot pause a node during the copy, so there the node
  * is stopped and restarted.
  */
 const COPY_DISK = (
-  explainPauseUnsupported() === undefined ? ['copyDisk: n3'] : ['stop: n3', 'copyDisk: n3', 'restart: n3']
+  getAbilities({ platform: process.platform }).pause === undefined
+    ? ['copyDisk: n3']
+    : ['stop: n3', 'copyDisk: n3', 'restart: n3']
 )
   .map((step) => `  - ${step}`)
   .join('\n');

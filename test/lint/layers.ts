@@ -56,7 +56,7 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   checks: ['checks/model'],
   experiments: ['experiments/statistics', 'experiments/model'],
   exercises: ['exercises/model'],
-  consensus: ['consensus/members.ts'],
+  consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts'],
 };
 
 const speaksApi = new Set(['desktop', 'browser', 'cli', 'lab', 'report', 'replay']);
@@ -137,15 +137,20 @@ function windowLayer(folder: string, behind: readonly string[]): Layer {
 
 export const layers: readonly Layer[] = [
   ...groups.flatMap((group, at) => group.map((folder) => chainLayer(folder, groups.slice(at + 1).flat()))),
-  {
-    path: main('consensus/members.ts'),
+  ...['consensus/members.ts', 'consensus/unsupported-commands.ts'].map((file) => ({
+    path: main(file),
     mayImport: [main('consensus')],
     typesOnlyFrom: [main('consensus')],
     packages: [],
-  },
+  })),
   {
     path: main('trace/model'),
-    mayImport: [main('text'), main('consensus'), main('consensus/members.ts')],
+    mayImport: [
+      main('text'),
+      main('consensus'),
+      main('consensus/members.ts'),
+      main('consensus/unsupported-commands.ts'),
+    ],
     typesOnlyFrom: [main('consensus')],
     // This layer needs zod, because one schema validates faults from both the UI and scenarios.
     packages: ['zod'],
@@ -202,6 +207,7 @@ const loadedByWindow = new Set([
   main('exercises/model'),
   main('consensus'),
   main('consensus/members.ts'),
+  main('consensus/unsupported-commands.ts'),
 ]);
 
 const holds = (folder: string, file: string) => file === folder || file.startsWith(`${folder}/`);

@@ -50,3 +50,17 @@ export function explainCoverageGap(rule: CheckId, coverage: Coverage, checked: n
   if (partial.length === 0) return undefined;
   return `the trace records ${formatAspectList(partial, 'and')} only partially, and the recorded part contains nothing to check`;
 }
+
+/**
+ * True if a rule is unknown only because of what the trace's source can record, and not because events are
+ * missing or inconclusive. Such a rule does not fail a run.
+ */
+export function isBeyondCoverage(
+  rule: string,
+  status: { readonly verdict: string; readonly checked: number; readonly reason?: string | null },
+  coverage: Coverage,
+): boolean {
+  if (status.verdict !== 'unknown' || !Object.hasOwn(REQUIRED_TRACE_COVERAGE_BY_CHECK, rule)) return false;
+  const reason = explainCoverageGap(rule as CheckId, coverage, status.checked);
+  return reason !== undefined && reason === status.reason;
+}

@@ -8,6 +8,7 @@ import type { Finding } from './finding.ts';
 import type { ViolationExplanation } from './linearizability/explain.ts';
 import type { WitnessReport } from './linearizability/witness.ts';
 import type { StaleReadStatistics } from './staleness.ts';
+import type { RunSystem } from '../../trace/model/run-system.ts';
 
 /** One of the events that prove a violation. */
 export interface EvidenceEvent {
@@ -60,6 +61,9 @@ export interface LinearizabilityVerdict {
 export interface TraceCheckResult {
   /** The protocol of the run, which determines the terminology of the findings. */
   readonly protocol: string;
+  /** The run's system and the number of gaps in its trace. Both are absent for the lab's own nodes and for imports. */
+  readonly system?: RunSystem;
+  readonly gaps?: number;
   /** What the trace records. A rule that needs evidence that was not recorded gets the verdict `unknown`. */
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];

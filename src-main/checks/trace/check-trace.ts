@@ -30,6 +30,8 @@ import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
 import { readOperations, type TraceOperations } from './operations.ts';
 import { readProtocolSettings } from './run-options.ts';
 import { readRecordedVerdicts } from './recorded-verdicts.ts';
+import { readRunSystem } from '../../trace/model/run-system.ts';
+import { readRunJsonColumn } from '../../trace/run-row.ts';
 
 export type { TraceCheckResult } from '../model/verdict.ts';
 
@@ -43,7 +45,7 @@ export interface CheckOptions {
   readonly tell?: (progress: CheckProgress) => void;
 }
 
-interface TraceContents {
+interface TraceContents extends Pick<TraceCheckResult, 'system' | 'gaps'> {
   readonly protocol: string;
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
@@ -93,12 +95,18 @@ function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgres
   const { database, protocol, coverage } = trace;
   try {
     return database.transaction((): TraceContents => {
+      const system = readRunSystem(readRunJsonColumn(database, 'versions'));
+      const ofSystem = system && {
+        system,
+        gaps: Number(database.prepare('SELECT gaps FROM run').pluck().get()),
+      };
       if (getDiscardedRangeEndNs(database) === 0)
         return {
           protocol,
+          ...ofSystem,
           coverage,
           ...invariantsOf(trace, tell),
-          clients: clientsOf(database),
+          clients: system === undefined ? clientsOf(database) : readOperations(database),
           isToldLive: false,
         };
       const { rules, linearizability: clients } = readRecordedVerdicts(trace, (events) =>
@@ -107,6 +115,7 @@ function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgres
       const run = database.prepare('SELECT events, duration_ns AS untilNs FROM run').get();
       return {
         protocol,
+        ...ofSystem,
         coverage,
         ...(run as Pick<TraceContents, 'events' | 'untilNs'>),
         rules,

@@ -1,7 +1,6 @@
 /** The protocol definition of basic Paxos. */
 import { validatePaxosDiskReuse, countVotersNeededForProgress } from '../paxos/options.ts';
 import type { Protocol } from '../protocol-definition.ts';
-import { BASIC_PAXOS_UNSUPPORTED_COMMANDS } from '../unsupported-commands.ts';
 import {
   BASIC_PAXOS_DEFAULTS,
   BASIC_PAXOS_OPTION_SCHEMAS,
@@ -27,5 +26,4 @@ export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
     votersNeeded: countVotersNeededForProgress,
   },
   bugs: BASIC_PAXOS_BUGS,
-  refuses: BASIC_PAXOS_UNSUPPORTED_COMMANDS,
 };

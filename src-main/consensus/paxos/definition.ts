@@ -1,6 +1,5 @@
 /** The protocol definition of Multi-Paxos. */
 import type { Protocol } from '../protocol-definition.ts';
-import { PAXOS_UNSUPPORTED_COMMANDS } from '../unsupported-commands.ts';
 import {
   validatePaxosOptionChanges,
   validatePaxosOptions,
@@ -28,5 +27,4 @@ export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
     votersNeeded: countVotersNeededForProgress,
   },
   bugs: PAXOS_BUGS,
-  refuses: PAXOS_UNSUPPORTED_COMMANDS,
 };

@@ -1,4 +1,4 @@
-/** Handles operator commands for Multi-Paxos, and lists the commands that it does not support. */
+/** Handles operator commands for Multi-Paxos. */
 import type { OperatorInput } from '../replica.ts';
 import { mergeOptionChanges } from '../protocol-definition.ts';
 import { handleCampaignCommand, getLeaseRefusalReason } from './candidate.ts';

@@ -1,11 +1,9 @@
 /**
- * Finds steps that need a feature that the protocol or the operating system lacks. These checks run before a
+ * Finds steps that need a feature that the system, the protocol or the operating system lacks. These checks run before a
  * cluster starts.
  */
 import { getProtocol, type ProtocolId } from '../../consensus/protocols.ts';
-import type { OperatorInput } from '../../consensus/replica.ts';
 import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
-import { explainPauseUnsupported } from '../../runtime/platform.ts';
 import { isLeaderlessProtocol, getProtocolName, PROTOCOL_INFO } from '../../trace/model/protocols.ts';
 import type { ParsedCondition, Condition } from './condition.ts';
 import { listNodeReferencesInStep } from './validate-steps.ts';
@@ -13,6 +11,12 @@ import { appliesToProtocol, type Expectation } from './expectation.ts';
 import { listNodesInFault } from './faults.ts';
 import type { NemesisActionKind } from './nemesis.ts';
 import { getStepFault, type ScenarioStep } from './step.ts';
+import {
+  explainMissingFault,
+  getAbilities,
+  type Abilities,
+  type Ability,
+} from '../../trace/model/abilities.ts';
 
 export interface UnsupportedFeature {
   /** The path of the field, relative to the scenario's root. */
@@ -20,34 +24,66 @@ export interface UnsupportedFeature {
   readonly message: string;
 }
 
-/** The operator command that each step field sends to a replica. */
-const COMMAND_BY_FIELD = {
-  add: 'change-membership',
-  promote: 'change-membership',
-  demote: 'change-membership',
-  remove: 'change-membership',
-  leave: 'leave-joint',
-  transfer: 'transfer-leadership',
-  campaign: 'campaign',
-  forgetLeader: 'forget-leader',
-} as const satisfies Partial<Record<keyof ScenarioStep, OperatorInput['kind']>>;
-const COMMAND_BY_NEMESIS_KIND: Readonly<Partial<Record<NemesisActionKind, OperatorInput['kind']>>> = {
-  transfer: 'transfer-leadership',
-  campaign: 'campaign',
-  membership: 'change-membership',
-  // A node that loses its disk rejoins through a membership change.
-  'lost-disk': 'change-membership',
-};
+/** The abilities that each step field needs. A fault needs the ability that is named after its type. */
+const NEEDED_BY_FIELD = {
+  add: ['change-membership', 'add-node'],
+  promote: ['change-membership', 'promote'],
+  demote: ['change-membership', 'demote'],
+  remove: ['change-membership', 'remove-node'],
+  leave: ['leave-joint'],
+  replace: ['replace-node'],
+  transfer: ['transfer-leadership'],
+  campaign: ['campaign'],
+  forgetLeader: ['forget-leader'],
+  snapshot: ['snapshot'],
+  restart: ['restart'],
+  release: ['release'],
+  stepping: ['stepping'],
+  step: ['step'],
+  copyDisk: ['copy-disk'],
+  options: ['set-options'],
+  put: ['put'],
+  get: ['get'],
+  delete: ['delete'],
+  cas: ['cas'],
+} as const satisfies Partial<Record<keyof ScenarioStep, readonly Ability[]>>;
 
 const STAYS_LEARNER = ' A node whose disk was replaced has lost its promises and can never vote again.';
 
-/** Returns the reason why the protocol does not support this nemesis action, or undefined if it does. */
+/** Returns the reason why the nemesis cannot take this action, or undefined if it can. */
 export function explainUnsupportedNemesisAction(
-  protocol: ProtocolId,
+  missing: Abilities,
   kind: NemesisActionKind,
 ): string | undefined {
-  const asked = COMMAND_BY_NEMESIS_KIND[kind];
-  return asked === undefined ? undefined : getProtocol(protocol).refuses?.[asked];
+  switch (kind) {
+    case 'kill-at-point':
+      return missing.kill ?? missing['crash-points'];
+    case 'kill-leader':
+      return missing.kill;
+    case 'isolate-leader':
+    case 'one-way':
+    case 'bridge':
+      return missing.partition;
+    case 'transfer':
+      return missing['transfer-leadership'];
+    case 'membership':
+      return missing['change-membership'];
+    case 'lost-disk':
+      // A node that loses its disk rejoins through a membership change.
+      return missing['change-membership'] ?? missing['wiped-disk'] ?? missing['bit-rot'];
+    default:
+      return missing[kind];
+  }
+}
+
+/** Returns the first step that a system, such as etcd, does not support. */
+export function findStepUnsupportedBySystem(
+  name: string,
+  systemAbilities: Abilities,
+  steps: readonly ScenarioStep[],
+): UnsupportedFeature | undefined {
+  const missing = getAbilities({ systemAbilities });
+  return flawOfSteps(steps, (step) => flawOfAbilities(name, missing, step));
 }
 
 /**
@@ -63,15 +99,14 @@ export function findStepUnsupportedByProtocol(
 
 /**
  * Returns the first step that real processes cannot perform on this operating system. (The simulation can
- * perform every such step.) A `nemesis` step (random fault injection) with default weights is accepted even
- * where processes cannot be paused: if the nemesis picks a pause, it records the rejection and picks another
- * fault.
+ * perform every such step.) A `nemesis` step with default weights is accepted, because the nemesis draws only
+ * the faults that are available.
  */
 export function findStepUnsupportedByPlatform(
   steps: readonly ScenarioStep[],
   platform: NodeJS.Platform,
 ): UnsupportedFeature | undefined {
-  const obstacle = explainPauseUnsupported(platform);
+  const obstacle = getAbilities({ platform }).pause;
   if (obstacle === undefined) return undefined;
   const noPause = `${obstacle}, so a node cannot be paused`;
   const takenDown = new Set<string>();
@@ -116,28 +151,56 @@ function flawOfSteps(
   return undefined;
 }
 
-function flawOfStep(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeature | undefined {
-  const { refuses, options } = getProtocol(protocol);
-  const name = getProtocolName(protocol);
+/**
+ * Returns the first part of a step that needs a missing ability.
+ *
+ * @param advise Returns the text to append to the message about a step field.
+ */
+function flawOfAbilities(
+  name: string,
+  missing: Abilities,
+  step: ScenarioStep,
+  advise: (field: string) => string = () => '',
+): UnsupportedFeature | undefined {
   const flaw = (field: string, why: string): UnsupportedFeature => ({
     path: [field],
-    message: `${name} does not support the step "${field}": ${why}.${field === 'promote' ? STAYS_LEARNER : ''} Use Raft, or remove the step`,
+    message: `${name} does not support the step "${field}": ${why}${advise(field)}`,
   });
-  for (const [field, kind] of Object.entries(COMMAND_BY_FIELD) as [
-    keyof typeof COMMAND_BY_FIELD,
-    OperatorInput['kind'],
-  ][]) {
-    const why = step[field] === undefined ? undefined : refuses?.[kind];
+  for (const [field, needed] of Object.entries(NEEDED_BY_FIELD)) {
+    if (step[field as keyof ScenarioStep] === undefined) continue;
+    const [why] = needed.flatMap((ability) => missing[ability] ?? []);
     if (why !== undefined) return flaw(field, why);
   }
   for (const [kind, weight] of Object.entries(step.nemesis?.weights ?? {}) as [NemesisActionKind, number][]) {
-    const why = weight > 0 ? explainUnsupportedNemesisAction(protocol, kind) : undefined;
+    const why = weight > 0 ? explainUnsupportedNemesisAction(missing, kind) : undefined;
     if (why !== undefined)
       return {
         path: ['nemesis', 'weights', kind],
         message: `${name} does not support the nemesis action "${kind}": ${why}`,
       };
   }
+  const found = getStepFault(step);
+  if (found === undefined) return undefined;
+  const { field, draft } = found;
+  const why =
+    'fault' in draft
+      ? explainMissingFault(missing, draft.fault)
+      : missing[draft.kind === 'regions' ? 'delay' : 'partition'];
+  return why === undefined ? undefined : flaw(field, why);
+}
+
+function flawOfStep(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeature | undefined {
+  const { options } = getProtocol(protocol);
+  const name = getProtocolName(protocol);
+  // A scenario may replace a disk even if membership is fixed. The node then stays without a vote.
+  const { 'replace-node': _allowed, ...missing } = getAbilities({ protocol });
+  const unable = flawOfAbilities(
+    name,
+    missing,
+    step,
+    (field) => `.${field === 'promote' ? STAYS_LEARNER : ''} Use Raft, or remove the step`,
+  );
+  if (unable !== undefined) return unable;
   const foreign = Object.keys(step.options ?? {}).find((option) => !Object.hasOwn(options.forms, option));
   if (foreign !== undefined)
     return { path: ['options', foreign], message: `${foreign} is not an option of ${name}` };
@@ -199,7 +262,7 @@ function flawOfCondition(
 
 /** True if the condition can never hold under this protocol. */
 function isImpossible(protocol: ProtocolId, condition: Condition): boolean {
-  const { refuses, options } = getProtocol(protocol);
+  const { options } = getProtocol(protocol);
   const hasLeader = !isLeaderlessProtocol(protocol);
   switch (condition.kind) {
     case 'elected':
@@ -210,7 +273,7 @@ function isImpossible(protocol: ProtocolId, condition: Condition): boolean {
       return validateCrashPoint(protocol, { point: 'truncate-before-write' }) !== undefined;
     case 'configuration':
     case 'joint':
-      return refuses?.['change-membership'] !== undefined;
+      return getAbilities({ protocol })['change-membership'] !== undefined;
     case 'role':
       if (condition.role === 'learner') return false;
       if (condition.role === 'pre-candidate') return !Object.hasOwn(options.forms, 'preVote');

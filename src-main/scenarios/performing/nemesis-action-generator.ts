@@ -18,6 +18,7 @@ import {
 import { DEFAULT_NEMESIS_WEIGHTS, type NemesisActionKind, type NemesisPlan } from '../language/nemesis.ts';
 import { explainUnsupportedNemesisAction } from '../language/unsupported-features.ts';
 import { toShuffled } from './fault-step-runner.ts';
+import { getAbilities } from '../../trace/model/abilities.ts';
 
 /** The cluster state that the choice of an action depends on. */
 export interface NemesisClusterState {
@@ -47,13 +48,18 @@ export class NemesisActionGenerator {
   readonly #sum: number;
   readonly #points: readonly FailpointName[];
 
-  constructor(random: () => number, weights: NemesisPlan['weights'], protocol: ProtocolId) {
+  constructor(
+    random: () => number,
+    weights: NemesisPlan['weights'],
+    protocol: ProtocolId,
+    missing = getAbilities({ protocol }),
+  ) {
     this.#random = random;
     this.#points = listCrashPoints(protocol);
     const given = weights === undefined ? DEFAULT_NEMESIS_WEIGHTS : weights;
     this.#weights = (Object.entries(given) as [NemesisActionKind, number | undefined][]).flatMap(
       ([kind, weight = 0]) =>
-        weight === 0 || explainUnsupportedNemesisAction(protocol, kind) !== undefined
+        weight === 0 || explainUnsupportedNemesisAction(missing, kind) !== undefined
           ? []
           : [[kind, weight] as const],
     );

@@ -23,6 +23,7 @@ import { MembershipChurn, MEMBERSHIP_CHANGE_TIMEOUT_MS } from './membership-chur
 import type { ExecuteCommand } from '../../control/command-executor.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
+import { getAbilities } from '../../trace/model/abilities.ts';
 
 interface InjectedFault {
   readonly id: FaultId;
@@ -61,7 +62,10 @@ export class Nemesis {
   }
 
   async perform(plan: NemesisPlan, random: () => number): Promise<void> {
-    const generator = new NemesisActionGenerator(random, plan.weights, this.#cluster.protocol);
+    // The limits of the simulation are left out, because stored runs must replay with the same random draws.
+    // The simulation rejects a fault that it lacks, and the nemesis draws another.
+    const missing = getAbilities(this.#cluster);
+    const generator = new NemesisActionGenerator(random, plan.weights, this.#cluster.protocol, missing);
     const { clock } = this.#live;
     const endsMs = clock.nowMs() + plan.for;
     let active: readonly InjectedFault[] = [];

@@ -64,19 +64,6 @@ export function applyNodeFault(
   }
 }
 
-/** Returns an error message if the simulation does not support the fault. */
-export function explainUnsupportedFault(fault: NodeFault): string | undefined {
-  switch (fault.type) {
-    case 'failing-sync':
-    case 'full-disk':
-    case 'bit-rot':
-    case 'stale-disk':
-      return `The simulation does not support ${fault.type}, which needs real disks.`;
-    default:
-      return undefined;
-  }
-}
-
 /**
  * Converts a connection-level fault to a message-level fault with the same effect on the protocol, because
  * the simulation has no real connections. Corruption becomes message loss, a half-open connection delivers

@@ -28,15 +28,11 @@ import {
   checkFaultPrecondition,
 } from '../../trace/model/faults/preconditions.ts';
 import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
-import {
-  applyNodeFault,
-  toMessageLevelFault,
-  explainUnsupportedFault,
-  type UndoFault,
-} from './fault-effects.ts';
+import { applyNodeFault, toMessageLevelFault, type UndoFault } from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
+import { getAbilities } from '../../trace/model/abilities.ts';
 
 export interface SimulatedFaultsContext {
   readonly timeline: VirtualTimeline;
@@ -274,7 +270,8 @@ export class SimulatedFaults {
 
   #refusalOn(fault: NodeFault): string | undefined {
     const { alive, paused } = this.#node(fault.node);
-    return checkFaultPrecondition(fault, { alive, paused, ready: alive }) ?? explainUnsupportedFault(fault);
+    const missing = getAbilities({ engine: 'simulation' })[fault.type];
+    return checkFaultPrecondition(fault, { alive, paused, ready: alive }) ?? (missing && `${missing}.`);
   }
 
   #node(id: NodeId): SimNode {

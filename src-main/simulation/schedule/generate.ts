@@ -1,10 +1,5 @@
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
-import {
-  getProtocol,
-  type AnyProtocol,
-  type ProtocolId,
-  type ProtocolOptions,
-} from '../../consensus/protocols.ts';
+import { type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
 import { RandomStreams } from '../engine/streams.ts';
 import { getScheduleBias, type ScheduleBias, type SimulatedBug } from './bias.ts';
@@ -29,6 +24,7 @@ import { RANDOM_PROTOCOL_OPTION_GENERATORS } from './generate-options.ts';
 import { generateClients, generateEnvironment } from './generate-environment.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
 import type { ScheduleAction, MinorityNodeFailureMode, Schedule, LivenessCheckPhase } from './schedule.ts';
+import { getAbilities, type Abilities } from '../../trace/model/abilities.ts';
 
 /** The fixed parameters of a generated schedule. Everything else is random. */
 export interface ScheduleRequest {
@@ -96,7 +92,7 @@ export function generateSchedule(
     voters,
     environment,
     clients: generateClients(new RandomChoices(streams.of('draw clients')), options, chaosNs, bias),
-    actions: generateActions(setting, chaosNs, bias, getProtocol(protocol).refuses),
+    actions: generateActions(setting, chaosNs, bias, getAbilities({ protocol })),
     stable,
     untilNs: chaosNs + stable.settleWithinNs + stable.calmNs,
   };
@@ -106,7 +102,7 @@ function generateActions(
   setting: FaultGenerationContext,
   chaosNs: number,
   bias: ScheduleBias,
-  refused: AnyProtocol['refuses'] = {},
+  refused: Abilities,
 ): ScheduleAction[] {
   const { dice, timeoutNs } = setting;
   // Randomize the weights and disable some fault kinds, so that each schedule has a different mix of faults.

@@ -32,7 +32,7 @@ export type Abilities = Readonly<Partial<Record<Ability, string>>>;
 
 /** What limits a cluster. A part that is omitted sets no limits. */
 export interface AbilitySources {
-  readonly system?: Abilities | undefined;
+  readonly systemAbilities?: Abilities | undefined;
   readonly protocol?: string | undefined;
   readonly engine?: 'process' | 'simulation' | undefined;
   /** A value of `process.platform`. It does not limit the simulation. */
@@ -84,15 +84,28 @@ const IN_SIMULATION: Abilities = Object.fromEntries(
 const ON_WINDOWS: Abilities = { pause: 'Windows has no SIGSTOP' };
 
 /** Combines the limits of a cluster. If several parts lack an ability, the system's reason takes precedence. */
-export function getAbilities({ system, protocol = '', engine, platform }: AbilitySources): Abilities {
+export function getAbilities({
+  systemAbilities,
+  protocol = '',
+  engine,
+  platform,
+}: AbilitySources): Abilities {
   const missing: Partial<Record<Ability, string>> = {
     ...(engine === 'simulation' ? IN_SIMULATION : platform === 'win32' && ON_WINDOWS),
     ...(Object.hasOwn(BY_PROTOCOL, protocol) && BY_PROTOCOL[protocol as ProtocolId]),
-    ...system,
+    ...systemAbilities,
   };
   for (const [needed, dependents] of DEPENDENT_ABILITIES) {
     const reason = missing[needed];
     if (reason !== undefined) for (const dependent of dependents) missing[dependent] ??= reason;
   }
   return missing;
+}
+
+/** Returns the reason why a fault cannot be injected, or undefined if it can. */
+export function explainMissingFault(
+  missing: Abilities,
+  { type, point }: { readonly type: Fault['type']; readonly point?: string | undefined },
+): string | undefined {
+  return missing[type] ?? (point === undefined ? undefined : missing['crash-points']);
 }

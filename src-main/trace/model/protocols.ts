@@ -3,7 +3,6 @@
  * `consensus/protocols.ts`.
  */
 import type { ProtocolId } from '../../consensus/protocols.ts';
-import type { Command } from './commands.ts';
 import type { Coverage } from './coverage.ts';
 import type { MessageTypeInfo } from './message-type-info.ts';
 import {
@@ -34,24 +33,10 @@ export interface ProtocolInfo {
   /** Set if every node proposes for its own clients, so there are no elections and no leader. */
   readonly nobodyLeads?: true;
   readonly words: ProtocolVocabulary;
-  /** The commands that this protocol does not support, each with the reason. */
-  readonly lacks: Readonly<Partial<Record<Command['kind'], string>>>;
   readonly messages: Readonly<Record<string, MessageTypeInfo>>;
   /** The message types grouped by purpose, for use in filters. */
   readonly groups: readonly { readonly title: string; readonly types: readonly string[] }[];
 }
-
-const FIXED = 'membership in Paxos is fixed when the cluster starts.';
-const FIXED_MEMBERS = {
-  'add-node': FIXED,
-  promote: FIXED,
-  demote: FIXED,
-  'remove-node': FIXED,
-  'replace-node': FIXED,
-  'change-membership': FIXED,
-  'leave-joint': FIXED,
-} as const satisfies ProtocolInfo['lacks'];
-const NO_LEADER_REASON = 'basic Paxos has no leader; every node proposes for its own clients.';
 
 export const PROTOCOL_INFO = {
   raft: {
@@ -59,7 +44,6 @@ export const PROTOCOL_INFO = {
     about:
       'Only a node with an up-to-date log can win an election, so a new leader has every committed entry.',
     words: RAFT_VOCABULARY,
-    lacks: {},
     messages: RAFT_MESSAGES,
     groups: RAFT_MESSAGE_GROUPS,
   },
@@ -69,11 +53,6 @@ export const PROTOCOL_INFO = {
       'Multi-Paxos: any node can win a ballot, and it learns missing values from the promises. Membership is fixed.',
     hasBallots: true,
     words: PAXOS_VOCABULARY,
-    lacks: {
-      ...FIXED_MEMBERS,
-      transfer:
-        'Paxos has no leadership transfer; any node that times out can win, however far behind it is.',
-    },
     messages: PAXOS_MESSAGES,
     groups: PAXOS_MESSAGE_GROUPS,
   },
@@ -84,12 +63,6 @@ export const PROTOCOL_INFO = {
     hasBallots: true,
     nobodyLeads: true,
     words: BASIC_PAXOS_VOCABULARY,
-    lacks: {
-      ...FIXED_MEMBERS,
-      transfer: NO_LEADER_REASON,
-      campaign: NO_LEADER_REASON,
-      'forget-leader': NO_LEADER_REASON,
-    },
     messages: BASIC_PAXOS_MESSAGES,
     groups: BASIC_PAXOS_MESSAGE_GROUPS,
   },
@@ -132,11 +105,6 @@ export function getVocabulary(protocol: string, coverage?: Coverage): ProtocolVo
   const words = findProtocol(protocol)?.words ?? RAFT_VOCABULARY;
   if (words !== RAFT_VOCABULARY || coverage === undefined || coverage.terms === 'full') return words;
   return coverage.terms === 'none' ? COUNTED_TERMS_VOCABULARY : PARTIAL_TERMS_VOCABULARY;
-}
-
-/** Returns the reason why the protocol does not support a command, or undefined if it is supported. */
-export function getUnsupportedCommandReason(protocol: string, command: Command['kind']): string | undefined {
-  return findProtocol(protocol)?.lacks[command];
 }
 
 export function hasBallots(protocol: string): boolean {

@@ -1,6 +1,5 @@
 import { isVoter } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
-import { useConnectionStore } from '../../stores/bridge.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -20,7 +19,6 @@ export function createClusterCommands(): CommandDefinition[] {
   const state = useClusterState();
   const selection = useSelectionStore();
   const control = useClusterControlStore();
-  const connection = useConnectionStore();
   const checks = useChecksStore();
 
   const selectCommands = Array.from({ length: 9 }, (_, at): CommandDefinition => {
@@ -55,6 +53,7 @@ export function createClusterCommands(): CommandDefinition[] {
     },
     createSelectedNodeCommand(
       'cluster.kill',
+      'kill',
       'Kill the selected node',
       'K',
       (node) => (ALIVE.has(node.status) ? null : `${node.id} is not running.`),
@@ -62,18 +61,18 @@ export function createClusterCommands(): CommandDefinition[] {
     ),
     createSelectedNodeCommand(
       'cluster.pause',
+      'pause',
       'Pause or resume the selected node',
       'P',
       (node) => {
         if (node.status === 'paused') return null;
-        const pause = connection.capabilities?.pause;
-        if (pause && !pause.available) return pause.reason ?? 'this operating system cannot pause a process.';
         return node.status === 'running' ? null : `${node.id} is not running.`;
       },
       (node) => control.execute({ kind: node.status === 'paused' ? 'resume' : 'pause', node: node.id }),
     ),
     createSelectedNodeCommand(
       'cluster.restart',
+      'restart',
       'Restart the selected node',
       'R',
       (node) => (node.status === 'absent' ? `${node.id} has not been started yet.` : null),
@@ -82,6 +81,7 @@ export function createClusterCommands(): CommandDefinition[] {
     requireLeaderBased(
       createSelectedNodeCommand(
         'cluster.campaign',
+        'campaign',
         'Start an election on the selected node',
         'T',
         (node) => {
@@ -97,11 +97,10 @@ export function createClusterCommands(): CommandDefinition[] {
     requireLeaderBased(
       createSelectedNodeCommand(
         'cluster.transfer',
+        'transfer',
         'Transfer leadership to the selected node',
         'M',
         (node) => {
-          const lack = control.lacks('transfer');
-          if (lack !== null) return lack;
           if (node.status !== 'running') return `${node.id} is not running.`;
           if (node.role === 'leader') return `${node.id} is already the leader.`;
           if (!state.leader) return 'the cluster has no leader.';
@@ -113,6 +112,7 @@ export function createClusterCommands(): CommandDefinition[] {
     ),
     createSelectedNodeCommand(
       'cluster.snapshot',
+      'snapshot',
       'Save a snapshot on the selected node and compact its log',
       'S',
       (node) => {
@@ -145,7 +145,9 @@ export function createClusterCommands(): CommandDefinition[] {
       keys: [],
       when: () => {
         if (control.ready !== true) return control.ready;
-        return checks.live === null ? 'live checks are off for this run.' : true;
+        return checks.live === null
+          ? 'live checks are off for this run.'
+          : (control.lacks('stop-at-finding') ?? true);
       },
       run: () => control.execute({ kind: 'stop-at-finding', on: checks.live?.stopsAtFinding !== true }),
     },

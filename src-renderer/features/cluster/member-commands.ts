@@ -52,22 +52,23 @@ export function createMembershipCommands(): CommandDefinition[] {
     },
     createSelectedNodeCommand(
       'cluster.promote',
+      'promote',
       'Promote the selected learner to a voter',
       'Alt+V',
-      (node) => control.lacks('promote') ?? (hasVote(node) ? `${node.id} is already a voter.` : null),
+      (node) => (hasVote(node) ? `${node.id} is already a voter.` : null),
       ({ id: node }) => control.execute({ kind: 'promote', node }),
     ),
     createSelectedNodeCommand(
       'cluster.remove',
+      'remove-node',
       'Remove the selected node from the cluster and stop it',
       'Alt+M',
-      (node) =>
-        control.lacks('remove-node') ??
-        (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
+      (node) => (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'remove-node', node }),
     ),
     createSelectedNodeCommand(
       'cluster.copy-disk',
+      'copy-disk',
       'Back up the selected node’s disk to restore it later',
       'Alt+S',
       (node) => (node.status === 'running' ? null : `${node.id} is not running.`),
@@ -75,11 +76,10 @@ export function createMembershipCommands(): CommandDefinition[] {
     ),
     createSelectedNodeCommand(
       'cluster.replace',
+      'replace-node',
       'Replace the selected node’s disk and rejoin it as a learner',
       'Alt+J',
-      (node) =>
-        control.lacks('replace-node') ??
-        (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
+      (node) => (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'replace-node', node }),
     ),
   ];

@@ -1,4 +1,4 @@
-import type { NodeState } from '../../../src-main/api/index.ts';
+import type { Ability, NodeState } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
@@ -6,10 +6,11 @@ import { useSelectionStore } from '../../stores/selection.ts';
 
 /**
  * Defines a command that acts on the selected node. The `refuse` callback returns the reason why the command
- * is disabled for that node, or null if it can run.
+ * is disabled for that node, or null if it can run. The command is also disabled if the cluster lacks `ability`.
  */
 export function createSelectedNodeCommand(
   id: string,
+  ability: Ability,
   title: string,
   key: string,
   refuse: (node: NodeState) => string | null,
@@ -28,7 +29,7 @@ export function createSelectedNodeCommand(
       if (control.ready !== true) return control.ready;
       const node = selected();
       if (!node) return 'select a node first (keys 1 to 9).';
-      return refuse(node) ?? true;
+      return control.lacks(ability) ?? refuse(node) ?? true;
     },
     run: () => {
       const node = selected();

@@ -48,6 +48,8 @@ const asked = computed(() => ('fault' in draft.value ? draft.value.fault : draft
 const obstacle = computed(() => {
   if (control.ready !== true)
     return control.ready === false ? 'No cluster is running.' : `Unavailable: ${control.ready}`;
+  const lack = control.lacks(props.type);
+  if (lack !== null) return `Unavailable: ${lack}`;
   return asked.value === undefined && 'flaw' in draft.value ? draft.value.flaw : null;
 });
 /** The reason why the backend is expected to reject the fault, or null if the UI finds no problem. */

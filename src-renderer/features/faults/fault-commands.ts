@@ -29,11 +29,23 @@ export function createFaultCommands(): CommandDefinition[] {
   });
   const nothingHeld = (): string | null => (held.messages.length === 0 ? 'no messages are held.' : null);
   const ofType = ({ type, title, key }: { type: FaultType; title: string; key: string }) =>
-    command(`fault.${type}`, `${title}…`, [key], () => faults.ask(type));
+    command(
+      `fault.${type}`,
+      `${title}…`,
+      [key],
+      () => faults.ask(type),
+      () => control.lacks(type),
+    );
 
   return [
     command('fault.inject', 'Inject fault…', ['Shift+X'], () => faults.ask(null)),
-    command('fault.divide', 'Partition…', ['Shift+P'], () => (faults.partitionOpen = true)),
+    command(
+      'fault.divide',
+      'Partition…',
+      ['Shift+P'],
+      () => (faults.partitionOpen = true),
+      () => control.lacks('partition'),
+    ),
     command(
       'fault.isolate',
       'Isolate the selected node',
@@ -48,18 +60,22 @@ export function createFaultCommands(): CommandDefinition[] {
         if (faults.nodes.length < 2) return `${node} is the only node.`;
         return faults.groups.some((group) => group.length === 1 && group[0] === node)
           ? `${node} is already isolated.`
-          : null;
+          : control.lacks('partition');
       },
     ),
-    command('held.freeze', 'Freeze or resume the cluster (step-by-step mode)', ['Shift+O'], () =>
-      faults.setFrozen(!faults.frozen),
+    command(
+      'held.freeze',
+      'Freeze or resume the cluster (step-by-step mode)',
+      ['Shift+O'],
+      () => faults.setFrozen(!faults.frozen),
+      () => control.lacks('stepping'),
     ),
     command(
       'held.step',
       'Step: deliver the oldest held message',
       ['Shift+N'],
       () => held.step(),
-      nothingHeld,
+      () => control.lacks('step') ?? nothingHeld(),
     ),
     command(
       'held.deliver-all',

@@ -1,6 +1,7 @@
 import { getImportFormat } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
+import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useForkStore } from './fork-store.ts';
@@ -11,6 +12,7 @@ const VIEWS: ReadonlySet<string> = new Set(['cluster', 'timeline', 'latency', 'c
 export function createForkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const fork = useForkStore();
+  const control = useClusterControlStore();
   const view = useViewStore();
   const connection = useConnectionStore();
   return [
@@ -24,7 +26,7 @@ export function createForkCommands(): CommandDefinition[] {
         if (getImportFormat(run.info.options) !== undefined)
           return 'an imported run cannot be forked, because its file does not contain the full cluster state.';
         if (connection.state === 'lost') return 'the connection to the lab is lost.';
-        return true;
+        return control.lacks('fork') ?? true;
       },
       run: () => fork.begin(),
     },

@@ -2,7 +2,7 @@
 import { Shapes } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed } from 'vue';
-import { getUnsupportedCommandReason } from '../../../src-main/api/index.ts';
+import { getAbilities } from '../../../src-main/api/index.ts';
 import RoleLegend from '../../components/RoleLegend.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { BALLOT_SYMBOLS, getLaneLegendSymbols, TIMELINE_SYMBOLS } from '../../wording/legend-symbols.ts';
@@ -18,8 +18,7 @@ const forms = computed(() =>
     ...TIMELINE_SYMBOLS,
     ...getLaneLegendSymbols(run.words),
   ].filter(
-    ({ command }) =>
-      command === undefined || getUnsupportedCommandReason(run.protocol, command) === undefined,
+    ({ command }) => command === undefined || getAbilities({ protocol: run.protocol })[command] === undefined,
   ),
 );
 </script>

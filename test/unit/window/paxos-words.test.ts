@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { getUnsupportedCommandReason, getVocabulary } from '../../../src-main/api/index.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail, NodeState, TraceEvent } from '../../../src-main/api/index.ts';
-import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
 import { getNextBallot, getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
 import { describeEvent } from '../../../src-main/trace/wording/describe.ts';
 import { toTermTableCell } from '../../../src-main/trace/model/protocol-vocabulary.ts';
@@ -244,14 +243,8 @@ describe('the window with a Paxos run open', () => {
   it('explains that Paxos has no leadership transfer, and disables every command that the protocol rejects', () => {
     expect(useClusterControlStore().lacks('transfer')).toMatch(/Paxos has no leadership transfer/);
     expect(useClusterControlStore().lacks('campaign')).toBeNull();
-    const refused = Object.keys(PROTOCOLS.paxos.refuses ?? {});
-    expect(refused).toContain('change-membership');
-    for (const kind of refused)
-      expect(
-        getUnsupportedCommandReason(
-          'paxos',
-          kind === 'transfer-leadership' ? 'transfer' : (kind as 'leave-joint'),
-        ),
-      ).toBeDefined();
+    expect(useClusterControlStore().lacks('add-node')).toBe(
+      'membership in Paxos is fixed when the cluster starts.',
+    );
   });
 });

@@ -1,0 +1,64 @@
+/** Tests that a trace keeps its system, and that a rule that the system can never show does not fail a run. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { IncrementalRunChecker } from '../../../src-main/checks/live/run-checks.ts';
+import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
+import { isClean } from '../../../src-main/cli/check.ts';
+import { listDoubts } from '../../../src-main/scenarios/evaluate-scenario.ts';
+import { createPartialCoverage } from '../../../src-main/trace/model/coverage.ts';
+import { toSystemVersions } from '../../../src-main/trace/model/run-system.ts';
+import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
+import { etcdLog } from '../exchange/server-logs/written-logs.ts';
+
+const system = { id: 'toy', version: '1.2.3' };
+const coverage = createPartialCoverage({ clients: 'full', faults: 'full', times: 'exact' });
+
+describe('the live checks of a system that shows only its clients', () => {
+  it('report every rule as unknown, which fails noFinding only if the trace has a gap', () => {
+    const checks = new IncrementalRunChecker({ clientSessions: true, coverage });
+    checks.finish();
+    const rules = checks.standings.filter(({ rule }) => rule !== 'linearizability');
+    expect(new Set(rules.map(({ verdict }) => verdict))).toEqual(new Set(['unknown']));
+    expect(listDoubts({ rules }, { coverage, gaps: 0 })).toEqual([]);
+    expect(listDoubts({ rules }, { coverage, gaps: 1 })).toHaveLength(rules.length);
+  });
+
+  it('still fail noFinding for a rule that is unknown for another reason', () => {
+    const rule = {
+      rule: 'linearizability',
+      verdict: 'unknown',
+      checked: 3,
+      violations: 0,
+      reason: 'time ran out',
+    } as const;
+    expect(listDoubts({ rules: [rule] }, { coverage, gaps: 0 })).toEqual([
+      'linearizability is unknown: time ran out',
+    ]);
+  });
+});
+
+describe('the trace of a system', () => {
+  const folder = new ExchangeFolder();
+  afterAll(() => folder.remove());
+  let file = '';
+  beforeAll(async () => {
+    const { out } = await folder.imported(folder.write('log', etcdLog({ name: 'bob' })));
+    const [first = '', ...rest] = folder.exported(out, 'ndjson', { redact: false }).split('\n');
+    const header = JSON.parse(first) as { run: object };
+    const run = { ...header.run, coverage, versions: toSystemVersions(system) };
+    file = (
+      await folder.imported(folder.write('ndjson', [JSON.stringify({ ...header, run }), ...rest].join('\n')))
+    ).out;
+  });
+
+  it.each([false, true])('keeps its system in an export (redacted: %s)', async (redact) => {
+    const { out } = await folder.imported(folder.exportedFile(file, 'ndjson', { redact }));
+    expect(withTrace(out, (trace) => trace.query('info', {}).system)).toEqual(system);
+  });
+
+  it('passes the check with unknown rules, unless it has a gap', async () => {
+    const result = await checkTrace(file);
+    expect(new Set(result.rules.map(({ verdict }) => verdict))).toEqual(new Set(['unknown']));
+    expect(isClean(result)).toBe(true);
+    expect(isClean({ ...result, gaps: 1 })).toBe(false);
+  });
+});

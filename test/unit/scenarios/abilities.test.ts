@@ -1,0 +1,77 @@
+/** Tests that the table of abilities limits scenarios and the nemesis. */
+import { describe, expect, it } from 'vitest';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
+import { assertPlatformSupportsScenario } from '../../../src-main/scenarios/cluster-setup.ts';
+import { NemesisActionGenerator } from '../../../src-main/scenarios/performing/nemesis-action-generator.ts';
+import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { getAbilities, withoutAbilities } from '../../../src-main/trace/model/abilities.ts';
+
+const abilities = withoutAbilities(
+  ['duplicate', 'partition', 'crash-points', 'stepping', 'transfer'],
+  'it is a toy',
+);
+
+function check(step: string): void {
+  const text = `format: quorum-lab/scenario
+version: 1
+title: Mine
+cluster: { nodes: 3, profile: raft-paper }
+steps:
+  - ${step}
+  - end: run
+`;
+  const file = 'mine.yaml';
+  assertPlatformSupportsScenario(parseScenario(file, text), { file, text }, { id: 'toy', abilities });
+}
+
+describe('the table of abilities', () => {
+  it('combines the system, the protocol and the platform', () => {
+    const missing = getAbilities({ systemAbilities: abilities, protocol: 'paxos', platform: 'win32' });
+    expect(missing).toMatchObject({
+      step: 'it is a toy',
+      transfer: 'it is a toy',
+      'change-membership': 'Paxos membership is fixed when the cluster starts',
+      pause: 'Windows has no SIGSTOP',
+    });
+    expect(getAbilities({ protocol: 'raft', platform: 'linux' })).toEqual({});
+  });
+
+  it('does not limit the simulation by the platform', () => {
+    const missing = getAbilities({ engine: 'simulation', platform: 'win32' });
+    expect(Object.keys(missing)).toEqual(['failing-sync', 'full-disk', 'bit-rot', 'stale-disk']);
+  });
+
+  it.each([
+    'duplicate: { on: all, share: 0.5 }',
+    'partition: { isolate: leader }',
+    'kill: { node: n1, at: truncate-before-write }',
+    'repeat: { times: 2, steps: [{ transfer: n2 }] }',
+    'nemesis: { for: 5s, weights: { bridge: 1 } }',
+  ])('rejects a step that the system lacks, with its line and the reason: %s', (step) => {
+    expect(() => check(step)).toThrow(
+      /^mine\.yaml:6:\d+: "Mine" cannot run: toy does not support .*: it is a toy\.$/,
+    );
+  });
+
+  it.each(['kill: n1', 'nemesis: { for: 5s }', '{ transfer: n2, refused: allowed }'])(
+    'accepts %s',
+    (step) => {
+      expect(() => check(step)).not.toThrow();
+    },
+  );
+
+  it('keeps the nemesis from drawing what is missing', () => {
+    const weights = {
+      kill: 1,
+      'kill-at-point': 1,
+      'one-way': 1,
+      duplicate: 1,
+      transfer: 1,
+      pause: 1,
+      loss: 1,
+    };
+    const missing = getAbilities({ systemAbilities: abilities, platform: 'win32' });
+    const generator = new NemesisActionGenerator(createSeededRandom(1), weights, 'raft', missing);
+    expect(new Set(Array.from({ length: 200 }, () => generator.kind()))).toEqual(new Set(['kill', 'loss']));
+  });
+});
