@@ -8,7 +8,7 @@ import type { EventRef } from './finding.ts';
 import type { EventHeader } from '../../trace/model/events.ts';
 import { toEventRef } from './finding.ts';
 import { LogTermRanges, UNKNOWN_TERM, findFirstTermMismatch } from './log-runs.ts';
-import type { PayloadOf, RuleHandlers } from './rule.ts';
+import type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
 /** Two different entries committed at one index. */
 export interface CommitConflict {

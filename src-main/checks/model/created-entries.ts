@@ -3,7 +3,7 @@ import type { LogIndex, OperationId, Term } from '../../consensus/replica.ts';
 import type { EventRef } from './finding.ts';
 import type { EventHeader } from '../../trace/model/events.ts';
 import { toEventRef } from './finding.ts';
-import type { PayloadOf, RuleHandlers } from './rule.ts';
+import type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
 export interface CreatedEntry {
   readonly id?: OperationId;

@@ -4,7 +4,7 @@ import type { EventHeader } from '../../trace/model/events.ts';
 import type { EventRef } from './finding.ts';
 import { toEventRef } from './finding.ts';
 import { LogTermRanges, loadLogTermRanges } from './log-runs.ts';
-import type { PayloadOf, RuleHandlers } from './rule.ts';
+import type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
 export interface TrackedNodeState {
   readonly id: NodeId;

@@ -1,5 +1,5 @@
 import type { StorageId } from '../../consensus/replica.ts';
-import type { PayloadOf } from './rule.ts';
+import type { PayloadOf } from './rule-handlers.ts';
 
 /**
  * True if a node starts on another disk than the one with the id `before`. Server logs have no disk ids, so

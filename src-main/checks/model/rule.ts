@@ -2,30 +2,18 @@
 import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
-import type {
-  EventHeader,
-  EventKind,
-  EventPayload,
-  Nanoseconds,
-  EventProvenance,
-  TraceEvent,
-} from '../../trace/model/events.ts';
+import type { EventHeader, EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';
 import type { NodeStateTracker, TrackedNodeState } from './known-nodes.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
 import type { CreatedEntryStore } from './created-entries.ts';
 import type { FindingCollector } from './finding.ts';
 import type { RuleId } from './rule-book.ts';
+import type { RuleHandlers } from './rule-handlers.ts';
 
 export type EventOf<K extends EventKind> = Extract<TraceEvent, { readonly kind: K }>;
 
-export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }> & EventProvenance;
-
-/**
- * Event handlers by event kind. The payload and the header are separate arguments because, in a simulation,
- * merging them would take longer than most rules do.
- */
-export type RuleHandlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHeader) => void };
+export type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
 /** The settings of a run that determine which guarantees apply. */
 export interface ProtocolSettings {

@@ -1,6 +1,7 @@
 /** The deliberately injected ("planted") bugs from `paxos/planted-bugs.ts` that also apply to basic Paxos. */
 import { countOwnPromise } from './proposer.ts';
-import { BUG_FREE_BASIC_PAXOS_DECISION_LOGIC, type BasicPaxosDecisionLogic } from './rules.ts';
+import { BUG_FREE_BASIC_PAXOS_DECISION_LOGIC } from './rules.ts';
+import type { BasicPaxosDecisionLogic } from './state.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */

@@ -1,9 +1,26 @@
 /** The complete state of a basic Paxos replica, including the effects collected in the current step. */
-import type { AcceptedEntry } from '../paxos/messages.ts';
-import type { LearnerState } from '../paxos/learner-state.ts';
+import type { AcceptedMessage, AcceptedEntry, PromiseMessage } from '../paxos/messages.ts';
+import type { LearnerDecisionLogic, LearnerState } from '../paxos/learner-state.ts';
 import type { Entry, LogIndex, Milliseconds, NodeId, OperationId, Proposal, Term } from '../replica.ts';
 import type { BasicPaxosOptions } from './options.ts';
-import type { BasicPaxosDecisionLogic } from './rules.ts';
+
+/** The decisions that safety depends on. `rules.ts` implements them, and a planted bug replaces one. */
+export interface BasicPaxosDecisionLogic extends LearnerDecisionLogic {
+  /** True if an Accept with `ballot` is allowed, given the `promised` ballot. */
+  allowsBallot(ballot: Term, promised: Term): boolean;
+  /** Called when the ballot of an Accept is higher than the promise. */
+  raisePromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
+  sendPromise(basic: BasicPaxosState, message: PromiseMessage): void;
+  sendAccepted(basic: BasicPaxosState, message: AcceptedMessage): void;
+  /** Persists the proposer's new ballot before its Prepare messages are sent. */
+  persistOwnBallot(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
+  /** True if the promise is for the current ballot. */
+  countsPromise(attempt: BallotAttempt, message: PromiseMessage): boolean;
+  /** Returns the reported value that must be proposed, or undefined if any value is safe. */
+  safeValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined;
+  /** True if the slot is known to be chosen and needs no more votes. */
+  knowsChosen(basic: BasicPaxosState, slot: LogIndex): boolean;
+}
 
 /** A ballot that this node is running for one slot. */
 export interface BallotAttempt {

@@ -7,9 +7,14 @@ import { invariant } from '../invariant.ts';
 import type { LogIndex, NodeId } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
 import { listOtherMembers, recordRejection, type LearnerState } from './learner-state.ts';
-import type { AcceptedEntry, ChosenMessage, LearnRequest } from './messages.ts';
+import {
+  MAX_SLOTS_PAST_CHOSEN_PREFIX,
+  type AcceptedEntry,
+  type ChosenMessage,
+  type LearnRequest,
+} from './messages.ts';
 import { forEachConsecutiveSlotGroup, writeSlot } from './persistence.ts';
-import { toAcceptedEntry, MAX_SLOTS_PAST_CHOSEN_PREFIX, type Slot } from './slots.ts';
+import { toAcceptedEntry, type Slot } from './slots.ts';
 import { sendSnapshot } from './snapshot-sending.ts';
 
 export function markSlotChosen({ freshlyChosen }: LearnerState, slot: Slot): void {

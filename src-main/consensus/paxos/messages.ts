@@ -3,8 +3,14 @@
  * In catch-up messages, it holds the sender's promised ballot.
  */
 import { validateConfiguration } from '../configuration.ts';
-import { MAX_SLOTS_PAST_CHOSEN_PREFIX } from './slots.ts';
 import type { ChainHash, Configuration, Entry, LogIndex, Message, NodeId, Term } from '../replica.ts';
+
+/**
+ * The maximum number of slots by which the log may extend past its chosen prefix. A leader keeps fewer slots
+ * than this in flight, so only a badly lagging node reaches the limit. That node must catch up before it
+ * accepts more values.
+ */
+export const MAX_SLOTS_PAST_CHOSEN_PREFIX = 1_000_000;
 
 /** A value and the ballot in which the sender last accepted it. */
 export interface AcceptedEntry extends Entry {

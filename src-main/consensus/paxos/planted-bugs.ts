@@ -6,7 +6,8 @@
 import { followSenderOrRejectBallot, buildPromiseBody } from './acceptor.ts';
 import { countOwnPromise } from './candidate.ts';
 import { writeSlot } from './persistence.ts';
-import { BUG_FREE_PAXOS_DECISION_LOGIC, type PaxosDecisionLogic } from './rules.ts';
+import { BUG_FREE_PAXOS_DECISION_LOGIC } from './rules.ts';
+import type { PaxosDecisionLogic } from './state.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */

@@ -4,7 +4,7 @@
  */
 import { estimateEntrySize } from '../entry-size.ts';
 import type { Entry, LogIndex, Proposal } from '../replica.ts';
-import { proposeEntries, sendNewSlots } from './leader.ts';
+import { proposeEntries, sendNewSlots } from './accept-sending.ts';
 import { recordRejection } from './learner-state.ts';
 import { getRedirectReason, type PaxosState } from './state.ts';
 

@@ -8,10 +8,15 @@ import { normalizeReason, type TransitionReason } from '../reasons.ts';
 import { computeLeaseDurationMs } from '../log-options.ts';
 import type { LogIndex, NodeId, ReadRequest } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
-import { startHeartbeatRound } from './leader.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
 import { recordRejection } from './learner-state.ts';
-import { getRedirectReason, type PaxosState, type PendingReads, type ReadBatch } from './state.ts';
+import {
+  getRedirectReason,
+  type PaxosState,
+  type PeerProgress,
+  type PendingReads,
+  type ReadBatch,
+} from './state.ts';
 
 const FORWARDED_MAX = 1024;
 /** A replica picks its first ReadIndex request id at random below this bound. */
@@ -114,7 +119,26 @@ function answeredByQuorum({ round, peers, quorums }: PaxosState): number {
   return rounds.sort((left, right) => right - left)[quorums.accept - 1] ?? 0;
 }
 
-export function recordHeartbeatRoundSent(paxos: PaxosState): void {
+/** Starts a heartbeat round immediately, to confirm leadership without waiting for the timer. */
+function startHeartbeatRound(paxos: PaxosState): void {
+  beginRound(paxos);
+  for (const peer of paxos.peers.values()) sendHeartbeat(paxos, peer);
+  onHeartbeatRoundAcknowledged(paxos);
+}
+
+export function beginRound(paxos: PaxosState): void {
+  paxos.round += 1;
+  recordHeartbeatRoundSent(paxos);
+}
+
+export function sendHeartbeat(
+  { id, promise: term, log, round, out }: PaxosState,
+  { id: to }: PeerProgress,
+): void {
+  out.send.push({ type: 'Heartbeat', from: id, to, term, body: { chosenTo: log.chosenTo, round } });
+}
+
+function recordHeartbeatRoundSent(paxos: PaxosState): void {
   paxos.roundSentAt.push({ round: paxos.round, at: paxos.now });
   if (paxos.roundSentAt.length > ROUNDS_MAX) paxos.roundSentAt.shift();
 }

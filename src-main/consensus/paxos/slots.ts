@@ -20,13 +20,6 @@ export interface Slot {
   durable: boolean;
 }
 
-/**
- * The maximum number of slots by which the log may extend past its chosen prefix. A leader keeps fewer slots
- * than this in flight, so only a badly lagging node reaches the limit. That node must catch up before it
- * accepts more values.
- */
-export const MAX_SLOTS_PAST_CHOSEN_PREFIX = 1_000_000;
-
 /** Converts a slot to the form used in messages. */
 export function toAcceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
   return { ...entry, ballot };

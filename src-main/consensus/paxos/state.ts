@@ -5,10 +5,17 @@
 import type { TransitionReason } from '../reasons.ts';
 import type { LogIndex, Milliseconds, NodeId, Proposal, ReadId, ReadMode, Term } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
-import { mayVote, type LearnerState } from './learner-state.ts';
-import type { AcceptedEntry } from './messages.ts';
+import { mayVote, type LearnerDecisionLogic, type LearnerState } from './learner-state.ts';
+import type {
+  AcceptMessage,
+  AcceptedMessage,
+  AcceptedEntry,
+  Heartbeat,
+  PromiseBody,
+  PromiseMessage,
+} from './messages.ts';
 import type { PaxosOptions } from './options.ts';
-import type { PaxosDecisionLogic } from './rules.ts';
+import type { Slot } from './slots.ts';
 
 /** The values that one acceptor has reported to a candidate. */
 export interface ReportedAcceptedValues {
@@ -67,6 +74,36 @@ export interface PendingReads extends ReadBatch {
 export interface ForwardedReads {
   readonly context: number;
   readonly ids: readonly ReadId[];
+}
+
+/** The decisions that safety depends on. `rules.ts` implements them, and a planted bug replaces one. */
+export interface PaxosDecisionLogic extends LearnerDecisionLogic {
+  /** Checks an Accept or Heartbeat against the promise. Returns true if the message should be processed. */
+  allowsBallot(paxos: PaxosState, message: AcceptMessage | Heartbeat): boolean;
+  /** Called when the ballot of an Accept or Heartbeat is higher than the promise. */
+  raisePromise(paxos: PaxosState, ballot: Term, reason: string): void;
+  sendPromise(paxos: PaxosState, message: PromiseMessage): void;
+  sendAccepted(paxos: PaxosState, message: AcceptedMessage): void;
+  /** Persists the candidate's new ballot before its Prepare messages are sent. */
+  persistOwnBallot(paxos: PaxosState): void;
+  /** True if a candidate counts this promise towards its current ballot. */
+  countsPromise(paxos: PaxosState, message: PromiseMessage): boolean;
+  /** Returns what an acceptor reports in a Promise for the slots from `from` onwards. */
+  report(paxos: PaxosState, from: LogIndex): PromiseBody;
+  /** Returns the reported value that must be proposed in a slot, or undefined if any value is safe. */
+  safeValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined;
+  /**
+   * True if the locally stored value is certain to be the chosen one, given that the leader of `ballot` has
+   * announced this slot as chosen.
+   */
+  isChosenValue(slot: Slot, ballot: Term): boolean;
+  /**
+   * Returns the value to use for a chosen slot that is missing locally, or undefined to fetch it through
+   * catch-up.
+   */
+  fillGap(paxos: PaxosState, index: LogIndex): Slot | undefined;
+  /** True if a new read has to wait for a new heartbeat round. */
+  readNeedsRound(paxos: PaxosState): boolean;
 }
 
 export interface PaxosState extends LearnerState {

@@ -149,6 +149,19 @@ describe('the current sources', () => {
       expect(findImportCycles(imports, folder), folder).toEqual([]);
   });
 
+  it.each(['consensus/paxos', 'consensus/basic-paxos', 'checks/model'])(
+    'have no cycle between the files of %s',
+    async (part) => {
+      const files = await sourcesUnder(root, `src-main/${part}`);
+      const imports: [string, string][] = [];
+      for (const file of files)
+        for (const { target } of await importsOf(root, file)) if (target) imports.push([file, target]);
+      expect(imports).not.toEqual([]);
+      for (const folder of new Set(files.map((file) => path.posix.dirname(file))))
+        expect(findImportCycles(imports, folder), folder).toEqual([]);
+    },
+  );
+
   it('would fail with a cycle of any length, naming its imports', () => {
     const imports = [
       ['src-main/lab/a.ts', 'src-main/node/a.ts'],
