@@ -3,12 +3,11 @@
  * threads, within time and memory limits.
  */
 import { availableParallelism } from 'node:os';
-import path from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { runWorkerPool } from '../../runtime/worker-pool.ts';
 import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
 import { findLinearization, type SearchResult, type SearchVerdict } from '../model/linearizability/search.ts';
-import type { SearchTaskResult, SearchTask } from './search-messages.ts';
+import type { SearchTask } from './search-messages.ts';
 
 export interface SearchLimits {
   /** The total time limit. Objects that are still undecided when it expires are reported as unknown. */
@@ -126,7 +125,8 @@ function groupByKey(operations: readonly Operation[]): Omit<CheckedObject, 'resu
   return [...objects].map(([key, of]) => ({ key, operations: of }));
 }
 
-function searchInWorkers(
+/** Checks objects on worker threads, largest first, until one is found to be non-linearizable. */
+async function searchInWorkers(
   model: ConsistencyModel,
   objects: readonly Omit<CheckedObject, 'result'>[],
   { cacheBytesMax, threads }: SearchLimits,
@@ -134,44 +134,23 @@ function searchInWorkers(
   onProgress: (judged: number) => void,
 ): Promise<CheckedObject[]> {
   const judged: CheckedObject[] = [];
-  const waiting = [...objects.keys()];
-  const workers: Worker[] = [];
-  return new Promise<CheckedObject[]>((resolve, reject) => {
-    let running = 0;
-    const give = (worker: Worker): void => {
-      const task = waiting.pop();
-      const object = task === undefined ? undefined : objects[task];
-      if (task === undefined || object === undefined) {
-        if (running === 0) resolve(judged);
-        return;
-      }
-      running++;
-      const { operations } = object;
-      worker.postMessage({
-        task,
-        model: model.name,
-        ...(model.initialValue === undefined ? {} : { initial: model.initialValue }),
-        operations,
-        untilMs,
-        cacheBytesMax,
-      } satisfies SearchTask);
-    };
-    const count = Math.max(1, Math.min(threads, objects.length));
-    for (let at = 0; at < count; at++) {
-      const worker = new Worker(workerFile());
-      workers.push(worker);
-      worker.on('message', ({ task, result }: SearchTaskResult) => {
-        running--;
-        const object = objects[task];
-        if (object !== undefined) judged.push({ ...object, result });
-        onProgress(judged.length);
-        if (result.verdict === 'not-linearizable') resolve(judged);
-        else give(worker);
-      });
-      worker.on('error', reject);
-      give(worker);
-    }
-  }).finally(() => Promise.all(workers.map((worker) => worker.terminate())));
+  const decided = new AbortController();
+  const initial = model.initialValue === undefined ? {} : { initial: model.initialValue };
+  await runWorkerPool<SearchTask, SearchResult>({
+    name: 'search',
+    entry: { folder: import.meta.dirname, bundled: 'judge-worker' },
+    threads,
+    tasks: objects
+      .map((object) => ({ ...object, model: model.name, ...initial, untilMs, cacheBytesMax }))
+      .reverse(),
+    onResult: (result, { key, operations }) => {
+      judged.push({ key, operations, result });
+      onProgress(judged.length);
+      if (result.verdict === 'not-linearizable') decided.abort();
+    },
+    signal: decided.signal,
+  });
+  return judged;
 }
 
 function reasonOf({ key, result }: CheckedObject, { msMax, cacheBytesMax }: SearchLimits): string {
@@ -179,12 +158,4 @@ function reasonOf({ key, result }: CheckedObject, { msMax, cacheBytesMax }: Sear
   return result.reason === 'memory'
     ? `checking ${of} needs more than the memory limit of ${Math.round(cacheBytesMax / 2 ** 20)} MiB`
     : `checking ${of} did not finish within ${msMax / 1000} s`;
-}
-
-/** Returns the path of the worker script, which is next to this file both in the sources and in a build. */
-function workerFile(): string {
-  return path.join(
-    import.meta.dirname,
-    import.meta.filename.endsWith('.ts') ? 'worker.ts' : 'judge-worker.js',
-  );
 }

@@ -1,9 +1,8 @@
-/** The messages between the linearizability checker and its worker threads. */
+/** The task that the linearizability checker sends to a worker thread, which replies with a `SearchResult`. */
 import type { Operation, Value } from '../model/linearizability/operation.ts';
-import type { SearchResult } from '../model/linearizability/search.ts';
 
 export interface SearchTask {
-  readonly task: number;
+  readonly key: string | undefined;
   readonly model: string;
   /** The initial value of the object, if the user specified one. */
   readonly initial?: Value;
@@ -11,9 +10,4 @@ export interface SearchTask {
   /** The deadline of the search, as a `Date.now()` value. */
   readonly untilMs: number;
   readonly cacheBytesMax: number;
-}
-
-export interface SearchTaskResult {
-  readonly task: number;
-  readonly result: SearchResult;
 }

@@ -2,17 +2,14 @@
 import { parentPort } from 'node:worker_threads';
 import { findModel } from '../model/linearizability/models/index.ts';
 import { findLinearization } from '../model/linearizability/search.ts';
-import type { SearchTaskResult, SearchTask } from './search-messages.ts';
+import type { SearchTask } from './search-messages.ts';
 
-parentPort?.on(
-  'message',
-  ({ task, model: name, initial, operations, untilMs, cacheBytesMax }: SearchTask) => {
-    const model = findModel(name, initial);
-    if (model === undefined) throw new Error(`Unknown model: ${name}.`);
-    const result = findLinearization(model, operations, {
-      isOver: () => Date.now() > untilMs,
-      cacheBytesMax,
-    });
-    parentPort?.postMessage({ task, result } satisfies SearchTaskResult);
-  },
-);
+parentPort?.on('message', ({ model: name, initial, operations, untilMs, cacheBytesMax }: SearchTask) => {
+  const model = findModel(name, initial);
+  if (model === undefined) throw new Error(`Unknown model: ${name}.`);
+  const result = findLinearization(model, operations, {
+    isOver: () => Date.now() > untilMs,
+    cacheBytesMax,
+  });
+  parentPort?.postMessage(result);
+});

@@ -1,7 +1,5 @@
 /** Counts split votes in simulated first elections and compares the rate with the closed-form model. */
-import path from 'node:path';
-import { Worker } from 'node:worker_threads';
-import { resolveThreadEntryPath } from '../../simulation/campaign/thread-entries.ts';
+import { runWorkerPool } from '../../runtime/worker-pool.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import {
   computeSplitVoteProbability,
@@ -52,21 +50,27 @@ export async function countSplitVotes(
   threads: number,
   onResult: (counted: SplitVoteCountResult) => void,
 ): Promise<SplitVoteCountResult[]> {
-  const workers = Array.from({ length: threads }, () => new Counter());
-  try {
-    const all: SplitVoteCountResult[] = [];
-    for (const election of SPLIT_VOTE_CASES) {
-      const orders = ordersOf(election, trials)[Symbol.iterator]();
-      const counts = await Promise.all(workers.map((counter) => counter.work(orders)));
-      const splits = counts.reduce((sum, count) => sum + count, 0);
-      const counted = compareWithModel(election, trials, splits);
-      onResult(counted);
-      all.push(counted);
-    }
-    return all;
-  } finally {
-    await Promise.all(workers.map((counter) => counter.end()));
-  }
+  const tallies = SPLIT_VOTE_CASES.map((election) => ({ election, done: 0, splits: 0 }));
+  const all: SplitVoteCountResult[] = [];
+  await runWorkerPool<ElectionBatchRequest, ElectionBatchResult>({
+    name: 'split-vote',
+    entry: { folder: import.meta.dirname, bundled: 'split-votes' },
+    threads,
+    tasks: SPLIT_VOTE_CASES.flatMap((election) => ordersOf(election, trials)),
+    onResult: ({ splits }, { election, count }) => {
+      const tally = tallies.find((each) => each.election === election);
+      if (tally === undefined) return;
+      tally.done += count;
+      tally.splits += splits;
+      // Report the configurations in their listed order, even if a later one finishes first.
+      for (let next = tallies[all.length]; next?.done === trials; next = tallies[all.length]) {
+        const counted = compareWithModel(next.election, trials, next.splits);
+        onResult(counted);
+        all.push(counted);
+      }
+    },
+  });
+  return all;
 }
 
 function ordersOf(election: FirstElectionParameters, trials: number): ElectionBatchRequest[] {
@@ -90,34 +94,4 @@ function compareWithModel(
     ...{ expected, termsExpected: computeExpectedTermsToElect(expected), from: low, to: high },
     holds: low <= expected && expected <= high,
   };
-}
-
-/** A worker thread that counts split votes. */
-class Counter {
-  readonly #worker = new Worker(
-    resolveThreadEntryPath(path.join(import.meta.dirname, 'worker.ts'), 'split-votes'),
-  );
-
-  /** Processes batches until none are left, and returns the number of elections that had a split vote. */
-  async work(orders: Iterator<ElectionBatchRequest>): Promise<number> {
-    let splits = 0;
-    for (let next = orders.next(); next.done !== true; next = orders.next())
-      splits += await this.#count(next.value);
-    return splits;
-  }
-
-  async end(): Promise<void> {
-    await this.#worker.terminate();
-  }
-
-  #count(order: ElectionBatchRequest): Promise<number> {
-    return new Promise((resolve, reject) => {
-      this.#worker.once('error', reject);
-      this.#worker.once('message', ({ splits }: ElectionBatchResult) => {
-        this.#worker.off('error', reject);
-        resolve(splits);
-      });
-      this.#worker.postMessage(order);
-    });
-  }
 }

@@ -3,9 +3,8 @@
  * on the number of workers.
  */
 import { createHash } from 'node:crypto';
-import { Worker } from 'node:worker_threads';
+import { runWorkerPool } from '../../runtime/worker-pool.ts';
 import type { ScheduleRequest } from '../schedule/generate.ts';
-import { getWorkerEntryPath } from './thread-entries.ts';
 import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStartData } from './seed-messages.ts';
 
 export interface CampaignPlan {
@@ -56,16 +55,15 @@ export async function runCampaign(
   listener: CampaignListener = {},
   signal?: AbortSignal,
 ): Promise<CampaignResult> {
-  const startedMs = performance.now();
-  const queue = new SeedQueue(plan);
-  const tally = new Tally(plan, startedMs, listener);
-  const ended = (): boolean => tally.isOver || signal?.aborted === true;
-  const count = Math.max(1, Math.min(plan.workers, Math.ceil(plan.schedules / BATCH_SEEDS_MAX)));
-  await Promise.all(
-    Array.from({ length: count }, () =>
-      runWorker(plan.request, () => (ended() ? undefined : queue.next()), tally),
-    ),
-  );
+  const tally = new Tally(plan, performance.now(), listener);
+  await runWorkerPool<SeedBatch, SeedBatchResult>({
+    name: 'simulation',
+    entry: { folder: import.meta.dirname, bundled: 'simulation' },
+    workerData: { request: plan.request } satisfies WorkerStartData,
+    threads: Math.min(plan.workers, Math.ceil(plan.schedules / BATCH_SEEDS_MAX)),
+    tasks: batchSeeds(plan, () => tally.isOver || signal?.aborted === true),
+    onResult: ({ results }) => tally.add(results),
+  });
   return tally.result();
 }
 
@@ -73,43 +71,15 @@ export async function runCampaign(
  * Hands out seeds in order. Batches shrink towards the end, so that all workers finish at about the same
  * time.
  */
-class SeedQueue {
-  readonly #end: number;
-  readonly #workers: number;
-  #next: number;
-
-  constructor({ firstSeed, schedules, workers }: CampaignPlan) {
-    this.#next = firstSeed;
-    this.#end = firstSeed + schedules;
-    this.#workers = workers;
+function* batchSeeds(
+  { firstSeed, schedules, workers }: CampaignPlan,
+  isOver: () => boolean,
+): Generator<SeedBatch> {
+  for (let left = schedules; left > 0 && !isOver();) {
+    const count = Math.max(1, Math.min(BATCH_SEEDS_MAX, Math.floor(left / (2 * workers))));
+    yield { first: firstSeed + (schedules - left), count };
+    left -= count;
   }
-
-  next(): SeedBatch | undefined {
-    const left = this.#end - this.#next;
-    if (left === 0) return undefined;
-    const count = Math.max(1, Math.min(BATCH_SEEDS_MAX, Math.floor(left / (2 * this.#workers))));
-    const order = { first: this.#next, count };
-    this.#next += count;
-    return order;
-  }
-}
-
-function runWorker(request: ScheduleRequest, next: () => SeedBatch | undefined, tally: Tally): Promise<void> {
-  const start: WorkerStartData = { request };
-  const worker = new Worker(getWorkerEntryPath(), { workerData: start });
-  return new Promise((resolve, reject) => {
-    const proceed = (): void => {
-      const order = next();
-      if (order === undefined) worker.terminate().then(() => resolve(), reject);
-      else worker.postMessage(order);
-    };
-    worker.on('error', reject);
-    worker.on('message', ({ results }: SeedBatchResult) => {
-      tally.add(results);
-      proceed();
-    });
-    proceed();
-  });
 }
 
 const PROGRESS_MS = 1_000;
