@@ -1,6 +1,6 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
 import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../node/audit/audit-messages.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
+import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export type { CompleteAuditResult } from '../node/audit/audit-messages.ts';
@@ -22,15 +22,12 @@ export async function auditDisks(
   reaper: ChildProcessReaper,
   { times = true, spawned }: AuditOptions = {},
 ): Promise<CompleteAuditResult> {
-  let result: CompleteAuditResult | undefined;
-  let failure: string | undefined;
-  const child = new SupervisedChildProcess<AuditResponse, AuditRequest>('audit', reaper, (message) => {
-    if (message.kind === 'audited') result = message.result;
-    else failure = message.error;
-  });
-  spawned?.(child.pid);
-  child.send({ kind: 'audit', traceFile, disks: [...disks], times });
-  const exit = await child.exited;
-  if (result) return result;
-  throw new Error(failure ?? exit.lastWords ?? 'The disk audit ended without a result.');
+  const { replies, lastWords } = await runChildTask<AuditResponse, AuditRequest>(
+    'audit',
+    { kind: 'audit', traceFile, disks: [...disks], times },
+    reaper,
+    { onSpawn: spawned },
+  );
+  if (replies.audited) return replies.audited.result;
+  throw new Error(replies.failed?.error ?? lastWords ?? 'The disk audit ended without a result.');
 }

@@ -5,7 +5,7 @@ import type {
   RestoredClusterState,
   RestoreRequest,
 } from '../node/restore/restore-messages.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
+import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { RequestRejectedError } from './refused.ts';
 
@@ -28,19 +28,19 @@ export async function restoreDisks(
   reaper: ChildProcessReaper,
 ): Promise<Omit<ForkedRunInitialState, 'from'>> {
   const inherited: InheritedEntriesEvent[] = [];
-  let restoration: RestoredClusterState | undefined;
-  let refusal: string | undefined;
-  const child = new SupervisedChildProcess<RestoreResponse, RestoreRequest>('restorer', reaper, (message) => {
-    if (message.kind === 'inherited') inherited.push(...message.entries);
-    else if (message.kind === 'restored') restoration = message.restoration;
-    else refusal = message.error;
-  });
-  child.send({ kind: 'restore', ...request });
-  const exit = await child.waitForExit(RESTORE_MS_MAX);
-  if (restoration !== undefined) return { restoration, inherited };
-  if (refusal !== undefined) throw new RequestRejectedError(refusal);
+  const { replies, lastWords } = await runChildTask<RestoreResponse, RestoreRequest>(
+    'restorer',
+    { kind: 'restore', ...request },
+    reaper,
+    {
+      timeoutMs: RESTORE_MS_MAX,
+      onMessage: (message) => message.kind === 'inherited' && inherited.push(...message.entries),
+    },
+  );
+  if (replies.restored) return { restoration: replies.restored.restoration, inherited };
+  if (replies.refused) throw new RequestRejectedError(replies.refused.error);
   throw new Error(
-    exit.lastWords ??
+    lastWords ??
       `The disks were not restored within ${RESTORE_MS_MAX / 1000} s. Fork at an earlier time, when the logs were shorter.`,
   );
 }

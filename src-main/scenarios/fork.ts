@@ -6,7 +6,7 @@
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { SupervisedChildProcess } from '../processes/child.ts';
+import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { restoreDisks, type ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import { isProtocolId, parseProtocolId, getProtocol, type ProtocolOptions } from '../consensus/protocols.ts';
@@ -249,25 +249,14 @@ async function runForker(
 ): Promise<ForkWorkerReply> {
   if (signal?.aborted === true) throw new Error(interrupted);
   let answer: ForkWorkerReply | undefined;
-  let ended: string | undefined;
-  const child = new SupervisedChildProcess<ForkWorkerReply, ForkWorkerRequest>(
+  const { timedOut, lastWords } = await runChildTask<ForkWorkerReply, ForkWorkerRequest>(
     'forker',
+    request,
     reaper,
-    (message) => (answer = message),
+    { timeoutMs: SIMULATION_MS_MAX, signal, onMessage: (message) => (answer = message) },
   );
-  const end = (why: string): void => {
-    ended = why;
-    child.signal('SIGKILL');
-  };
-  const interrupt = (): void => end(interrupted);
-  const timer = setTimeout(() => end(tooLong), SIMULATION_MS_MAX);
-  signal?.addEventListener('abort', interrupt);
-  child.send(request);
-  const exit = await child.exited;
-  clearTimeout(timer);
-  signal?.removeEventListener('abort', interrupt);
   if (answer !== undefined) return answer;
-  throw new Error(ended ?? exit.lastWords ?? NO_RESULT);
+  throw new Error(signal?.aborted ? interrupted : timedOut ? tooLong : (lastWords ?? NO_RESULT));
 }
 
 /** Returns the text of a scenario that runs only the client workload for `forMs`. */

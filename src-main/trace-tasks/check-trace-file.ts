@@ -10,9 +10,9 @@ import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { CheckRequest, MessageFromChecker } from '../checks/trace/check-messages.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
+import { runChildTask } from '../processes/child-task.ts';
 import type { RunVerdict } from '../checks/live/live-check-messages.ts';
-import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export type { TraceCheckResult } from '../checks/model/verdict.ts';
@@ -46,34 +46,22 @@ export async function checkTraceFile(
   reaper: ChildProcessReaper,
   { foreign = false, bounded = false, asked = {}, onProgress, signal }: CheckTraceOptions = {},
 ): Promise<TraceCheckResult> {
-  let check: TraceCheckResult | undefined;
-  let failure: string | undefined;
-  const child = new SupervisedChildProcess<MessageFromChecker, CheckRequest>('checker', reaper, (message) => {
-    if (message.kind === 'checking') onProgress?.(message);
-    else if (message.kind === 'checked') check = message.check;
-    else failure = message.error;
-  });
-  const watch = new ProcessWatchdog(child);
-  if (bounded) watch.begin(limitsFor(file), true);
-  const stop = (): void => child.signal('SIGKILL');
-  signal?.addEventListener('abort', stop, { once: true });
-  if (signal?.aborted === true) stop();
-  child.send({
-    kind: 'check',
-    traceFile: file,
-    foreign,
-    asked,
-    ...(bounded ? { limits: BOUNDED_SEARCH_LIMITS } : {}),
-  });
-  const exit = await child.exited;
-  watch.end();
-  signal?.removeEventListener('abort', stop);
-  if (check) return check;
-  if (watch.exceeded !== undefined)
+  const { replies, exceeded, lastWords } = await runChildTask<MessageFromChecker, CheckRequest>(
+    'checker',
+    { kind: 'check', traceFile: file, foreign, asked, ...(bounded ? { limits: BOUNDED_SEARCH_LIMITS } : {}) },
+    reaper,
+    {
+      limits: bounded ? limitsFor(file) : undefined,
+      signal,
+      onMessage: (message) => message.kind === 'checking' && onProgress?.(message),
+    },
+  );
+  if (replies.checked) return replies.checked.check;
+  if (exceeded !== undefined)
     throw new Error(
-      `The check of ${file} ${watch.exceeded} and was stopped. Run "${formatCliCommand('check')}" on the command line, which has no such limit.`,
+      `The check of ${file} ${exceeded} and was stopped. Run "${formatCliCommand('check')}" on the command line, which has no such limit.`,
     );
-  throw new Error(failure ?? exit.lastWords ?? `The check of ${file} ended without a result.`);
+  throw new Error(replies.failed?.error ?? lastWords ?? `The check of ${file} ended without a result.`);
 }
 
 function limitsFor(file: string): ProcessLimits {

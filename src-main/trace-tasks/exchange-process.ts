@@ -22,8 +22,9 @@ import type {
 } from '../exchange/exchange-messages.ts';
 import { removePartialOutput } from '../exchange/common/partial-output.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
-import { SupervisedChildProcess, type ChildExit } from '../processes/child.ts';
-import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import { runChildTask, type ChildTaskOutcome } from '../processes/child-task.ts';
+import type { ChildExit } from '../processes/child.ts';
+import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface ImportExportTask<T> {
@@ -70,10 +71,9 @@ export function startExport(
   const part = temporaryPathFor(options.out);
   return start(
     { kind: 'export', options: { ...options, part } },
-    part,
     reaper,
     onProgress,
-    (message) => (message.kind === 'exported' ? message.outcome : undefined),
+    ({ exported }) => exported?.outcome,
     limits && { name: options.traceFile, limits },
   );
 }
@@ -89,10 +89,9 @@ export function startReport(
   const part = temporaryPathFor(out === null || out === '-' ? path.join(tmpdir(), 'report') : out);
   return start(
     { kind: 'report', options: { ...options, part } },
-    part,
     reaper,
     onProgress,
-    (message) => (message.kind === 'reported' ? message.outcome : undefined),
+    ({ reported }) => reported?.outcome,
     limits && { name: options.traceFile, limits },
   );
 }
@@ -107,10 +106,9 @@ export function startImport(
   const name = options.name ?? options.file;
   return start(
     { kind: 'import', options: { ...options, part } },
-    part,
     reaper,
     onProgress,
-    (message) => (message.kind === 'imported' ? message.outcome : undefined),
+    ({ imported }) => imported?.outcome,
     { name, limits },
   );
 }
@@ -124,10 +122,9 @@ export async function unpackTraceFile(
   const part = temporaryPathFor(options.out);
   await start(
     { kind: 'unpack', options: { ...options, part } },
-    part,
     reaper,
     onProgress,
-    (message) => (message.kind === 'unpacked' ? message : undefined),
+    ({ unpacked }) => unpacked,
     { name: options.name, limits: IMPORT_LIMITS },
   ).outcome.catch((error: unknown) => {
     throw error instanceof ExchangeError ? new TraceOpenError(error.message) : error;
@@ -145,60 +142,42 @@ function temporaryPathFor(out: string): string {
 
 function start<T>(
   task: MessageToImportExport | MessageToReporter,
-  part: string,
   reaper: ChildProcessReaper,
   onProgress: (progress: ImportExportProgress) => void,
-  outcomeOf: (message: MessageFromImportExport) => T | undefined,
+  outcomeOf: (replies: ChildTaskOutcome<MessageFromImportExport>['replies']) => T | undefined,
   bounded?: { readonly name: string; readonly limits: ImportExportLimits },
 ): ImportExportTask<T> {
+  const { part, out } = task.options;
   const claim = registerFilesForCleanup(part);
-  let outcome: T | undefined;
-  let failure: Error | undefined;
+  const cancelled = new AbortController();
   let reached = '';
-  const toStandardOutput = task.options.out === '-';
-  const child = new SupervisedChildProcess<MessageFromImportExport, typeof task>(
-    task.kind === 'report' ? 'reporter' : 'exchange',
-    reaper,
-    (message) => {
-      if (message.kind === 'progress') {
-        const { phase, done } = message.progress;
-        if (reached !== `${phase} ${done}` && watch?.exceeded === undefined) begin();
-        reached = `${phase} ${done}`;
-        onProgress(message.progress);
-      } else if (message.kind === 'failed') failure = failureOf(message);
-      else outcome = outcomeOf(message);
+  const kind = task.kind === 'report' ? 'reporter' : 'exchange';
+  const finished = runChildTask<MessageFromImportExport, typeof task>(kind, task, reaper, {
+    stdout: out === '-' ? 'inherit' : 'ignore',
+    // By default, the young generation grows by more than 100 MiB while a long file is parsed.
+    flags: ['--max-semi-space-size=16'],
+    limits: bounded?.limits,
+    signal: cancelled.signal,
+    onMessage: (message, extend) => {
+      if (message.kind !== 'progress') return;
+      const { phase, done } = message.progress;
+      if (reached !== `${phase} ${done}`) extend();
+      reached = `${phase} ${done}`;
+      onProgress(message.progress);
     },
-    {
-      stdout: toStandardOutput ? 'inherit' : 'ignore',
-      // By default, the young generation grows by more than 100 MiB while a long file is parsed.
-      flags: ['--max-semi-space-size=16'],
-      ...(bounded === undefined ? {} : { heapMibMax: bounded.limits.heapMibMax }),
-    },
-  );
-  const watch = bounded === undefined ? undefined : new ProcessWatchdog(child);
-  const begin = (): void => {
-    if (bounded !== undefined) watch?.begin(bounded.limits);
-  };
-  begin();
-  child.send(task);
-  const finished = child.exited.then((exit) => {
-    watch?.end();
+  }).then(({ replies, exceeded, ...exit }) => {
+    const outcome = outcomeOf(replies);
     if (outcome === undefined) removePartialOutput(part);
     claim.release();
     if (outcome !== undefined) return outcome;
-    if (failure === undefined && bounded !== undefined)
-      failure = refusalOf(task.kind === 'report' ? 'export' : task.kind, bounded.name, exit, watch?.exceeded);
+    if (replies.failed) throw failureOf(replies.failed);
+    if (cancelled.signal.aborted) throw new ExchangeError(CANCELLED);
     throw (
-      failure ?? new Error(exit.lastWords ?? `The ${task.kind} ended unexpectedly, with no error message.`)
+      (bounded && refusalOf(task.kind === 'report' ? 'export' : task.kind, bounded.name, exit, exceeded)) ??
+      new Error(exit.lastWords ?? `The ${task.kind} ended unexpectedly, with no error message.`)
     );
   });
-  return {
-    outcome: finished,
-    cancel: () => {
-      failure ??= new ExchangeError(CANCELLED);
-      child.signal('SIGKILL');
-    },
-  };
+  return { outcome: finished, cancel: () => cancelled.abort() };
 }
 
 function failureOf({ error, usage, isApart }: Extract<MessageFromImportExport, { kind: 'failed' }>): Error {

@@ -4,8 +4,8 @@
  */
 import { statSync } from 'node:fs';
 import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
-import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import { runChildTask } from '../processes/child-task.ts';
+import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 export interface MigrationLimits extends ProcessLimits {
@@ -27,28 +27,16 @@ export function getMigrationLimits(file: string): MigrationLimits {
  * a copy if the original must be kept. Rejects with a user-facing message that refers to the file as `name`.
  */
 export async function migrateTrace(file: string, name: string, reaper: ChildProcessReaper): Promise<void> {
-  const limits = getMigrationLimits(file);
-  const answers: MessageFromTraceWriter[] = [];
-  const child = new SupervisedChildProcess<MessageFromTraceWriter, MessageToTraceWriter>(
-    'writer',
-    reaper,
-    (answer) => answers.push(answer),
-    {
-      heapMibMax: limits.heapMibMax,
-    },
-  );
-  const watch = new ProcessWatchdog(child);
-  watch.begin(limits, true);
-  child.send({ kind: 'migrate', traceFile: file });
-  const exit = await child.exited;
-  watch.end();
-  const [answer] = answers;
-  if (answer?.kind === 'done') return;
-  if (answer !== undefined) throw new Error(answer.error.replaceAll(file, name));
+  const { replies, exceeded, signal, code } = await runChildTask<
+    MessageFromTraceWriter,
+    MessageToTraceWriter
+  >('writer', { kind: 'migrate', traceFile: file }, reaper, { limits: getMigrationLimits(file) });
+  if (replies.done) return;
+  if (replies.refused) throw new Error(replies.refused.error.replaceAll(file, name));
   const how =
-    watch.exceeded === undefined
-      ? `ended unexpectedly (${exit.signal ?? `code ${exit.code}`})`
-      : `${watch.exceeded} and was stopped`;
+    exceeded === undefined
+      ? `ended unexpectedly (${signal ?? `code ${code}`})`
+      : `${exceeded} and was stopped`;
   throw new Error(
     `${name} was recorded by an earlier version, and its migration ${how}. The file may be damaged or malicious, so get a fresh copy from its source.`,
   );

@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync } from 'node:fs';
 import type { MessageFromRecorder, MessageToRecorder } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
+import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 /** A callback that receives the number of bytes of recorded events that are still to be imported. */
@@ -29,24 +29,17 @@ export async function recoverInterruptedTrace(
   reason?: string,
 ): Promise<void> {
   if (!existsSync(spoolFolder)) return;
-  let folded = false;
-  let timer: NodeJS.Timeout | undefined;
-  const child = new SupervisedChildProcess<MessageFromRecorder, MessageToRecorder>(
+  const { replies } = await runChildTask<MessageFromRecorder, MessageToRecorder>(
     'recorder',
+    { kind: 'fold', traceFile, spoolFolder, ...(reason === undefined ? {} : { reason }) },
     reaper,
-    (message) => {
-      resetWatchdog();
-      if (message.kind === 'closed') folded = true;
-      else if (message.kind === 'closing') progress(message.backlogBytes);
+    {
+      timeoutMs: SILENCE_MS_MAX,
+      onMessage: (message, extend) => {
+        extend();
+        if (message.kind === 'closing') progress(message.backlogBytes);
+      },
     },
   );
-  const resetWatchdog = () => {
-    clearTimeout(timer);
-    timer = setTimeout(() => child.signal('SIGKILL'), SILENCE_MS_MAX).unref();
-  };
-  resetWatchdog();
-  child.send({ kind: 'fold', traceFile, spoolFolder, ...(reason === undefined ? {} : { reason }) });
-  await child.exited;
-  clearTimeout(timer);
-  if (folded) rmSync(spoolFolder, { recursive: true, force: true });
+  if (replies.closed) rmSync(spoolFolder, { recursive: true, force: true });
 }

@@ -1,7 +1,7 @@
 /** Runs a writer process that changes the bookmarks or findings of a saved trace. */
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
 import type { MessageFromTraceWriter, MessageToTraceWriter } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
+import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
 const WRITE_MS_MAX = 10_000;
@@ -35,19 +35,16 @@ async function write(
   what: string,
   reaper: ChildProcessReaper,
 ): Promise<void> {
-  const answers: MessageFromTraceWriter[] = [];
-  const child = new SupervisedChildProcess<MessageFromTraceWriter, MessageToTraceWriter>(
+  const { replies, lastWords } = await runChildTask<MessageFromTraceWriter, MessageToTraceWriter>(
     'writer',
+    message,
     reaper,
-    (answer) => answers.push(answer),
+    { timeoutMs: WRITE_MS_MAX },
   );
-  child.send(message);
-  const exit = await child.waitForExit(WRITE_MS_MAX);
-  const [answer] = answers;
-  if (answer?.kind === 'done') return;
+  if (replies.done) return;
   throw new Error(
-    answer?.error ??
-      exit.lastWords ??
+    replies.refused?.error ??
+      lastWords ??
       `${what} not written to ${message.traceFile} within ${WRITE_MS_MAX / 1000} s. Try again.`,
   );
 }

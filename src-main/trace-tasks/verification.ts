@@ -2,8 +2,8 @@
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import type { MessageFromReader, MessageToReader, VerificationScope } from '../trace/trace-messages.ts';
-import { SupervisedChildProcess } from '../processes/child.ts';
-import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
+import { runChildTask } from '../processes/child-task.ts';
+import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import { readProcessUsage } from '../processes/process-usage.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
@@ -36,80 +36,59 @@ export class TraceVerifier {
    * undefined if verification was stopped.
    */
   readonly ended: Promise<readonly string[] | undefined>;
-  readonly #parts: readonly PartVerifier[];
-  #stopped = false;
+  readonly #stopped = new AbortController();
 
   constructor(file: string, reaper: ChildProcessReaper, progress: (progress: VerificationProgress) => void) {
     const ofBytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
-    const pages = new PartVerifier('pages', file, ofBytes, reaper);
-    const forms = new PartVerifier('forms', file, ofBytes, reaper);
-    this.#parts = [pages, forms];
+    const { signal } = this.#stopped;
+    const pages = verifyPart('pages', file, ofBytes, reaper, signal);
+    const forms = verifyPart('forms', file, ofBytes, reaper, signal);
     const timer = setInterval(() => {
       const share = Math.min(0.999, WEIGHTS.pages * pages.share() + WEIGHTS.forms * forms.share());
       progress({ share, bytes: Math.round(share * ofBytes), ofBytes });
     }, PROGRESS_MS).unref();
     this.ended = Promise.all([pages.ended, forms.ended]).then((problems) => {
       clearInterval(timer);
-      return this.#stopped ? undefined : [...new Set(problems.flat())].slice(0, PROBLEMS_MAX);
+      return signal.aborted ? undefined : [...new Set(problems.flat())].slice(0, PROBLEMS_MAX);
     });
   }
 
   /** Kills the processes and resolves when they have exited. */
   async stop(): Promise<void> {
-    this.#stopped = true;
-    for (const part of this.#parts) part.stop();
+    this.#stopped.abort();
     await this.ended;
   }
 }
 
-class PartVerifier {
-  readonly ended: Promise<readonly string[]>;
-  readonly #child: SupervisedChildProcess<MessageFromReader, MessageToReader>;
-  readonly #part: VerificationScope;
-  readonly #ofBytes: number;
-  /** The progress that the process has reported. */
-  #done = 0;
-  #over = false;
-
-  constructor(part: VerificationScope, file: string, ofBytes: number, reaper: ChildProcessReaper) {
-    this.#part = part;
-    this.#ofBytes = ofBytes;
-    let problems: readonly string[] | undefined;
-    this.#child = new SupervisedChildProcess<MessageFromReader, MessageToReader>(
-      'reader',
-      reaper,
-      (message) => {
-        if (message.kind === 'verified') problems = message.problems;
-        else if (message.kind === 'verifying') this.#done = message.done;
-      },
-      { heapMibMax: HEAP_MIB_MAX },
-    );
-    lowerPriority(this.#child.pid);
-    const watch = new ProcessWatchdog(this.#child);
-    watch.begin(limitsFor(ofBytes), true);
-    this.#child.send({ kind: 'verify', traceFile: file, part });
-    this.ended = this.#child.exited.then((exit) => {
-      this.#over = true;
-      watch.end();
-      const how = watch.exceeded ?? `exited (${exit.signal ?? `code ${exit.code}`})`;
-      return problems ?? [`the verification process ${how}`];
-    });
-  }
-
-  /**
-   * Returns the progress from 0 to 1. For the check of SQLite pages, it is estimated from the bytes that the
-   * process has read.
-   */
-  share(): number {
-    if (this.#over) return 1;
-    const read =
-      this.#ofBytes === 0 ? 0 : (readProcessUsage(this.#child.pid)?.readBytes ?? 0) / this.#ofBytes;
-    return Math.max(this.#done, this.#part === 'pages' ? Math.min(1, read) : 0);
-  }
-
-  stop(): void {
-    this.#child.signal('SIGKILL');
-  }
+/** Starts one verification process. `share` returns its progress from 0 to 1. */
+function verifyPart(
+  part: VerificationScope,
+  file: string,
+  ofBytes: number,
+  reaper: ChildProcessReaper,
+  signal: AbortSignal,
+): { ended: Promise<readonly string[]>; share(): number } {
+  let done = 0;
+  let pid: number | undefined;
+  const request = { kind: 'verify', traceFile: file, part } as const;
+  const ended = runChildTask<MessageFromReader, MessageToReader>('reader', request, reaper, {
+    limits: { ...limitsFor(ofBytes), heapMibMax: HEAP_MIB_MAX },
+    signal,
+    onSpawn: (spawned) => lowerPriority((pid = spawned)),
+    onMessage: (message) => {
+      if (message.kind === 'verifying') done = message.done;
+    },
+  }).then(({ replies, exceeded, ...exit }) => {
+    done = 1;
+    const how = exceeded ?? `exited (${exit.signal ?? `code ${exit.code}`})`;
+    return replies.verified?.problems ?? [`the verification process ${how}`];
+  });
+  const share = (): number => {
+    if (part !== 'pages' || pid === undefined || ofBytes === 0 || done === 1) return done;
+    // The progress of the check of SQLite pages is estimated from the bytes that the process has read.
+    return Math.max(done, Math.min(1, (readProcessUsage(pid)?.readBytes ?? 0) / ofBytes));
+  };
+  return { ended, share };
 }
 
 function limitsFor(bytes: number): ProcessLimits {
