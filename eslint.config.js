@@ -67,6 +67,7 @@ export default tseslint.config(
     ],
     rules: { 'quorum/typed-commands': 'error' },
   },
+  { files: ['src-main/**'], rules: { 'preserve-caught-error': 'error' } },
   { files: ['**/*.vue'], languageOptions: { parserOptions: { parser: tseslint.parser } } },
   {
     files: ['src-renderer/**'],

@@ -212,7 +212,7 @@ function makeFolder(): ScratchFolder {
   try {
     return createScratchFolder('bench', openDataRoot().folder);
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    throw new UsageError((error as Error).message, { cause: error });
   }
 }
 

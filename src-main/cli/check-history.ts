@@ -87,7 +87,7 @@ async function checkFile(
     return { ...judged, calls: calls.length, file };
   } catch (error) {
     if (error instanceof ExchangeError || error instanceof InitialValueError)
-      throw new UsageError(error.message);
+      throw new UsageError(error.message, { cause: error });
     if (!(error instanceof UnsupportedCallError)) throw error;
     const line = error.call.line ?? 1;
     const remedy =
@@ -101,6 +101,7 @@ async function checkFile(
         error instanceof MalformedCallError ? error.message : `the operation ${error.message}`,
         remedy,
       ).message,
+      { cause: error },
     );
   }
 }

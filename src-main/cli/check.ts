@@ -52,7 +52,7 @@ async function check(file: string, { write, json, ...model }: CheckFlags): Promi
     const options = { tell, foreign: true, asked: readModelFlags(model) };
     const found = await withTraceFile(file, (traceFile) => checkTraceFile(traceFile, reaper, options)).catch(
       (error: Error) => {
-        throw new UsageError(error.message);
+        throw new UsageError(error.message, { cause: error });
       },
     );
     if (write) await saveFindings(file, found, reaper);
@@ -89,7 +89,7 @@ async function saveFindings(
     if (findings.length > 0 && fileNeedsMigration(file)) await migrateTrace(file, file, reaper);
     await writeFindings(file, runId, findings, reaper);
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    throw new UsageError((error as Error).message, { cause: error });
   } finally {
     await reader.close();
   }

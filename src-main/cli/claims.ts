@@ -48,7 +48,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   const reports = await runInterruptibly((signal) =>
     runClaimExperiments({ claims, folder, threads, engine, signal, progress: (what, at) => tell(at, what) }),
   ).catch((error: unknown) => {
-    throw error instanceof ResultsFileError ? new UsageError(error.message) : error;
+    throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
   });
   if (reports.length < claims.length) {
     printProgress(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);

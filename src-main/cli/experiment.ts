@@ -202,7 +202,7 @@ function rootOrUsage(): string {
   try {
     return openDataRoot().experiments;
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    throw new UsageError((error as Error).message, { cause: error });
   }
 }
 
@@ -210,7 +210,7 @@ function openResults(file: string, experiment: Experiment, text: string): Result
   try {
     return ResultsFile.open(file, experiment, { text, ...describeEnvironment() });
   } catch (error) {
-    throw error instanceof ResultsFileError ? new UsageError(error.message) : error;
+    throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
   }
 }
 

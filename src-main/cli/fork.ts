@@ -118,7 +118,7 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
     return report.ok ? 0 : 1;
   } catch (error) {
     if (error instanceof ForkRejectedError || error instanceof RequestRejectedError)
-      throw new UsageError(error.message);
+      throw new UsageError(error.message, { cause: error });
     throw error;
   } finally {
     reaper.close();
@@ -263,6 +263,7 @@ function actionsOf(file: string): ScheduleAction[] {
   } catch (error) {
     throw new UsageError(
       `--scenario ${file} is not a valid list of simulation actions: ${(error as Error).message}.`,
+      { cause: error },
     );
   }
 }

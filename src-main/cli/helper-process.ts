@@ -18,7 +18,7 @@ export async function runHelperProcess<T>(
     begun = begin(reaper);
     return await begun.outcome;
   } catch (error) {
-    throw error instanceof ExchangeError ? new UsageError(error.message) : error;
+    throw error instanceof ExchangeError ? new UsageError(error.message, { cause: error }) : error;
   } finally {
     stopListening();
     reaper.close();

@@ -146,7 +146,7 @@ function rootOrUsage(): ReturnType<typeof openDataRoot> {
   try {
     return openDataRoot();
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    throw new UsageError((error as Error).message, { cause: error });
   }
 }
 
@@ -173,6 +173,7 @@ function requireWritable(folder: string, flag: string): void {
     const { code } = error as NodeJS.ErrnoException;
     throw new UsageError(
       `${flag}: cannot write to the folder ${folder} (${code}). Choose a writable folder.`,
+      { cause: error },
     );
   }
 }

@@ -22,7 +22,7 @@ async function serve(open: string[], flags: { port: string; json?: boolean }): P
     open,
     log: (level, text) => printProgress(`${level}: ${text}`),
   }).catch((error: Error) => {
-    throw new UsageError(error.message);
+    throw new UsageError(error.message, { cause: error });
   });
   if (flags.json) printJson({ address: host.address });
   else print(`Quorum Lab is at ${host.address}`);

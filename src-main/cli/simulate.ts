@@ -120,7 +120,7 @@ async function replay(file: string, place: TraceLocation): Promise<SimulationRep
   try {
     schedule = parseSchedule(text);
   } catch (error) {
-    throw new UsageError(`${file} is not a valid schedule: ${(error as Error).message}`);
+    throw new UsageError(`${file} is not a valid schedule: ${(error as Error).message}`, { cause: error });
   }
   const startedMs = performance.now();
   const { finding, messages, hash } = runSchedule(schedule);
@@ -221,6 +221,7 @@ function placeOf(out: string | undefined): TraceLocation {
         const { code } = error as NodeJS.ErrnoException;
         throw new UsageError(
           `--out: cannot create the folder ${folder} (${code}). Choose a writable location.`,
+          { cause: error },
         );
       }
       return file;

@@ -176,7 +176,7 @@ async function withTraceReader(
         await use(reader, reaper, traceFile);
       } catch (error) {
         // A failed query is an input error: the file is damaged or too large to scan.
-        throw new UsageError(getErrorMessage(error));
+        throw new UsageError(getErrorMessage(error), { cause: error });
       } finally {
         await reader.close();
       }
@@ -192,6 +192,7 @@ function writeOut(file: string, text: string): void {
   } catch (error) {
     throw new UsageError(
       `--out: cannot write ${file} (${getErrorMessage(error)}). Choose a writable folder with free space.`,
+      { cause: error },
     );
   }
 }

@@ -316,7 +316,9 @@ export class Cluster implements RunningCluster {
     try {
       return await this.#run.load.call(call, cause, node);
     } catch (error) {
-      throw error instanceof LoadGeneratorUnavailableError ? new RequestRejectedError(error.message) : error;
+      throw error instanceof LoadGeneratorUnavailableError
+        ? new RequestRejectedError(error.message, { cause: error })
+        : error;
     }
   }
 

@@ -71,6 +71,7 @@ export function openDataRoot(): DataRoot {
   } catch (error) {
     throw new Error(
       `Quorum Lab cannot write to its data folder ${folder} (${(error as NodeJS.ErrnoException).code}). Fix its permissions, or set QUORUM_LAB_HOME to a writable folder.`,
+      { cause: error },
     );
   }
   return root;

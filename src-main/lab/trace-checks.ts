@@ -130,7 +130,7 @@ export class TraceCheckManager {
             signal: checking.aborted.signal,
             onProgress: ({ phase, share }) => this.#publish(checking, { phase, share, check: null }),
           }).catch((error: Error) => {
-            throw new Error(error.message.replaceAll(file, name));
+            throw new Error(error.message.replaceAll(file, name), { cause: error });
           });
     this.#remember(runId, { print, check });
     return check;

@@ -69,6 +69,7 @@ export function readReplaySource({
   } catch (error) {
     throw new ForkRejectedError(
       `The simulated run "${title}" cannot be replayed from its trace (${(error as Error).message.replace(/\.$/, '')}). To start a new cluster from its state, use "${formatCliCommand('fork --engine process')}".`,
+      { cause: error },
     );
   }
 }
@@ -387,7 +388,7 @@ function rejectOnRangeError<T>(decide: () => T): T {
   try {
     return decide();
   } catch (error) {
-    if (error instanceof RangeError) throw new ForkRejectedError(error.message);
+    if (error instanceof RangeError) throw new ForkRejectedError(error.message, { cause: error });
     throw error;
   }
 }

@@ -172,7 +172,7 @@ async function record(
   const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterRunResult => {
     // If recording failed, that failure is also why the trace cannot be closed. Report the recording error,
     // which is more informative.
-    throw recordingError === undefined ? error : new ScenarioFailedError(recordingError);
+    throw recordingError === undefined ? error : new ScenarioFailedError(recordingError, { cause: error });
   });
   if (!checked && recordingError !== undefined) throw new ScenarioFailedError(recordingError);
   if (stepError !== undefined) throw stepError;

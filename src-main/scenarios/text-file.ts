@@ -12,7 +12,7 @@ export function readText(file: string): string {
   } catch (error) {
     if (error instanceof TextDecodingError) {
       const place = error.line === undefined ? file : `${file}:${error.line}`;
-      throw new FileError(`${place}: ${error.message}.`);
+      throw new FileError(`${place}: ${error.message}.`, { cause: error });
     }
     const code = (error as NodeJS.ErrnoException).code;
     const why =
@@ -21,6 +21,6 @@ export function readText(file: string): string {
         : code === 'EISDIR'
           ? 'is a folder, not a file'
           : `cannot read the file (${code})`;
-    throw new FileError(`${file}: ${why}.`);
+    throw new FileError(`${file}: ${why}.`, { cause: error });
   }
 }

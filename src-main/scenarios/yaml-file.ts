@@ -184,7 +184,9 @@ function plain(document: Document, file: string): unknown {
   try {
     return document.toJS({ maxAliasCount: 100 });
   } catch (error) {
-    throw new FileError(`${file}: cannot resolve its aliases: ${(error as Error).message}.`);
+    throw new FileError(`${file}: cannot resolve its aliases: ${(error as Error).message}.`, {
+      cause: error,
+    });
   }
 }
 

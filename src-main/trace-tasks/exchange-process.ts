@@ -127,7 +127,7 @@ export async function unpackTraceFile(
     ({ unpacked }) => unpacked,
     { name: options.name, limits: IMPORT_LIMITS },
   ).outcome.catch((error: unknown) => {
-    throw error instanceof ExchangeError ? new TraceOpenError(error.message) : error;
+    throw error instanceof ExchangeError ? new TraceOpenError(error.message, { cause: error }) : error;
   });
 }
 

@@ -75,7 +75,9 @@ class InputFinder {
     try {
       entries = readdirSync(folder, { withFileTypes: true });
     } catch (error) {
-      throw new ExchangeError(`Cannot read ${label}: ${getErrorMessage(error)}. Check its permissions.`);
+      throw new ExchangeError(`Cannot read ${label}: ${getErrorMessage(error)}. Check its permissions.`, {
+        cause: error,
+      });
     }
     this.#count(label, entries.length);
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {

@@ -46,6 +46,7 @@ export function parseJsonLine(
       number,
       error instanceof ReservedName ? message : `invalid JSON${where}`,
       remedy,
+      { cause: error },
     );
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
@@ -57,8 +58,14 @@ export function parseJsonLine(
  * Creates an error that points to a line of a file. The message has the form
  * `<file>, line <line>: <what>. <remedy>`.
  */
-export function createLineError(file: string, line: number, what: string, remedy: string): ExchangeError {
-  return new ExchangeError(`${file}, line ${line}: ${what}. ${remedy}`);
+export function createLineError(
+  file: string,
+  line: number,
+  what: string,
+  remedy: string,
+  options?: ErrorOptions,
+): ExchangeError {
+  return new ExchangeError(`${file}, line ${line}: ${what}. ${remedy}`, options);
 }
 
 class ReservedName extends Error {}

@@ -160,7 +160,7 @@ function refusing<T>(file: string, read: () => T): T {
   } catch (error) {
     if (!(error instanceof TextDecodingError)) throw error;
     const place = error.line === undefined ? file : `${file}, line ${error.line}:`;
-    throw new ExchangeError(`${place} ${error.message}.`);
+    throw new ExchangeError(`${place} ${error.message}.`, { cause: error });
   }
 }
 
@@ -177,7 +177,7 @@ function openToRead(file: string): number {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === 'ENOENT' ? 'The file does not exist.' : `The file cannot be read (${message}).`;
-    throw new ExchangeError(`${file}: ${why} Check its path and permissions.`);
+    throw new ExchangeError(`${file}: ${why} Check its path and permissions.`, { cause: error });
   }
   throw new ExchangeError(`${file} is not a regular file. Specify a file to import.`);
 }

@@ -88,7 +88,9 @@ function openPart(part: string, file: string): BufferedOutput {
 
 function cannotWrite(file: string, error: unknown): ExchangeError {
   const why = getErrorMessage(error);
-  return new ExchangeError(`Cannot write ${file} (${why}). Choose a writable folder with free space.`);
+  return new ExchangeError(`Cannot write ${file} (${why}). Choose a writable folder with free space.`, {
+    cause: error,
+  });
 }
 
 class BufferedOutput implements ExportOutput {

@@ -24,8 +24,8 @@ const MAP_LINES_MAX = 64;
 class InvalidEdnError extends ExchangeError {
   readonly isUnfinished: boolean;
 
-  constructor(message: string, isUnfinished: boolean) {
-    super(message);
+  constructor(message: string, isUnfinished: boolean, options: ErrorOptions) {
+    super(message, options);
     this.isUnfinished = isUnfinished;
   }
 }
@@ -75,7 +75,7 @@ function readEdnLine(file: string, line: NumberedLine, clock: HistoryClock): His
     } catch (error) {
       const refusal = toEdnLineError(file, line, error, 0);
       if (!(error instanceof EdnError) || !(refusal instanceof ExchangeError)) throw refusal;
-      throw new InvalidEdnError(refusal.message, error.at >= text.length);
+      throw new InvalidEdnError(refusal.message, error.at >= text.length, { cause: error });
     }
     if (!(value instanceof Map))
       throw createLineError(file, line.number, 'found a value that is not a map', REMEDY);
@@ -97,5 +97,6 @@ export function toEdnLineError(
     number,
     `invalid EDN at column ${error.at + shift + 1}: ${error.message}`,
     remedy,
+    { cause: error },
   );
 }

@@ -73,7 +73,7 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
     job.spools.close();
   } catch (error) {
     if (error instanceof SpoolReplayError)
-      throw new ExchangeError(`${file}: ${error.message}. ${EXPORT_AGAIN}`);
+      throw new ExchangeError(`${file}: ${error.message}. ${EXPORT_AGAIN}`, { cause: error });
     throw error;
   }
   const { run } = header;
@@ -141,7 +141,7 @@ function takeEvent(job: ImportJob, { number }: NumberedLine, fields: JsonFields,
     });
   } catch (error) {
     if (error instanceof SpoolReplayError)
-      throw createLineError(job.file, number, error.message, EXPORT_AGAIN);
+      throw createLineError(job.file, number, error.message, EXPORT_AGAIN, { cause: error });
     throw error;
   }
 }

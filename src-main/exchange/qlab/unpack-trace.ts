@@ -86,10 +86,13 @@ function toUnpackError(error: unknown, name: string): TraceOpenError {
   if (code === 'Z_BUF_ERROR')
     return new TraceOpenError(
       `${name} is incomplete: its compressed data ends early. Copy it again from its source.`,
+      { cause: error },
     );
   if (code.startsWith('Z_') || code.startsWith('SQLITE_CONSTRAINT'))
-    return createDamagedTraceError(name, getErrorMessage(error));
+    return createDamagedTraceError(name, getErrorMessage(error), { cause: error });
   if (code === 'ENOSPC' || code === 'SQLITE_FULL')
-    return new TraceOpenError(`Cannot unpack ${name}: the disk is full. Free up space and open it again.`);
+    return new TraceOpenError(`Cannot unpack ${name}: the disk is full. Free up space and open it again.`, {
+      cause: error,
+    });
   return toTraceOpenError(error, name);
 }

@@ -356,6 +356,7 @@ function openResultsDatabase(file: string, isNew: boolean): SqliteDatabase {
     if (error instanceof ResultsFileError) throw error;
     throw new ResultsFileError(
       `${file} is not an experiment results file (${(error as Error).message}). Choose another folder with --out.`,
+      { cause: error },
     );
   }
 }

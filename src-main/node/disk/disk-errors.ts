@@ -11,8 +11,14 @@ export class DamagedDiskError extends Error {
    * `place` names the row, frame or byte offset, `found` describes the problem, and `remedy` tells the user
    * what to do.
    */
-  constructor(file: string, place: string, found: string, remedy: string = RESTORE_DISK_ADVICE) {
-    super(`${file} is damaged at ${place}: ${found}. ${remedy}`);
+  constructor(
+    file: string,
+    place: string,
+    found: string,
+    remedy: string = RESTORE_DISK_ADVICE,
+    options?: ErrorOptions,
+  ) {
+    super(`${file} is damaged at ${place}: ${found}. ${remedy}`, options);
     this.name = 'DamagedDiskError';
     this.file = file;
   }

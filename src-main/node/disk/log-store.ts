@@ -359,9 +359,10 @@ function withFileNamed<T>(file: string, read: () => T): T {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     if (!code.startsWith('SQLITE_')) throw error;
     const why = error instanceof Error ? error.message : code;
-    if (code === 'SQLITE_NOTADB') throw new DamagedDiskError(file, 'its header (byte 0)', why);
+    if (code === 'SQLITE_NOTADB')
+      throw new DamagedDiskError(file, 'its header (byte 0)', why, undefined, { cause: error });
     if (code.startsWith('SQLITE_CORRUPT') || code.startsWith('SQLITE_ERROR'))
-      throw new DamagedDiskError(file, 'its pages', why);
+      throw new DamagedDiskError(file, 'its pages', why, undefined, { cause: error });
     throw new Error(`${file} cannot be opened: ${why} (${code})`, { cause: error });
   }
 }

@@ -116,7 +116,7 @@ function readJson<T extends z.ZodType>(text: string, schema: T): z.infer<T> {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new RangeError(`invalid JSON: ${getErrorMessage(error)}`);
+    throw new RangeError(`invalid JSON: ${getErrorMessage(error)}`, { cause: error });
   }
   const read = schema.safeParse(value);
   if (read.success) return read.data;

@@ -93,9 +93,10 @@ export function fileNeedsMigration(file: string): boolean {
   }
 }
 
-export function createDamagedTraceError(file: string, what: string): TraceOpenError {
+export function createDamagedTraceError(file: string, what: string, options?: ErrorOptions): TraceOpenError {
   return new TraceOpenError(
     `${file} is damaged: ${shortened(what)}. Copy it again from its source, or record the run again.`,
+    options,
   );
 }
 
@@ -119,17 +120,20 @@ export function toTraceOpenError(error: unknown, file: string): TraceOpenError {
   if (code === 'EACCES' || code === 'EPERM') {
     return new TraceOpenError(
       `You do not have permission to read ${file}. Fix its permissions, or copy it to one of your own folders.`,
+      { cause: error },
     );
   }
   if (code.startsWith('SQLITE_BUSY')) {
     return new TraceOpenError(
       `${file} is locked by another program. Close that program and open the trace again.`,
+      { cause: error },
     );
   }
   if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB')
-    return createDamagedTraceError(file, message);
+    return createDamagedTraceError(file, message, { cause: error });
   return new TraceOpenError(
     `Cannot open ${file}: ${shortened(message)}. Copy it to one of your own folders and open it there.`,
+    { cause: error },
   );
 }
 

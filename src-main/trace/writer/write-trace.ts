@@ -54,19 +54,22 @@ function checkRun(database: SqliteDatabase, file: string, runId: string): void {
     throw new Error(`${file} is being recorded by another process. Add bookmarks after the run has ended.`);
 }
 
-function readOnly(file: string, what: string): Error {
+function readOnly(file: string, what: string, options?: ErrorOptions): Error {
   return new Error(
     `Cannot save ${what}, because ${file} is not writable. Copy it to one of your own folders and open it there.`,
+    options,
   );
 }
 
 /** Converts a write error to a user-facing one. Returns undefined if it already has a suitable message. */
 function unwritable(error: unknown, file: string, what: string): Error | undefined {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-  if (/^SQLITE_(READONLY|CANTOPEN|PERM)/.test(code) || code === 'EROFS') return readOnly(file, what);
+  if (/^SQLITE_(READONLY|CANTOPEN|PERM)/.test(code) || code === 'EROFS')
+    return readOnly(file, what, { cause: error });
   if (code.startsWith('SQLITE_FULL'))
     return new Error(
       `Cannot save ${what} to ${file}, because the disk is full. Free up space and try again.`,
+      { cause: error },
     );
   return code.startsWith('SQLITE_') || code === 'EACCES' ? toTraceOpenError(error, file) : undefined;
 }
