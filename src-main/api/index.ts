@@ -44,6 +44,7 @@ export { addBomIfNeeded, formatCsvRow } from '../text/csv.ts';
 export * from '../trace/wording/describe-leader-loss.ts';
 export { getFaultName, isInferredFault } from '../trace/model/faults/inferred.ts';
 export { describeCommand } from '../trace/wording/describe-command.ts';
+export { isRecord } from '../text/records.ts';
 export { readDeclaredFormat } from '../text/file-formats.ts';
 export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../text/text-decoding.ts';
 export type * from '../checks/model/verdict.ts';

@@ -1,7 +1,7 @@
 import { toRefs, useStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, watch, type Ref } from 'vue';
-import type { RecordingLimitOptions } from '../../src-main/api/index.ts';
+import { isRecord, type RecordingLimitOptions } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
 import { makeStoreAppWide } from './scope.ts';
 
@@ -71,10 +71,6 @@ function parse(text: string | null): unknown {
   } catch {
     return null;
   }
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /**

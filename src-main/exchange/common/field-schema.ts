@@ -4,6 +4,7 @@
  */
 import { CAS_MISMATCH_ERROR } from '../history/history-line.ts';
 import type { TraceRedactor } from '../redaction/redaction.ts';
+import { isRecord } from '../../text/records.ts';
 
 /** The schema of one field. */
 export interface FieldSchema {
@@ -88,11 +89,7 @@ export const commandField = form('a string', isText, (value, redaction) =>
   redaction.command(value as string),
 );
 /** An object with arbitrary fields. */
-export const objectField = form(
-  'an object',
-  (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
-  (value, redaction) => redaction.tree(value),
-);
+export const objectField = form('an object', isRecord, (value, redaction) => redaction.tree(value));
 /** A disk id. Equal ids stay equal after redaction. */
 export const diskIdField = sensitiveField;
 
@@ -131,7 +128,7 @@ export function listOf(inner: FieldSchema): FieldSchema {
 export function recordOf(forms: FieldSchemas): FieldSchema {
   return {
     validate(value) {
-      if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'must be an object';
+      if (!isRecord(value)) return 'must be an object';
       const flaw = validateFields(forms, value as Readonly<Record<string, unknown>>);
       return flaw === undefined ? undefined : `.${flaw}`;
     },
@@ -144,7 +141,7 @@ export function recordOf(forms: FieldSchemas): FieldSchema {
 export function perNodeField(inner: FieldSchema): FieldSchema {
   return {
     validate(value) {
-      if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'must be an object';
+      if (!isRecord(value)) return 'must be an object';
       for (const [node, item] of Object.entries(value)) {
         const flaw = isSourceName(node) ? inner.validate(item) : 'is not a valid node name';
         if (flaw !== undefined) return `.${node} ${flaw}`;

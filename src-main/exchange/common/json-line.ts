@@ -5,6 +5,7 @@
 import { EdnNumeral } from '../history/edn.ts';
 import type { NumberedLine } from './lines.ts';
 import { ExchangeError } from './output-file.ts';
+import { isRecord } from '../../text/records.ts';
 
 export type JsonFields = Readonly<Record<string, unknown>>;
 
@@ -49,8 +50,7 @@ export function parseJsonLine(
       { cause: error },
     );
   }
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw createLineError(file, number, 'expected a JSON object', remedy);
+  if (!isRecord(value)) throw createLineError(file, number, 'expected a JSON object', remedy);
   return value as JsonFields;
 }
 

@@ -27,6 +27,7 @@ import {
   type ParameterLabel,
 } from './parameters.ts';
 import { readPublishedCurves, type PublishedCurve } from './published.ts';
+import { isRecord } from '../../text/records.ts';
 
 const POINTS_MAX = 1_000;
 
@@ -154,10 +155,6 @@ function deepMerge(below: unknown, above: unknown): unknown {
   if (!isRecord(below) || !isRecord(above)) return above;
   const fields = Object.entries(above).map(([name, value]) => [name, deepMerge(below[name], value)]);
   return { ...below, ...Object.fromEntries(fields) };
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /**

@@ -6,6 +6,7 @@ import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { createDamagedTraceError } from './check-trace-file.ts';
 import { buildOversizedValueCondition, VALUE_BYTES_MAX } from './value-size.ts';
+import { isRecord } from '../../text/records.ts';
 
 /**
  * The maximum size of a value in the `run` row, which is read on every open. The scenario text is its largest
@@ -133,7 +134,7 @@ function checkRun(database: SqliteDatabase, file: string): void {
 function checkJson(file: string, run: Record<string, unknown>): void {
   for (const column of ['options', 'versions', 'machine']) {
     const value = parsed(run[column]);
-    if (typeof value !== 'object' || value === null || Array.isArray(value) || depthOf(value) > 8)
+    if (!isRecord(value) || depthOf(value) > 8)
       throw createDamagedTraceError(file, `run.${column} is not a valid JSON object`);
   }
   const nodes = parsed(run['nodes']);

@@ -1,6 +1,7 @@
 /** The formats in which servers write their own lines. Wrappers are not listed: see `unwrap.ts`. */
 import type { LogFields, LogLine } from '../log-line.ts';
 import { parseTimestamp, type Timestamp } from './timestamps.ts';
+import { isRecord } from '../../../text/records.ts';
 
 export interface StampedLine {
   readonly line: LogLine;
@@ -93,7 +94,7 @@ export function parseStructuredLine(fields: LogFields): StampedLine | undefined 
   const part = fields['@module'] ?? fields['logger'];
   const time = fields['@timestamp'] ?? fields['ts'] ?? fields['time'] ?? fields['timestamp'] ?? fields['t'];
   if (isCockroachRecord(fields)) {
-    const tags = Object.entries(isObject(fields['tags']) ? fields['tags'] : {});
+    const tags = Object.entries(isRecord(fields['tags']) ? fields['tags'] : {});
     return stamped(time, toCockroachLine(`[${tags.map((tag) => tag.join('')).join(',')}]  ${message}`));
   }
   return stamped(time, { message, fields, part: typeof part === 'string' ? part : '' });
@@ -121,14 +122,10 @@ export function parseBareLine(text: string): LogLine {
 export function parseJsonObject(text: string): LogFields | undefined {
   try {
     const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : undefined;
+    return isRecord(value) ? value : undefined;
   } catch {
     return undefined;
   }
-}
-
-export function isObject(value: unknown): value is LogFields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Removes the quotes around a string, and its escapes in the style of Go, JSON or CSV. */

@@ -4,16 +4,11 @@
  * Whatever surrounds it is the wrapper.
  */
 import type { LogFields } from '../log-line.ts';
-import {
-  isCockroachRecord,
-  isObject,
-  parseBareLine,
-  parseJsonObject,
-  parseStructuredLine,
-} from './line-formats.ts';
+import { isCockroachRecord, parseBareLine, parseJsonObject, parseStructuredLine } from './line-formats.ts';
 import { TEXT_LINE_FORMATS, unquote, type StampedLine, type TextLineFormat } from './line-formats.ts';
 import { combineWrappers, NO_WRAPPER, parseFieldWrapper, parseTextWrapper } from './wrapper.ts';
 import { splitAtWrapperEnd, type Wrapper } from './wrapper.ts';
+import { isRecord } from '../../../text/records.ts';
 
 export interface UnwrappedLine extends StampedLine {
   readonly wrapper: Wrapper;
@@ -99,7 +94,7 @@ function findInFields(fields: LogFields, depth: number): UnwrappedLine | undefin
   let bare: string | undefined;
   let nested: UnwrappedLine | undefined;
   for (const [key, value] of Object.entries(fields)) {
-    if (isObject(value)) nested ??= findInFields(value, depth + 1);
+    if (isRecord(value)) nested ??= findInFields(value, depth + 1);
     if (typeof value !== 'string') continue;
     const found = MAY_BE_LINE.test(value) ? findInText(value.trim(), depth + 1) : undefined;
     if (found !== undefined) return wrap(parseFieldWrapper(fields), found);

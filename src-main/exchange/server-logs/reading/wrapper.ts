@@ -1,6 +1,6 @@
 /** Extracts what a wrapper says about a line: when it was logged, and by which host and program. */
 import type { LogFields } from '../log-line.ts';
-import { isObject } from './line-formats.ts';
+import { isRecord } from '../../../text/records.ts';
 import { findWrapperTimestamp, parseTimestamp, type WrapperTimestamp } from './timestamps.ts';
 
 export interface Wrapper {
@@ -100,7 +100,7 @@ function collectLabels(
       if (POD_KEY.test(name)) hosts.unshift(value);
       else if (HOST_KEY.test(name)) hosts.push(value);
       else if (programs !== undefined && PROGRAM_KEY.test(name)) programs.push(value);
-    } else if (isObject(value) && depth < 2 && LABEL_GROUP_KEY.test(key)) {
+    } else if (isRecord(value) && depth < 2 && LABEL_GROUP_KEY.test(key)) {
       if (key === 'host' && typeof value['name'] === 'string') hosts.push(value['name']);
       collectLabels(value, hosts, nestedPrograms, nestedPrograms, depth + 1);
     }
