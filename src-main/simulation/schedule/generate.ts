@@ -1,5 +1,5 @@
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
-import { type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
+import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
 import { RandomStreams } from '../engine/streams.ts';
 import { getScheduleBias, type ScheduleBias, type SimulatedBug } from './bias.ts';
