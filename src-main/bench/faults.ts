@@ -8,6 +8,7 @@ import { Cluster } from '../cluster/cluster.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import { formatDropReason } from '../node/faults/link-filter.ts';
+import { formatPercent } from '../text/amounts.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { listAllLinks } from '../trace/model/faults/links.ts';
@@ -99,7 +100,7 @@ export async function benchmarkFaults(
   const delay = await measureDelay(folder);
   onProgress(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
   const loss = await measurePacketLoss(folder);
-  onProgress(`loss: ${(loss.share * 100).toFixed(2)}%`);
+  onProgress(`loss: ${formatPercent(loss.share, 2)}`);
   const oneWay = await measureOneWayPartition(folder);
   onProgress(
     `one-way partition: ${oneWay.along.delivered} delivered forward, ${oneWay.back.delivered} in reverse`,

@@ -11,19 +11,13 @@ import { readProfile } from '../scenarios/profile.ts';
 import { countSplitVotes, type SplitVoteCountResult } from '../experiments/split-votes/count-splits.ts';
 import { measureThroughput, type ThroughputResult, type ThroughputMeasurement } from '../bench/throughput.ts';
 import { benchmarkTrace, type TraceBenchResult } from '../bench/traces.ts';
+import { formatPercent } from '../text/amounts.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { getProtocolName } from '../trace/model/protocols.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { onInterrupt } from './interruptible.ts';
 import { parseProtocolFlag } from './option-flag.ts';
-import {
-  print,
-  printJson,
-  printProgress,
-  formatTextTable,
-  UsageError,
-  parseIntegerFlag,
-  pluralize,
-} from './output.ts';
+import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
 
 interface BenchFlags {
   nodes: string;
@@ -166,7 +160,7 @@ async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> 
 }
 
 function describeSplits(counted: readonly SplitVoteCountResult[]): string {
-  const percent = (share: number): string => `${(share * 100).toFixed(2)}%`;
+  const percent = (share: number): string => formatPercent(share, 2);
   return formatTextTable([
     ['servers', 'up', 'latency/timeout range', 'split votes', 'confidence interval', 'predicted', ''],
     ...counted.map(({ servers, alive, latency, splitVoteRate, from, to, expected, holds }) => [
@@ -181,7 +175,7 @@ function describeFaults({ delay, loss, oneWay, rate }: FaultBenchResult): string
   return formatTextTable([
     ['fault', 'configured', 'measured', 'messages'],
     ['delay', '20 ± 5 ms', `${ms(delay.meanMs)} ± ${ms(delay.deviationMs)} ms`, delay.messages],
-    ['loss', '10%', `${(loss.share * 100).toFixed(2)}%`, loss.messages],
+    ['loss', '10%', formatPercent(loss.share, 2), loss.messages],
     ['partition', 'blocked direction', `${along.delivered} delivered`, along.messages],
     ['', 'open direction', `${back.delivered} delivered`, back.messages],
     ['rate', `${rate.bytesPerSecond} B/s`, `${whole(rate.measuredBytesPerSecond)} B/s`, ''],
@@ -217,7 +211,7 @@ function makeFolder(): ScratchFolder {
 }
 
 function line(mode: string, { clients, opsPerSecond, p50Ms, p99Ms }: ThroughputMeasurement): string {
-  return `${pluralize(clients, 'client')}, ${mode}: ${whole(opsPerSecond)} puts/s, p50 ${ms(p50Ms)} ms, p99 ${ms(p99Ms)} ms`;
+  return `${pluralizePlain(clients, 'client')}, ${mode}: ${whole(opsPerSecond)} puts/s, p50 ${ms(p50Ms)} ms, p99 ${ms(p99Ms)} ms`;
 }
 
 function describe(result: ThroughputResult): string {
@@ -246,7 +240,7 @@ function describe(result: ThroughputResult): string {
     'traced/untraced',
   ];
   return [
-    `Puts of ${valueBytes} bytes to ${pluralize(nodes, `${getProtocolName(protocol)} node`)} (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
+    `Puts of ${valueBytes} bytes to ${pluralizePlain(nodes, `${getProtocolName(protocol)} node`)} (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
     '',
     formatTextTable([heading, ...rows]),
   ].join('\n');

@@ -8,8 +8,9 @@ import { DEFAULT_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { createLineError } from '../exchange/common/json-line.ts';
 import { ExchangeError } from '../exchange/common/output-file.ts';
 import { formatDuration, formatEventTimestamp } from '../text/time-format.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption } from './model-flags.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 interface Flags {
   format?: HistoryFormat;
@@ -58,7 +59,7 @@ async function checkHistory(
   else {
     const by = judged.model === null ? '' : `, using the ${judged.model} model`;
     print(
-      `${file}: ${verdict}, ${pluralize(calls, 'operation')} on ${pluralize(keys, 'key')} in ${formatDuration(ms * 1e6)}${by}`,
+      `${file}: ${verdict}, ${pluralizePlain(calls, 'operation')} on ${pluralizePlain(keys, 'key')} in ${formatDuration(ms * 1e6)}${by}`,
     );
     if (reason !== undefined) printProgress(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);

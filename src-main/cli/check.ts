@@ -11,6 +11,8 @@ import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
 import { isBeyondCoverage } from '../checks/model/rule-needs.ts';
 import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
+import { formatWholePercent } from '../text/amounts.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../trace-tasks/check-trace-file.ts';
 import { migrateTrace } from '../trace-tasks/migration.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
@@ -23,7 +25,7 @@ import { formatDuration, formatEventTimestamp, formatTimestamp } from '../text/t
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../trace/reader/compressed-header.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
-import { print, printJson, formatTextTable, UsageError, pluralize } from './output.ts';
+import { print, printJson, formatTextTable, UsageError } from './output.ts';
 import { withTraceFile } from './trace-file.ts';
 
 export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
@@ -68,7 +70,7 @@ async function check(file: string, { write, json, ...model }: CheckFlags): Promi
 function tell({ phase, share }: CheckProgress): void {
   if (!process.stderr.isTTY) return;
   const what = phase === 'rules' ? 'rules' : 'linearizability';
-  process.stderr.write(`\r${what}: ${Math.floor(100 * share)}%${share === 1 ? '\n' : '  '}`);
+  process.stderr.write(`\r${what}: ${formatWholePercent(share)}${share === 1 ? '\n' : '  '}`);
 }
 
 async function saveFindings(
@@ -148,8 +150,8 @@ function formatCheck({
   return [
     formatTextTable(rows),
     isToldLive
-      ? `The trace keeps detailed events only in some time ranges, so it cannot be checked again.${rules.some(({ checked }) => checked > 0) ? ` ${events} events and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} were checked during the run.` : ''}`
-      : `Checked ${pluralize(events, 'event')} and ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')} in ${formatDuration(ms * 1e6)}.`,
+      ? `The trace keeps detailed events only in some time ranges, so it cannot be checked again.${rules.some(({ checked }) => checked > 0) ? ` ${events} events and ${pluralizePlain(operations, 'operation')} on ${pluralizePlain(keys, 'key')} were checked during the run.` : ''}`
+      : `Checked ${pluralizePlain(events, 'event')} and ${pluralizePlain(operations, 'operation')} on ${pluralizePlain(keys, 'key')} in ${formatDuration(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${describeStaleness(staleness, getVocabulary(protocol))}`]),
     ...groupFindings(findings).flatMap(formatGroup),

@@ -17,9 +17,10 @@ import { ENGINES, type ScenarioEngine } from '../scenarios/evaluate-scenario.ts'
 import type { ClaimMetric, ClaimReport } from '../experiments/model/claim.ts';
 import { ResultsFileError } from '../experiments/trials/results-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 export interface ClaimsFlags {
   engine?: string;
@@ -129,7 +130,7 @@ function formatMeasurement({
   const unknown = met === null ? 'unknown' : 'timed out';
   return [
     `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
-    ` [${pluralize(trials, 'trial')}, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
+    ` [${pluralizePlain(trials, 'trial')}, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
     warning === null ? '' : ` ${warning}`,
   ].join('');
 }

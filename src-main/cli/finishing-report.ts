@@ -1,5 +1,6 @@
 /** Prints progress to standard error while an interrupted simulation finishes writing its trace. */
 import type { TraceFinalizationProgress } from '../scenarios/run-simulated.ts';
+import { formatWholePercent } from '../text/amounts.ts';
 import { printProgress } from './output.ts';
 
 const REPORT_MS = 1_000;
@@ -37,5 +38,5 @@ const PHASES: Readonly<Record<TraceFinalizationProgress['phase'], string>> = {
 };
 
 function describe({ phase, share }: TraceFinalizationProgress): string {
-  return share === undefined ? `${PHASES[phase]}…` : `${PHASES[phase]}: ${Math.floor(share * 100)}%`;
+  return share === undefined ? `${PHASES[phase]}…` : `${PHASES[phase]}: ${formatWholePercent(share)}`;
 }

@@ -6,6 +6,7 @@ import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { RequestRejectedError } from '../cluster/cluster.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { parseDuration } from '../scenarios/duration.ts';
@@ -39,7 +40,7 @@ import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.t
 import { formatTimestamp } from '../text/time-format.ts';
 import { runInterruptibly } from './interruptible.ts';
 import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
 import { withTraceFile } from './trace-file.ts';
 import { assertPlatformSupportsScenario } from '../scenarios/cluster-setup.ts';
@@ -324,7 +325,7 @@ async function onProcesses(
         place?.started();
         same = cluster.sameCommitted;
         printProgress(
-          `${header.title}: ${pluralize(start.restoration.nodes.length, 'node')}, run ${header.runId}`,
+          `${header.title}: ${pluralizePlain(start.restoration.nodes.length, 'node')}, run ${header.runId}`,
         );
         printProgress(describeCommittedEntries(prepared, same));
       },

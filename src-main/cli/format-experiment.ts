@@ -5,6 +5,7 @@ import { PREDICTED_SPLIT_VOTE_RATE_INFO } from '../experiments/model/results.ts'
 import type { ConfidenceInterval, MachineNoiseMetrics } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../experiments/trials/summary.ts';
+import { formatPercent } from '../text/amounts.ts';
 import { formatMilliseconds } from '../text/time-format.ts';
 import { formatTextTable } from './output.ts';
 
@@ -140,7 +141,7 @@ function lateness(noise: Pick<MachineNoiseMetrics, 'timerLateMsP50'> | null): st
 }
 
 function formatPercentage(share: number | null | undefined): string {
-  return share === null || share === undefined ? '-' : `${(share * 100).toFixed(1)}%`;
+  return share === null || share === undefined ? '-' : formatPercent(share);
 }
 
 function formatPValue(p: number): string {

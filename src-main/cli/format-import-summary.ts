@@ -4,7 +4,8 @@ import {
   formatFileTimeRange,
   type ImportSummary,
 } from '../exchange/model/import-summary.ts';
-import { escapeToOneLine, formatTextTable, pluralize } from './output.ts';
+import { pluralizePlain } from '../text/words.ts';
+import { escapeToOneLine, formatTextTable } from './output.ts';
 
 export function formatImportSummary(summary: ImportSummary): string {
   const { files, fileCount, skippedCount } = summary;
@@ -21,8 +22,8 @@ export function formatImportSummary(summary: ImportSummary): string {
   ]);
   return [
     table,
-    ...(fileCount > files.length ? [`and ${pluralize(fileCount - files.length, 'more file')}`] : []),
-    ...(skippedCount > 0 ? [`Skipped ${pluralize(skippedCount, 'file')}:`] : []),
+    ...(fileCount > files.length ? [`and ${pluralizePlain(fileCount - files.length, 'more file')}`] : []),
+    ...(skippedCount > 0 ? [`Skipped ${pluralizePlain(skippedCount, 'file')}:`] : []),
     ...describeSkippedFiles(summary).map((reason) => `  ${escapeToOneLine(reason)}`),
   ].join('\n');
 }

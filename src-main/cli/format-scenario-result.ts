@@ -3,11 +3,12 @@ import { describeOmittedFindings, splitByRule } from '../checks/model/finding-gr
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { formatSize } from '../text/amounts.ts';
+import { pluralizePlain } from '../text/words.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../text/time-format.ts';
-import { formatTextTable, pluralize } from './output.ts';
+import { formatTextTable } from './output.ts';
 import { countOutcomes } from '../trace/model/rule-outcome.ts';
 
 export function formatScenarioResult(scenario: Scenario, result: ScenarioResult): string {
@@ -29,7 +30,7 @@ export function formatScenarioResult(scenario: Scenario, result: ScenarioResult)
     `rules       ${formatRuleCounts(result)}`,
     `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
-    `trace       ${trace.file}: ${pluralize(trace.events, 'event')}, ${pluralize(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
+    `trace       ${trace.file}: ${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');
 }
 

@@ -64,11 +64,6 @@ export function parseIntegerFlag(name: string, text: string, min: number, max: n
   return value;
 }
 
-/** Formats a count with its noun, such as `1 node` or `3 nodes`. */
-export function pluralize(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** Returns the flag's value if it is one of the allowed words. */
 export function parseChoiceFlag<const Word extends string>(
   flag: string,

@@ -29,6 +29,7 @@ import { parseSize } from '../scenarios/size.ts';
 import { replacePlantedBug } from '../scenarios/with-bug.ts';
 import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
 import { saveScenarioVerdict } from '../lab/scenario-verdict.ts';
+import { pluralizePlain } from '../text/words.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../text/time-format.ts';
@@ -41,7 +42,7 @@ import {
   readOptionFlags,
   parseProtocolFlag,
 } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
 import { chooseRunLocation } from './run-location.ts';
 
@@ -186,7 +187,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     let result: ScenarioResult;
     if (engine === 'simulation') {
       printProgress(
-        `${scenario.title}: ${pluralize(header.nodes.length, 'simulated node')}, run ${header.runId}`,
+        `${scenario.title}: ${pluralizePlain(header.nodes.length, 'simulated node')}, run ${header.runId}`,
       );
       // Load the simulation on demand. It is a third of all the code, so loading it would delay runs on real
       // processes.
@@ -202,7 +203,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
         onStarted: (cluster) => {
           place.started();
           printProgress(
-            `${scenario.title}: ${pluralize(cluster.nodes.length, 'node')} up, run ${header.runId}`,
+            `${scenario.title}: ${pluralizePlain(cluster.nodes.length, 'node')} up, run ${header.runId}`,
           );
         },
         onSnapshot: createLeaderReporter(protocol),

@@ -22,8 +22,9 @@ import { countActionsAndClientCalls, type Schedule } from '../simulation/schedul
 import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
 import { formatDuration, formatEstimatedDuration } from '../text/time-format.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { addProtocolOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag, pluralize } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -171,7 +172,7 @@ async function shrinkAndRecord(
 ): Promise<Violation> {
   const shrunk = shrinkSchedule(schedule, finding);
   printProgress(
-    `seed ${schedule.seed}: shrunk from ${countActionsAndClientCalls(schedule)} to ${pluralize(countActionsAndClientCalls(shrunk.schedule), 'scheduled event')} in ${pluralize(shrunk.runs, 'run')}`,
+    `seed ${schedule.seed}: shrunk from ${countActionsAndClientCalls(schedule)} to ${pluralizePlain(countActionsAndClientCalls(shrunk.schedule), 'scheduled event')} in ${pluralizePlain(shrunk.runs, 'run')}`,
   );
   return record(shrunk.schedule, shrunk.finding, place);
 }
@@ -233,7 +234,7 @@ function createCampaignListener(schedules: number): CampaignListener {
   return {
     progress: ({ done, violations, schedulesPerSecond, secondsLeft }) =>
       printProgress(
-        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${pluralize(violations, 'violation')}, ${formatEstimatedDuration(secondsLeft * 1e9)} left`,
+        `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${pluralizePlain(violations, 'violation')}, ${formatEstimatedDuration(secondsLeft * 1e9)} left`,
       ),
     violation: ({ seed, finding }) =>
       printProgress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),
@@ -255,12 +256,12 @@ function reportOf(result: CampaignResult, violations: readonly Violation[]): Sim
 function describe(report: SimulationReport): string {
   const { violations, schedules, schedulesPerSecond, messages, wallSeconds, traceHash } = report;
   return [
-    `${pluralize(schedules, 'schedule')}, ${messages} messages delivered, in ${formatDuration(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
+    `${pluralizePlain(schedules, 'schedule')}, ${messages} messages delivered, in ${formatDuration(wallSeconds * 1e9)} (${schedulesPerSecond.toFixed(0)} schedules per second)`,
     `hash of all traces ${traceHash}`,
     ...(violations.length === 0 ? ['No rule was violated.'] : []),
     ...violations.flatMap(({ seed, rule, shrunkEvents, trace, text }) => [
       '',
-      `seed ${seed} violates ${rule}, reproduced with ${pluralize(shrunkEvents, 'scheduled event')}`,
+      `seed ${seed} violates ${rule}, reproduced with ${pluralizePlain(shrunkEvents, 'scheduled event')}`,
       `  ${text}`,
       `  trace ${trace}`,
     ]),

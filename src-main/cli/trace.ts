@@ -6,6 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { formatUtcTimestamp, toUtcTimestamp } from '../api/utc-time.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { TraceVerifier } from '../trace-tasks/verification.ts';
@@ -32,7 +33,6 @@ import {
   formatTextTable,
   UsageError,
   parseIntegerFlag,
-  pluralize,
 } from './output.ts';
 import { formatMeasure, type RunMetricName } from '../trace/model/certainty.ts';
 import { describeMissingCoverage, hasServerClocks, isClientHistory } from '../trace/model/coverage.ts';
@@ -264,11 +264,11 @@ async function info(
         'cluster',
         isClientHistory(coverage)
           ? 'unknown'
-          : `${pluralize(found.nodes.length, 'node')}, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
+          : `${pluralizePlain(found.nodes.length, 'node')}, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
       ...describeMissingCoverage(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
       ...(found.forgotten.length > 0 ? [['kept', 'detailed events only in some time ranges']] : []),
-      ['events', `${found.events} (${found.gaps === 0 ? 'no gaps' : pluralize(found.gaps, 'gap')})`],
+      ['events', `${found.events} (${found.gaps === 0 ? 'no gaps' : pluralizePlain(found.gaps, 'gap')})`],
       ['messages', shown('messages', found.messages)],
       ['operations', shown('operations', found.operations)],
       ...(isLeaderlessProtocol(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),

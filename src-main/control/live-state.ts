@@ -3,6 +3,7 @@ import type { LogIndex, NodeId } from '../consensus/replica.ts';
 import type { EventId, TraceEvent } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NodeState } from '../trace/model/state.ts';
+import { findRunningLeader } from '../trace/model/state.ts';
 import { realClock, type ControlClock } from './control-clock.ts';
 
 /** Confirms that a node received an operator command, with the reason if the node rejected it. */
@@ -199,7 +200,5 @@ export function findCommitIndex({ state }: Pick<ObservedClusterState, 'state'>):
 
 /** Returns the running leader with the highest term. */
 export function findLeader(snapshot: Pick<ObservedClusterState, 'state'> | undefined): NodeId | undefined {
-  const leaders =
-    snapshot?.state.nodes.filter((node) => node.role === 'leader' && node.status === 'running') ?? [];
-  return leaders.sort((a, b) => b.term - a.term)[0]?.id;
+  return findRunningLeader(snapshot?.state.nodes ?? [])?.id;
 }

@@ -5,9 +5,11 @@ import {
   describeNodeTarget,
   describeAwaitedCondition,
 } from '../scenarios/language/describe-condition.ts';
+import { formatList } from '../text/words.ts';
 import { countHeldMessages } from '../trace/model/held-messages.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import type { ClusterState } from '../trace/model/state.ts';
+import { isNodeDown } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';
 import { getExerciseProtocol } from './exercise-scenario.ts';
 import {
@@ -137,20 +139,13 @@ export function describeClusterStatus(
   const leaders = nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')
     .map(({ id, term }) => `${id} is the leader in ${getVocabulary(protocol).named(term)}`);
-  const down = nodes
-    .filter(({ status }) => ['killed', 'stopped', 'failed'].includes(status))
-    .map(({ id }) => id);
+  const down = nodes.filter(isNodeDown).map(({ id }) => id);
   const usesLeader = nodes.every(({ role }) => role !== 'proposer');
   const held = nodes.reduce((sum, node) => sum + countHeldMessages(node), 0);
   const parts = [
     ...(leaders.length === 0 && usesLeader ? ['there is no leader'] : leaders),
-    ...(down.length === 0 ? [] : [`${joinWithAnd(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
+    ...(down.length === 0 ? [] : [`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
     ...(held === 0 ? [] : [held === 1 ? '1 message is held' : `${held} messages are held`]),
   ];
   return parts.length === 0 ? '' : `Currently ${parts.join('; ')}.`;
-}
-
-function joinWithAnd(parts: readonly string[]): string {
-  const last = parts.at(-1) ?? '';
-  return parts.length < 2 ? last : `${parts.slice(0, -1).join(', ')} and ${last}`;
 }

@@ -30,6 +30,16 @@ export function formatInteger(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
+/** Formats a fraction as a percentage: `3.1%`. */
+export function formatPercent(share: number, decimals = 1): string {
+  return `${(share * 100).toFixed(decimals)}%`;
+}
+
+/** Formats progress as a percentage, rounded down: `64%`. */
+export function formatWholePercent(part: number, whole = 1): string {
+  return `${whole > 0 ? Math.floor((100 * part) / whole) : 0}%`;
+}
+
 /** Appends a unit to a formatted number: `12 messages`, `3.1%`. The unit may be empty. */
 export function appendUnit(number: string | number, unit: string): string {
   return unit === '' || unit === '%' ? `${number}${unit}` : `${number} ${unit}`;

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { NodeState } from '../../src-main/api/index.ts';
+import { isNodeDown } from '../../src-main/api/index.ts';
 
 /**
  * The SVG shape for a node's role or status, in a square of 16 units: a star for a leader (hollow if it cannot
@@ -12,7 +13,7 @@ const props = defineProps<{ node: Pick<NodeState, 'role' | 'status'>; cutOff?: b
 
 const form = computed(() => {
   const { status, role } = props.node;
-  if (status === 'killed' || status === 'failed' || status === 'stopped') return 'down';
+  if (isNodeDown(props.node)) return 'down';
   if (status === 'paused' || status === 'absent' || status === 'starting') return status;
   return role;
 });

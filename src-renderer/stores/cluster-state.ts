@@ -1,7 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { ClusterState, NodeState } from '../../src-main/api/index.ts';
+import { findRunningLeader } from '../../src-main/api/index.ts';
+import { getErrorMessage } from '../wording/format.ts';
 import { useCursorStore } from './cursor.ts';
+import { useQueryLoop } from './query-loop.ts';
 import { useRunStore } from './run.ts';
 
 /**
@@ -16,8 +19,7 @@ function sleep(ms: number): Promise<void> {
 
 /**
  * The cluster state at the cursor. It comes from the live snapshot while following a live run, and from a
- * trace query otherwise. One query is in flight at a time, and the next one uses the latest cursor position,
- * so a fast cursor skips positions instead of queueing them.
+ * trace query otherwise.
  */
 export const useClusterState = defineStore('clusterState', () => {
   const run = useRunStore();
@@ -27,41 +29,23 @@ export const useClusterState = defineStore('clusterState', () => {
   const state = computed(() => (cursor.atEdge && run.snapshot ? run.snapshot.state : loaded.value));
   const nodes = computed<NodeState[]>(() => state.value?.nodes ?? []);
   /** The running leader with the highest term, if any. */
-  const leader = computed(() => {
-    let best: NodeState | null = null;
-    for (const node of nodes.value) {
-      if (node.role !== 'leader' || node.status !== 'running') continue;
-      if (!best || node.term > best.term) best = node;
-    }
-    return best;
-  });
-
-  let isLoading = false;
+  const leader = computed(() => findRunningLeader(nodes.value) ?? null);
 
   function node(id: string): NodeState | null {
     return nodes.value.find((candidate) => candidate.id === id) ?? null;
   }
 
-  async function load(): Promise<void> {
-    if (isLoading) return;
-    isLoading = true;
-    try {
-      for (;;) {
-        const runId = run.runId;
-        const atNs = cursor.atNs;
-        if (!runId || !run.info || (cursor.atEdge && run.snapshot)) return;
-        const answer = await run.query('stateAt', { atNs });
-        if (run.runId === runId) loaded.value = answer;
-        error.value = null;
-        if (run.runId === runId && cursor.atNs === atNs) return;
-        if (cursor.playing) await sleep(PLAYING_MS);
-      }
-    } catch (cause) {
-      error.value = cause instanceof Error ? cause.message : String(cause);
-    } finally {
-      isLoading = false;
-    }
-  }
+  const load = useQueryLoop(
+    () => (run.runId && run.info && !(cursor.atEdge && run.snapshot) ? `${run.runId}/${cursor.atNs}` : null),
+    async () => {
+      const [runId, atNs] = [run.runId, cursor.atNs];
+      const answer = await run.query('stateAt', { atNs });
+      if (run.runId === runId) loaded.value = answer;
+      error.value = null;
+      if (cursor.playing && (run.runId !== runId || cursor.atNs !== atNs)) await sleep(PLAYING_MS);
+    },
+    (cause) => (error.value = getErrorMessage(cause)),
+  );
 
   watch(
     () => run.runId,

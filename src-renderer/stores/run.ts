@@ -9,6 +9,7 @@ import type {
   TraceInfo,
 } from '../../src-main/api/index.ts';
 import { FULL_COVERAGE, queryTrace, getVocabulary, hasServerClocks } from '../../src-main/api/index.ts';
+import { getErrorMessage } from '../wording/format.ts';
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
@@ -88,7 +89,7 @@ export const useRunStore = defineStore('run', () => {
         error.value = null;
       }
     } catch (cause) {
-      if (runId.value === id) error.value = cause instanceof Error ? cause.message : String(cause);
+      if (runId.value === id) error.value = getErrorMessage(cause);
     }
   }
 

@@ -1,5 +1,10 @@
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../../src-main/api/index.ts';
-import { appendUnit, formatMillisecondsValue, formatInteger } from '../../src-main/api/index.ts';
+import {
+  appendUnit,
+  formatMillisecondsValue,
+  formatInteger,
+  pluralizePlain,
+} from '../../src-main/api/index.ts';
 
 /** The symbol and colour of each claim verdict. The symbol conveys the verdict without relying on colour. */
 export const CLAIM_VERDICT_STYLES: Readonly<Record<ClaimVerdict, { sign: string; tone: string }>> = {
@@ -87,7 +92,7 @@ export function countClaimVerdicts(
   const measured = claims.filter(({ measuredAt }) => measuredAt !== null);
   const tally = TALLY.flatMap(([verdict, one, many]) => {
     const found = measured.filter((claim) => claim.verdict === verdict).length;
-    return found === 0 ? [] : [{ verdict, text: `${found} ${found === 1 ? one : many}` }];
+    return found === 0 ? [] : [{ verdict, text: pluralizePlain(found, one, many) }];
   });
   const left = claims.length - measured.length;
   return left === 0 ? tally : [...tally, { verdict: 'unknown', text: `${left} not measured yet` }];

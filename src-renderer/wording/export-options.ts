@@ -1,4 +1,5 @@
 import type { TextFormat, ImportExportInProgress } from '../../src-main/api/index.ts';
+import { formatWholePercent } from '../../src-main/api/index.ts';
 
 /** The ways to export a run. `other` means one of the formats in `EXPORT_FORMAT_DESCRIPTIONS`. */
 export type RunExportMethod = 'replay' | 'qlab' | 'compressed' | 'report' | 'link' | 'other';
@@ -90,5 +91,5 @@ const PHASES: Readonly<Record<ImportExportInProgress['phase'], string>> = {
 
 /** Describes the progress of an import or export. Some phases report no percentage. */
 export function describeImportExportProgress({ phase, share }: ImportExportInProgress): string {
-  return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${Math.floor(share * 100)}%`;
+  return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${formatWholePercent(share)}`;
 }

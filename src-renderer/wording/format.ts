@@ -2,7 +2,7 @@
  * Formats numbers for the UI, with their units. Numbers of similar magnitude get the same number of digits,
  * so that text does not jump as values change.
  */
-export { capitalize, formatSize as bytes } from '../../src-main/api/index.ts';
+export { capitalize, formatList, formatSize as bytes, pluralize } from '../../src-main/api/index.ts';
 
 const plain = new Intl.NumberFormat('en');
 
@@ -17,11 +17,6 @@ export function formatMeasurement(value: number): string {
   if (size < 0.0005) return '0';
   if (size >= 100) return formatCount(Math.round(value));
   return value.toFixed(size >= 10 ? 1 : size >= 1 ? 2 : 3);
-}
-
-/** Formats a count with a singular or plural noun: `1 node`, `5 nodes`. */
-export function pluralize(value: number, one: string, many = `${one}s`): string {
-  return `${formatCount(value)} ${value === 1 ? one : many}`;
 }
 
 /** Returns the number of decimal places needed to distinguish timestamps at a given playback speed. */
@@ -45,11 +40,4 @@ export function formatDateTime(iso: string): string {
 /** Returns the message of a thrown value. */
 export function getErrorMessage(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
-}
-
-const AND = new Intl.ListFormat('en-GB');
-
-/** Joins names into a list: `n1, n3 and n4`. */
-export function formatList(names: readonly string[]): string {
-  return AND.format(names);
 }

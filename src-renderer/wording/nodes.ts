@@ -1,13 +1,7 @@
-import { formatDuration, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
+import { formatDuration, RAFT_VOCABULARY, formatWholePercent, isNodeDown } from '../../src-main/api/index.ts';
 import type { ElectionTimerReading, NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { describeNodeBallot } from './ballots.ts';
 import { formatCount, pluralize } from './format.ts';
-
-const DOWN = new Set(['killed', 'stopped', 'failed']);
-
-export function isNodeDown(node: Pick<NodeState, 'status'>): boolean {
-  return DOWN.has(node.status);
-}
 
 /** Returns a node's role if it is running, and its status otherwise. */
 export function getRoleOrStatusLabel(
@@ -40,11 +34,6 @@ function task(node: NodeState): string | null {
   if (transfer) return `transfer to ${transfer.to}`;
   if (incoming) return `snapshot ${formatWholePercent(incoming.bytes, incoming.total)}`;
   return null;
-}
-
-/** Formats a fraction as a percentage, rounded down: `64%`. */
-export function formatWholePercent(part: number, whole: number): string {
-  return `${whole > 0 ? Math.floor((100 * part) / whole) : 0}%`;
 }
 
 /** Describes an election timer: `1.2 s left of 2.4 s`. */

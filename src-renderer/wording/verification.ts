@@ -1,5 +1,6 @@
 /** Describes the progress and result of the integrity check of an imported trace file. */
 import type { TraceVerificationStatus } from '../../src-main/api/index.ts';
+import { formatWholePercent } from '../../src-main/api/index.ts';
 import { bytes } from './format.ts';
 
 export interface VerificationNotice {
@@ -21,7 +22,7 @@ export function describeTraceVerification(verification: TraceVerificationStatus)
       };
     case 'verifying':
       return {
-        text: `verifying ${Math.floor(verification.share * 100)}%`,
+        text: `verifying ${formatWholePercent(verification.share)}`,
         title: `Verified ${bytes(verification.bytes)} of ${bytes(verification.ofBytes)}. You can use the trace in the meantime.`,
         tone: 'text-t2',
         showInRunBar: true,

@@ -1,4 +1,5 @@
 /** Groups findings for display. One mistake often violates several rules, and each of them many times. */
+import { pluralizePlain } from '../../text/words.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 
 interface GroupableFinding {
@@ -48,7 +49,7 @@ export function splitByRule<F extends { readonly rule: string }>(findings: reado
 
 /** Describes the findings that are omitted from a list, such as `3 more findings of this rule`. */
 export function describeOmittedFindings(count: number): string {
-  return `${count} more ${count === 1 ? 'finding' : 'findings'} of this rule`;
+  return `${pluralizePlain(count, 'more finding')} of this rule`;
 }
 
 /** The heading above the findings that follow the first one of a group. */

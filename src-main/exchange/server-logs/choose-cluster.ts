@@ -2,6 +2,7 @@
  * Chooses the Raft group that becomes the run. The logs may cover several programs, several clusters of one
  * program, or servers that each run thousands of groups.
  */
+import { pluralizePlain } from '../../text/words.ts';
 import type { GroupChoice, RaftGroupSummary } from '../model/exchange-formats.ts';
 import { ExchangeError } from '../common/output-file.ts';
 import { selectGroupLogs } from './group-logs.ts';
@@ -115,7 +116,7 @@ function summarize({ id, cluster: { program, number, logs }, group, activity }: 
 function describe(candidate: Candidate): string {
   const { id, name, elections } = summarize(candidate);
   const idText = name.toLowerCase().endsWith(id) ? '' : `id ${id}, `;
-  return `${name} (${idText}${elections} ${elections === 1 ? 'election' : 'elections'})`;
+  return `${name} (${idText}${pluralizePlain(elections, 'election')})`;
 }
 
 function list(candidates: readonly Candidate[]): string {

@@ -3,6 +3,7 @@
  * like a kill or a pause in a run of the lab.
  */
 import type { NodeId } from '../../consensus/replica.ts';
+import { formatList } from '../../text/words.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
 import type { ServerEvent, ServerNode } from './server-node.ts';
 
@@ -16,8 +17,6 @@ type Silence = 'restart' | 'stall' | 'end';
 
 /** Errors that show that the peer's machine answered but its process was gone, unlike a timeout. */
 const PROCESS_GONE = /connection refused|actively refused|connection reset|broken pipe|\bEOF\b/i;
-
-const NAME_LIST = new Intl.ListFormat('en-GB');
 
 export class OutageTracker {
   readonly #record: (event: ServerEvent) => void;
@@ -180,5 +179,5 @@ export class OutageTracker {
 }
 
 function listNames(nodes: readonly ServerNode[]): string {
-  return NAME_LIST.format(nodes.map(({ id }) => id).sort(compareNodeIds));
+  return formatList(nodes.map(({ id }) => id).sort(compareNodeIds));
 }

@@ -3,7 +3,7 @@
  * trace.
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { ELECTION_EVENT_KINDS, ElectionDetector } from '../../trace/model/elections.ts';
+import { ELECTION_EVENT_KINDS, ElectionDetector, findFailoverPeriod } from '../../trace/model/elections.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { QuorumSizes } from '../../trace/model/quorums.ts';
 import type { ElectionRow } from '../../trace/model/rows.ts';
@@ -49,12 +49,10 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
    * that ended it. If the trial ended during that period, the duration is reported as a lower bound.
    */
   read(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasuredValue> {
-    const periods = this.#detector.leaderless();
-    const lastLossNs = periods.at(-1)?.fromNs ?? 0;
-    const faultNs = this.#faultsNs.findLast((atNs) => atNs <= lastLossNs) ?? 0;
-    // Measure only the first leaderless period after the fault. Any later period, in which the new leader is
-    // also lost, is ignored.
-    const period = periods.find(({ fromNs }) => fromNs >= faultNs);
+    const period = findFailoverPeriod(
+      this.#detector.leaderless(),
+      (untilNs) => this.#faultsNs.findLast((atNs) => atNs <= untilNs) ?? 0,
+    );
     if (period === undefined) return NOTHING;
     const { fromNs, toNs } = period;
     const lasted = { atLeast: (endNs - fromNs) / 1e6 };

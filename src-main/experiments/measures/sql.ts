@@ -1,4 +1,10 @@
 /** The SQL that defines the measures, using the trace's tables and the views below. */
+import {
+  CATCH_UP_TYPES,
+  CHAIN_START_KINDS,
+  IS_ACKNOWLEDGED_WRITE,
+  IS_LOG_CHANGE_OR_WRITE,
+} from '../../trace/reader/queries/cost-sql.ts';
 
 /**
  * SQL views shared by the queries that compute measures. The views exclude the cluster's shutdown after the
@@ -85,7 +91,7 @@ SELECT count(*) AS lostWrites FROM (
   SELECT nullif(count(*), 0) + (
     SELECT count(*) FROM trial, json_each(body, '$.entries') created WHERE kind IN ('append', 'accept') AND created.value ->> '$.data' = ''
   ) AS commands
-  FROM trial WHERE kind = 'complete' AND body ->> '$.outcome' = 'ok' AND body ->> '$.read' IS NULL
+  FROM trial WHERE kind = 'complete' AND ${IS_ACKNOWLEDGED_WRITE}
 ),
 sent AS (
   SELECT count(*) AS messages, sum(bytes) AS bytes FROM message, led, trial_time
@@ -94,7 +100,7 @@ sent AS (
 saved AS (
   SELECT count(*) AS syncs FROM led, (
     SELECT kind, lag(kind) OVER (PARTITION BY source ORDER BY incarnation, seq) AS earlier FROM trial
-    WHERE kind IN ('append', 'accept', 'choose', 'truncate', 'snapshot', 'compact', 'persist-begun')
+    WHERE ${IS_LOG_CHANGE_OR_WRITE}
   )
   WHERE kind = 'persist-begun' AND (earlier <> 'persist-begun' OR NOT is_led)
 )
@@ -155,7 +161,7 @@ FROM replacing e
 LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND ((
   m.rank = 0 AND m.term <= e.term AND (m.granted IS NOT 1 OR m.term > e.previous_term)
 ) OR (
-  m.type IN ('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply') AND e.leader IN (m.sender, m.receiver) AND m.sent_ns <= e.elected_ns
+  m.type IN ${CATCH_UP_TYPES} AND e.leader IN (m.sender, m.receiver) AND m.sent_ns <= e.elected_ns
 ))
 GROUP BY e.number`,
   `WITH RECURSIVE newest AS (SELECT * FROM election ORDER BY number DESC LIMIT 1),
@@ -163,7 +169,7 @@ reached AS (
   SELECT 'election' AS what, leader AS source, elected_ns AS at_ns, 'role' AS kind FROM newest
   UNION ALL SELECT 'recovery', leader, first_commit_ns, 'commit' FROM newest
   UNION ALL SELECT 'commit', source, at_ns, kind FROM trial
-    WHERE kind = 'answer' AND body ->> '$.outcome' = 'ok' AND body ->> '$.read' IS NULL
+    WHERE kind = 'answer' AND ${IS_ACKNOWLEDGED_WRITE}
 ),
 chain AS (
   SELECT what, source || at_ns AS of_what, 0 AS messages, kind, by_source, by_incarnation, by_seq
@@ -172,7 +178,7 @@ chain AS (
   SELECT what, of_what, messages + (earlier.kind = 'send'), earlier.kind, earlier.by_source, earlier.by_incarnation, earlier.by_seq
   FROM chain JOIN caused earlier
     ON (earlier.source, earlier.incarnation, earlier.seq) = (chain.by_source, chain.by_incarnation, chain.by_seq)
-  WHERE chain.kind NOT IN ('timer-fired', 'operator', 'invoke')
+  WHERE chain.kind NOT IN ${CHAIN_START_KINDS}
 ),
 counted AS (
   SELECT what, max(messages) / 2.0 AS trips, cume_dist() OVER (PARTITION BY what ORDER BY max(messages)) AS share
@@ -225,7 +231,7 @@ FROM trial WHERE kind IN ('persist-completed', 'commit')`,
 ) AS logSyncsPerDecision
 FROM (
   SELECT kind, lag(kind) OVER (PARTITION BY source ORDER BY incarnation, seq) AS earlier FROM trial
-  WHERE kind IN ('append', 'accept', 'choose', 'truncate', 'snapshot', 'compact', 'persist-begun')
+  WHERE ${IS_LOG_CHANGE_OR_WRITE}
 )`,
   `SELECT count(*) AS snapshots, avg(entries) AS entriesPerSnapshot FROM (
   SELECT (body ->> '$.index') - lag(body ->> '$.index', 1, 0) OVER (PARTITION BY source ORDER BY at_ns) AS entries

@@ -1,5 +1,6 @@
 /** Measures machine noise during a run on real processes: timer lateness, fsync time and CPU contention. */
 import { readFileSync } from 'node:fs';
+import { formatPercent } from '../../text/amounts.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { sortAscending, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
@@ -129,16 +130,12 @@ export function getMachineNoiseWarning(noise: readonly MachineTimingNoise[]): st
   const stolen = middle((one) => one.stolen);
   const busy = middle((one) => one.busy);
   const reasons = [
-    ...(late > MAX.late ? [`timers fired ${inPercent(late)} late`] : []),
-    ...(sync > MAX.sync ? [`an fsync took ${inPercent(sync)} of an election timeout`] : []),
-    ...(stolen > MAX.stolen ? [`the hypervisor stole ${inPercent(stolen)} of the CPU time`] : []),
-    ...(busy > MAX.busy ? [`the CPUs were ${inPercent(busy)} busy`] : []),
+    ...(late > MAX.late ? [`timers fired ${formatPercent(late, 0)} late`] : []),
+    ...(sync > MAX.sync ? [`an fsync took ${formatPercent(sync, 0)} of an election timeout`] : []),
+    ...(stolen > MAX.stolen ? [`the hypervisor stole ${formatPercent(stolen, 0)} of the CPU time`] : []),
+    ...(busy > MAX.busy ? [`the CPUs were ${formatPercent(busy, 0)} busy`] : []),
   ];
   return reasons.length === 0
     ? undefined
     : `machine noise makes these results unreliable: ${reasons.join(', ')}`;
-}
-
-function inPercent(share: number): string {
-  return `${(share * 100).toFixed(0)}%`;
 }

@@ -3,6 +3,7 @@
  * stored in the run header, so that checks, metrics and views know what data they can rely on. This module
  * does no I/O.
  */
+import { formatList } from '../../text/words.ts';
 
 /** The aspects of a run that a trace can record, each with its display name. */
 export const COVERAGE_ASPECT_NAMES = {
@@ -131,9 +132,8 @@ export function isProtocolTrace({ clients, roles, terms, votes, messages, commit
 
 /** Joins the display names of recorded aspects of a run into a phrase, such as `roles, terms or votes`. */
 export function formatAspectList(aspects: readonly CoverageAspect[], conjunction: 'and' | 'or'): string {
-  const names: string[] = aspects.map((aspect) => COVERAGE_ASPECT_NAMES[aspect]);
-  const last = names.pop() ?? '';
-  return names.length === 0 ? last : `${names.join(', ')} ${conjunction} ${last}`;
+  const names = aspects.map((aspect) => COVERAGE_ASPECT_NAMES[aspect]);
+  return formatList(names, conjunction);
 }
 
 const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {

@@ -423,3 +423,17 @@ export class ElectionDetector {
     return firstNs;
   }
 }
+
+/**
+ * Finds the leaderless period that a failover is measured by: the first one after the last fault that was
+ * followed by any. Without such a fault, it is the run's first period.
+ *
+ * @param getLastFaultNs Returns the start of the last fault up to the given time, or 0 if there is none.
+ */
+export function findFailoverPeriod(
+  periods: readonly LeaderlessPeriodRow[],
+  getLastFaultNs: (untilNs: Nanoseconds) => Nanoseconds,
+): LeaderlessPeriodRow | undefined {
+  const faultNs = getLastFaultNs(periods.at(-1)?.fromNs ?? 0);
+  return periods.find(({ fromNs }) => fromNs >= faultNs);
+}

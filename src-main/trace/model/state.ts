@@ -205,3 +205,14 @@ export interface ClusterState {
    */
   perSecond?: number;
 }
+
+/** Returns the running leader with the highest term, if any. */
+export function findRunningLeader(nodes: readonly NodeState[]): NodeState | undefined {
+  const leaders = nodes.filter(({ role, status }) => role === 'leader' && status === 'running');
+  return leaders.sort((a, b) => b.term - a.term)[0];
+}
+
+/** True if the node's process has ended. A paused node is not down. */
+export function isNodeDown({ status }: Pick<NodeState, 'status'>): boolean {
+  return status === 'killed' || status === 'stopped' || status === 'failed';
+}

@@ -1,5 +1,6 @@
 /** Verifies a whole trace: its SQLite pages and the shape of its rows. */
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { pluralizePlain } from '../../text/words.ts';
 import type { VerificationScope } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { TraceConnection } from './connection.ts';
@@ -104,7 +105,7 @@ function findMalformedRows(database: SqliteDatabase, onProgress: (done: number) 
         .prepare(`SELECT count(*) FROM "${table.name}" NOT INDEXED WHERE (${form}) ${where}`)
         .pluck()
         .get() as number;
-      if (bad > 0) problems.push(`${bad} malformed ${bad === 1 ? 'row' : 'rows'} in ${table.name}`);
+      if (bad > 0) problems.push(`${pluralizePlain(bad, 'malformed row')} in ${table.name}`);
     } catch (error) {
       const problem = `${table.name}: ${getErrorMessage(error)}`;
       if (!problems.includes(problem)) problems.push(problem);

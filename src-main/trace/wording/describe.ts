@@ -1,4 +1,5 @@
 /** Turns events into one-sentence descriptions for users. This module does no I/O. */
+import { pluralizePlain } from '../../text/words.ts';
 import { describeOperatorEvent } from './describe-command.ts';
 import { describeServerWarning } from './describe-server-warning.ts';
 import { describeMembershipEvent, addThousandsSeparators } from './describe-membership.ts';
@@ -137,7 +138,7 @@ function describeNode(event: TraceEvent, words: ProtocolVocabulary): string | un
     case 'drop':
       return `${source} drops a message${splitEventId(event.message)[0] === source ? '' : ` from ${splitEventId(event.message)[0]}`}: ${event.reason}`;
     case 'persist-begun':
-      return `${source} starts writing ${event.rows} ${event.rows === 1 ? 'row' : 'rows'} to disk`;
+      return `${source} starts writing ${pluralizePlain(event.rows, 'row')} to disk`;
     case 'persist-completed':
       return describeSync(event, words);
     case 'apply':
@@ -239,7 +240,7 @@ function describeEnvironment(event: TraceEvent, words: ProtocolVocabulary): stri
     case 'complete':
       return `Operation ${event.operation}${describeReadMode(event.read)} completes: ${withReason(event.outcome, event.error, words)}${event.value === undefined ? '' : `, returning ${event.value ?? 'no value'}`}`;
     case 'run-started':
-      return `The run starts with ${event.nodes.length} ${event.nodes.length === 1 ? 'node' : 'nodes'}`;
+      return `The run starts with ${pluralizePlain(event.nodes.length, 'node')}`;
     case 'run-stopped':
       return `The run stops: ${event.reason}`;
     case 'inherited':
@@ -261,7 +262,7 @@ function describeVerdict({ rules }: Extract<TraceEvent, { kind: 'verdict' }>): s
   const named = (wanted: string): string[] =>
     rules.flatMap(({ rule, verdict }) => (verdict === wanted ? [rule] : []));
   const holding = countOutcomes(rules).holds;
-  const parts = [`${holding} ${holding === 1 ? 'rule holds' : 'rules hold'}`];
+  const parts = [pluralizePlain(holding, 'rule holds', 'rules hold')];
   for (const wanted of ['violated', 'unknown'])
     if (named(wanted).length > 0) parts.push(`${wanted}: ${named(wanted).join(', ')}`);
   return `Result of the live checks: ${parts.join('; ')}`;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatDuration } from '../../../src-main/api/index.ts';
+import { formatDuration, formatWholePercent } from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
@@ -16,7 +16,7 @@ const checks = useChecksStore();
 const PHASES = { rules: 'Checking rules', orders: 'Checking linearizability' } as const;
 const progressText = computed(() => {
   const { progress } = checks;
-  return progress === null ? null : `${PHASES[progress.phase]}, ${Math.floor(100 * progress.share)}%`;
+  return progress === null ? null : `${PHASES[progress.phase]}, ${formatWholePercent(progress.share)}`;
 });
 const summary = computed(() => {
   const { check, live } = checks;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { isNodeDown } from '../../../src-main/api/index.ts';
 import RoleShape from '../../components/RoleShape.vue';
 import type { Palette } from '../../drawing/palette.ts';
-import { isNodeDown } from '../../wording/nodes.ts';
 import LogTail from './LogTail.vue';
 import TimerRing from './TimerRing.vue';
 import { BOX_SIZES, type NodeBoxSize } from './topology/layout.ts';

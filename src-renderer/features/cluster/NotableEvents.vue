@@ -4,6 +4,7 @@ import type { EventDetail, EventKind, Role } from '../../../src-main/api/index.t
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -70,40 +71,26 @@ function withoutDuplicates(newestFirst: readonly EventDetail[]): EventDetail[] {
   return kept.reverse();
 }
 
-let isLoading = false;
-async function load(): Promise<void> {
-  if (isLoading) return;
-  isLoading = true;
-  try {
-    for (;;) {
-      const toNs = displayed.atNs + 1;
-      if (!run.info || cursor.atEdge) return;
-      const answer = await run.query('events', {
-        fromNs: 0,
-        toNs,
-        limit: QUERY_LIMIT,
-        newestFirst: true,
-        filter: { kinds: KINDS, notable: true },
-      });
-      const preempted = run.words.isLed
-        ? []
-        : (
-            await run.query('events', {
-              ...{ fromNs: Math.max(0, toNs - BALLOTS_NS), toNs, limit: BALLOTS_SHOWN, newestFirst: true },
-              filter: { kinds: ['ballot'], notable: true },
-            })
-          ).events;
-      loaded.value = [...withoutDuplicates(answer.events), ...preempted]
-        .sort((a, b) => b.event.atNs - a.event.atNs)
-        .slice(0, SHOWN);
-      if (displayed.atNs + 1 === toNs) return;
-    }
-  } catch {
-    // Ignore the error. The query that loads the cluster state fails for the same reason and already reports
-    // it.
-  } finally {
-    isLoading = false;
-  }
+const load = useQueryLoop(() => run.info && !cursor.atEdge && displayed.atNs + 1, loadEventsBefore);
+async function loadEventsBefore(toNs: number): Promise<void> {
+  const answer = await run.query('events', {
+    fromNs: 0,
+    toNs,
+    limit: QUERY_LIMIT,
+    newestFirst: true,
+    filter: { kinds: KINDS, notable: true },
+  });
+  const preempted = run.words.isLed
+    ? []
+    : (
+        await run.query('events', {
+          ...{ fromNs: Math.max(0, toNs - BALLOTS_NS), toNs, limit: BALLOTS_SHOWN, newestFirst: true },
+          filter: { kinds: ['ballot'], notable: true },
+        })
+      ).events;
+  loaded.value = [...withoutDuplicates(answer.events), ...preempted]
+    .sort((a, b) => b.event.atNs - a.event.atNs)
+    .slice(0, SHOWN);
 }
 watch(
   () => [run.info, cursor.atEdge, cursor.atEdge ? 0 : displayed.atNs],

@@ -1,4 +1,4 @@
-import { isVoter } from '../../../src-main/api/index.ts';
+import { isVoter, isNodeDown } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
@@ -9,7 +9,6 @@ import { createSelectedNodeCommand } from './selected-node-command.ts';
 import { WORKLOAD_PRESETS } from './workloads.ts';
 
 const ALIVE = new Set(['starting', 'running', 'paused']);
-const DOWN = new Set(['killed', 'stopped', 'failed']);
 
 /**
  * Returns the commands that control a running cluster. They act on the selected node or on the whole cluster.
@@ -131,7 +130,7 @@ export function createClusterCommands(): CommandDefinition[] {
       keys: ['H'],
       when: () => {
         if (control.ready !== true) return control.ready;
-        const broken = state.nodes.some((node) => node.status === 'paused' || DOWN.has(node.status));
+        const broken = state.nodes.some((node) => node.status === 'paused' || isNodeDown(node));
         return broken || (state.state?.faults.length ?? 0) > 0
           ? true
           : 'all nodes are up and no fault is active.';

@@ -1,6 +1,7 @@
-import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import type { MessageRow } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { readTimerValues } from '../timers/timers.ts';
 import {
@@ -54,8 +55,6 @@ export function useMessagesInFlight(): {
   const cursor = useCursorStore();
   const chunks = new Map<string, MessageChunk>();
   const changed = shallowRef(0);
-  let isLoading = false;
-  let stopped = false;
 
   const wanted = computed(() => {
     if (cursor.atEdge || !run.info) return null;
@@ -70,29 +69,24 @@ export function useMessagesInFlight(): {
     return `${run.runId}/${widthNs}/${at}`;
   }
 
-  async function fill(): Promise<void> {
-    if (isLoading) return;
-    isLoading = true;
-    try {
-      for (;;) {
-        const want = wanted.value;
-        if (!want || stopped) return;
-        const { widthNs } = want;
-        const missing = [want.at, want.next].find(
-          (at) => at !== null && at >= 0 && !chunks.has(keyOf(widthNs, at)),
-        );
-        if (missing === undefined || missing === null) return;
-        chunks.set(keyOf(widthNs, missing), await loadMessageChunk(run, cursor.rate, missing));
-        for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);
-        changed.value++;
-      }
-    } catch {
-      // Ignore the error. The query that loads the cluster state fails for the same reason and already
-      // reports it.
-    } finally {
-      isLoading = false;
-    }
+  /** Returns the first chunk that is needed but not loaded, if any. */
+  function findMissing(): { key: string; at: number } | undefined {
+    const want = wanted.value;
+    return [want?.at, want?.next]
+      .flatMap((at) =>
+        want && typeof at === 'number' && at >= 0 ? { key: keyOf(want.widthNs, at), at } : [],
+      )
+      .find(({ key }) => !chunks.has(key));
   }
+
+  const fill = useQueryLoop(
+    () => findMissing()?.key ?? null,
+    async (key) => {
+      chunks.set(key, await loadMessageChunk(run, cursor.rate, findMissing()?.at ?? 0));
+      for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);
+      changed.value++;
+    },
+  );
 
   watch(wanted, () => void fill(), { immediate: true });
   // Clear the cache when another run is opened, or when the view starts or stops following a live run. Chunks
@@ -101,9 +95,6 @@ export function useMessagesInFlight(): {
     () => [run.runId, cursor.atEdge],
     () => chunks.clear(),
   );
-  onScopeDispose(() => {
-    stopped = true;
-  });
 
   function flights(): MessageInFlight[] {
     const want = wanted.value;

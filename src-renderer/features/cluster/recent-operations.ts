@@ -3,6 +3,7 @@ import type { ComputedRef } from 'vue';
 import type { Nanoseconds, OperationBucket } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 const BUCKET_NS = 250e6;
@@ -32,27 +33,14 @@ export function useRecentOperations(): ComputedRef<RecentOperations> {
   const endNs = computed(
     () => Math.ceil(Math.max(displayed.atNs, BUCKET_NS * BUCKETS) / BUCKET_NS) * BUCKET_NS,
   );
-  let isLoading = false;
-
-  async function load(): Promise<void> {
-    if (isLoading) return;
-    isLoading = true;
-    try {
-      for (;;) {
-        const toNs = endNs.value;
-        const fromNs = toNs - BUCKET_NS * BUCKETS;
-        if (!run.info || cursor.atEdge) return;
-        const answer = await run.query('operationBuckets', { fromNs, toNs, buckets: BUCKETS });
-        loaded.value = { fromNs, toNs, buckets: answer.buckets };
-        if (endNs.value === toNs) return;
-      }
-    } catch {
-      // Ignore the error. The query that loads the cluster state fails for the same reason and already
-      // reports it.
-    } finally {
-      isLoading = false;
-    }
-  }
+  const load = useQueryLoop(
+    () => run.info && !cursor.atEdge && endNs.value,
+    async (toNs: number) => {
+      const fromNs = toNs - BUCKET_NS * BUCKETS;
+      const answer = await run.query('operationBuckets', { fromNs, toNs, buckets: BUCKETS });
+      loaded.value = { fromNs, toNs, buckets: answer.buckets };
+    },
+  );
   watch(
     () => [run.info, cursor.atEdge, cursor.atEdge ? 0 : endNs.value],
     () => void load(),

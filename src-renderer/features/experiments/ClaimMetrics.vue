@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ClaimMetric } from '../../../src-main/api/index.ts';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue, formatPercent } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { formatExpectedMetricRange, formatMetricWithUnit } from '../../wording/claims.ts';
 import { pluralize } from '../../wording/format.ts';
@@ -49,7 +49,7 @@ const noise = computed(() => {
   if (all.length === 0) return null;
   const late = Math.max(...all.map(({ timerLateMsP50 }) => timerLateMsP50 ?? 0));
   const stolen = Math.max(...all.map((one) => one.stolen ?? 0));
-  return `Worst-case noise: timers ${formatMillisecondsValue(late)} ms late, ${(stolen * 100).toFixed(1)}% of CPU time stolen.`;
+  return `Worst-case noise: timers ${formatMillisecondsValue(late)} ms late, ${formatPercent(stolen)} of CPU time stolen.`;
 });
 
 function isRange({ from, to }: ClaimMetric): boolean {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue, formatPercent } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
@@ -16,7 +16,7 @@ const facts = computed(() => {
   if (found === null) return [];
   const ms = (value: number | null): string =>
     value === null ? '–' : `${formatMillisecondsValue(value)} ms`;
-  const share = (value: number | null): string => (value === null ? '–' : `${(value * 100).toFixed(1)}%`);
+  const share = (value: number | null): string => (value === null ? '–' : formatPercent(value));
   return [
     { name: 'timer delay', value: `${ms(found.timerLateMsP50)}, p99 ${ms(found.timerLateMsP99)}` },
     { name: 'fsync time', value: ms(found.syncMsP50) },

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
+import { formatPercent } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { formatMeasurement } from '../../wording/format.ts';
 import ConfidenceNote from './ConfidenceNote.vue';
@@ -37,7 +38,7 @@ const rows = computed(() =>
       colour: colourOf(point.point),
       median: read(quantiles?.['p50']),
       high: read(quantiles?.[`p${last.value}`]),
-      split: share === undefined ? '' : `${(share * 100).toFixed(share < 0.1 ? 1 : 0)}%`,
+      split: share === undefined ? '' : formatPercent(share, share < 0.1 ? 1 : 0),
       distance: point.ksDistance === null ? '–' : point.ksDistance.toFixed(2),
       warning: point.noise?.warning ?? null,
     };

@@ -1,6 +1,10 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import { formatMillisecondsValue, PREDICTED_SPLIT_VOTE_RATE_INFO } from '../../../src-main/api/index.ts';
+import {
+  formatMillisecondsValue,
+  PREDICTED_SPLIT_VOTE_RATE_INFO,
+  formatPercent,
+} from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
 import { computeBoxPlot } from '../../components/charts/box-plot.ts';
 import type { LegendEntry } from '../../components/charts/chart-export.ts';
@@ -76,8 +80,7 @@ const figures = computed(() => {
     ...Object.values(rates).map((share) => ({
       name: 'split votes',
       value: (share * 100).toFixed(1),
-      unit:
-        expected === undefined ? '%' : `% (predicted for an ideal election: ${(expected * 100).toFixed(1)}%)`,
+      unit: expected === undefined ? '%' : `% (predicted for an ideal election: ${formatPercent(expected)})`,
       about: expected === undefined ? undefined : `This rate is ${PREDICTED_SPLIT_VOTE_RATE_INFO.assumes}.`,
     })),
     ...(point.censored > 0
@@ -193,7 +196,6 @@ const boxes = computed(() =>
 const table = computed<ChartTable>(() => {
   const quantiles = store.outcome?.quantiles ?? [];
   const names = Object.keys(store.points[0]?.rates ?? {});
-  const percent = (share: number): string => `${(share * 100).toFixed(1)}%`;
   const reference = store.points.find(({ point }) => point === store.reference);
   const than = reference === undefined ? '' : formatGridPointName(reference);
   return {
@@ -207,12 +209,12 @@ const table = computed<ChartTable>(() => {
         })),
       ),
       ...['max', 'mean'].map((name) => ({ name, read: formatMeasureValue })),
-      ...names.map((name) => ({ name: idToHeading(name), read: percent })),
+      ...names.map((name) => ({ name: idToHeading(name), read: formatPercent })),
       { name: 'max CDF gap to published curve', read: (share) => share.toFixed(3) },
       ...(reference === undefined
         ? []
         : [
-            { name: `larger than ${than}`, read: percent },
+            { name: `larger than ${than}`, read: formatPercent },
             { name: 'p (Mann–Whitney)', read: formatPValue },
             { name: `max CDF gap to ${than}`, read: (share: number) => share.toFixed(3) },
             { name: 'p (Kolmogorov–Smirnov)', read: formatPValue },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatEffectSize } from '../../../src-main/api/index.ts';
+import { formatEffectSize, formatPercent } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
@@ -20,7 +20,7 @@ const rows = computed(() =>
     const { larger, largerP, distance, distanceP } = comparison;
     return [
       {
-        ...{ point: point.point, name: formatGridPointName(point), larger: `${(larger * 100).toFixed(0)}%` },
+        ...{ point: point.point, name: formatGridPointName(point), larger: formatPercent(larger, 0) },
         effect: `median ${formatEffectSize(comparison, store.unit) ?? 'unknown'}, ${pluralize(point.trials, 'trial')}`,
         ...{
           largerP: formatPValue(largerP),

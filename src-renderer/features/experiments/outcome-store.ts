@@ -5,6 +5,7 @@ import type { GridPointResults, GridPointTrials, ExperimentResults } from '../..
 import type { ChartSelection } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import {
@@ -101,20 +102,12 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     if (!shown.value.includes(point)) toggle(point);
   }
 
-  let refreshing: Promise<void> | undefined;
-  let isAsked = false;
+  let requests = 0;
+  const reload = useQueryLoop(() => requests, load);
   /** Reloads the results. Calls made during a reload trigger one more reload afterwards. */
   function refresh(): Promise<void> {
-    isAsked = true;
-    refreshing ??= refreshWhileAsked();
-    return refreshing;
-  }
-  async function refreshWhileAsked(): Promise<void> {
-    while (isAsked) {
-      isAsked = false;
-      await load();
-    }
-    refreshing = undefined;
+    requests++;
+    return reload();
   }
 
   /** Loads the results, discarding the response if the selection has changed in the meantime. */

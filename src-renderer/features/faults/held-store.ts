@@ -4,6 +4,7 @@ import { countHeldMessages } from '../../../src-main/api/index.ts';
 import type { MessageDetail, MessageId } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useRunStore } from '../../stores/run.ts';
 import type { HeldMessageWithDestination } from './held-rows.ts';
 import { groupHeldByLink } from './held-rows.ts';
@@ -36,34 +37,26 @@ export const useHeldMessagesStore = defineStore('held', () => {
   /** The links for which the user has expanded the collapsed row of heartbeats. */
   const unfolded = ref(new Set<string>());
   const links = computed(() => groupHeldByLink(named.value, details.value, unfolded.value));
-  let isLoading = false;
   let soon: ReturnType<typeof setTimeout> | undefined;
   onScopeDispose(() => clearTimeout(soon));
 
   /**
    * Loads the message details. A message that was just sent may not be in the trace yet, so missing ones are
-   * retried shortly.
+   * retried shortly. On an error, the panel lists the messages without their details.
    */
-  async function loadDetails(): Promise<void> {
-    if (isLoading) return;
-    isLoading = true;
+  async function queryDetails(): Promise<void> {
     const { runId } = run;
     const known = new Map<MessageId, MessageDetail>();
-    try {
-      for (const { id } of named.value) {
-        const detail = details.value.get(id) ?? (await run.query('message', { id }));
-        if (detail) known.set(id, detail);
-      }
-      if (run.runId !== runId) return;
-      details.value = known;
-      clearTimeout(soon);
-      if (known.size < named.value.length) soon = setTimeout(() => void loadDetails(), RETRY_MS);
-    } catch {
-      // The panel can still list the messages without their details.
-    } finally {
-      isLoading = false;
+    for (const { id } of named.value) {
+      const detail = details.value.get(id) ?? (await run.query('message', { id }));
+      if (detail) known.set(id, detail);
     }
+    if (run.runId !== runId) return;
+    details.value = known;
+    clearTimeout(soon);
+    if (known.size < named.value.length) soon = setTimeout(() => void loadDetails(), RETRY_MS);
   }
+  const loadDetails = useQueryLoop(() => true, queryDetails);
   watch(
     () => named.value.map(({ id }) => id).join(),
     (ids) => {

@@ -6,6 +6,7 @@ import {
   parseLinkName,
   listLinksBetween,
   majoritySize,
+  pluralizePlain,
 } from '../../../src-main/api/index.ts';
 import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.ts';
 
@@ -162,7 +163,7 @@ export function describePartition(
       : able === undefined
         ? 'no side has a quorum'
         : `${able.join(', ')} ${able.length === 1 ? 'keeps' : 'keep'} a quorum`;
-  return `Blocks ${count} ${count === 1 ? 'link' : 'links'}; ${outcome}.`;
+  return `Blocks ${pluralizePlain(count, 'link')}; ${outcome}.`;
 }
 
 /** Returns the sender and the receiver of a link. */

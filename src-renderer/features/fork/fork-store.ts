@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { ForkResponse, ForkRequest } from '../../../src-main/api/index.ts';
+import { isNodeDown } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
@@ -75,7 +76,7 @@ export const useForkStore = defineStore('fork', () => {
       simulated: info.scenario !== null && (info.simulated !== undefined || info.profile === 'simulation'),
       live: run.live,
       leader: running.find(({ role }) => role === 'leader') ?? null,
-      down: nodes.filter(({ status }) => DOWN.has(status)).map(({ id }) => id),
+      down: nodes.filter(isNodeDown).map(({ id }) => id),
       paused: nodes.filter(({ status }) => status === 'paused').map(({ id }) => id),
       timersBefore: timers,
       timers: { ...timers },
@@ -119,8 +120,6 @@ export const useForkStore = defineStore('fork', () => {
 
   return { draft, answer, busy, error, problem, begin, start, close };
 });
-
-const DOWN: ReadonlySet<string> = new Set(['killed', 'stopped', 'failed']);
 
 function validateDraft({ timers, clients }: ForkDraft, isLed: boolean): string | null {
   const problem = validateTimers(timers, isLed);

@@ -6,6 +6,7 @@ import {
   readQuorums,
   formsQuorum,
   listVoters,
+  findRunningLeader,
 } from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import CommandButton from '../../components/CommandButton.vue';
@@ -31,12 +32,7 @@ const quorums = computed(() => (run.info ? readQuorums(run.info.options) : MAJOR
 const summary = computed(() => {
   const nodes = displayed.nodes;
   const running = nodes.filter((node) => node.status === 'running');
-  const leader = running
-    .filter((node) => node.role === 'leader')
-    .reduce<(typeof running)[number] | null>(
-      (best, node) => (!best || node.term > best.term ? node : best),
-      null,
-    );
+  const leader = findRunningLeader(nodes) ?? null;
   const inForce = getClusterConfiguration(nodes);
   const runs = new Set(running.map(({ id }) => id));
   const voters = inForce ? listVoters(inForce.configuration) : nodes.map(({ id }) => id);

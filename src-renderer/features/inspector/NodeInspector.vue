@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatWholePercent } from '../../../src-main/api/index.ts';
 import { isCommandHidden } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
@@ -9,12 +10,7 @@ import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getClusterConfiguration, getMembershipLabel } from '../../wording/membership.ts';
 import { listNodeDetails } from '../../wording/node-facts.ts';
-import {
-  CANNOT_COMMIT_LABEL,
-  describeNodeStatus,
-  formatWholePercent,
-  describeUncommittedEntries,
-} from '../../wording/nodes.ts';
+import { CANNOT_COMMIT_LABEL, describeNodeStatus, describeUncommittedEntries } from '../../wording/nodes.ts';
 import FaultList from '../faults/FaultList.vue';
 import FaultPicker from '../faults/FaultPicker.vue';
 import { usePartitionSidesStore } from '../faults/sides-store.ts';

@@ -10,6 +10,7 @@ import type {
   QueryResult,
 } from '../../../src-main/api/index.ts';
 import { computeAlignedTimeBuckets } from '../../drawing/ticks.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 
@@ -39,21 +40,23 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
   const data = shallowRef<LatencyData | null>(null);
   const error = ref<string | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let isLoading = false;
-  let ended = false;
   let lastMs = -Infinity;
 
   function scheduleLoad(): void {
     if (timer !== undefined) return;
-    timer = setTimeout(() => void load(), Math.max(0, lastMs + LIVE_MS - performance.now()));
+    const delayMs = Math.max(0, lastMs + LIVE_MS - performance.now());
+    timer = setTimeout(() => {
+      timer = undefined;
+      void load();
+    }, delayMs);
   }
 
-  async function load(): Promise<void> {
-    timer = undefined;
-    const runId = run.runId;
-    const endNs = Math.ceil(run.endNs);
-    if (isLoading || ended || !runId || endNs <= 0 || visibility.value === 'hidden') return;
-    isLoading = true;
+  const load = useQueryLoop(
+    () => run.runId !== null && run.endNs > 0 && visibility.value !== 'hidden',
+    query,
+  );
+  async function query(): Promise<void> {
+    const [runId, endNs] = [run.runId, Math.ceil(run.endNs)];
     lastMs = performance.now();
     try {
       const all = { fromNs: 0, toNs: endNs };
@@ -69,7 +72,7 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
         run.query('latencies', {}),
         run.words.isLed ? null : run.query('totals', {}),
       ]);
-      if (ended || run.runId !== runId) return;
+      if (run.runId !== runId) return;
       data.value = {
         endNs,
         elections: elections.elections,
@@ -82,10 +85,9 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
       };
       error.value = null;
     } catch (cause) {
-      if (!ended && run.runId === runId) error.value = getErrorMessage(cause);
+      if (run.runId === runId) error.value = getErrorMessage(cause);
     } finally {
-      isLoading = false;
-      if (!ended && run.live && data.value?.endNs !== Math.ceil(run.endNs)) scheduleLoad();
+      if (run.live && data.value?.endNs !== Math.ceil(run.endNs)) scheduleLoad();
     }
   }
 
@@ -99,9 +101,6 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
     { flush: 'sync' },
   );
   watch([() => run.runId, () => run.endNs, () => run.live, visibility], scheduleLoad, { immediate: true });
-  onScopeDispose(() => {
-    ended = true;
-    clearTimeout(timer);
-  });
+  onScopeDispose(() => clearTimeout(timer));
   return { data, error };
 }

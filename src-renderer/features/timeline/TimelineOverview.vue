@@ -7,6 +7,7 @@ import { createPalette } from '../../drawing/palette.ts';
 import { clampViewport, getViewportDurationNs, xToTime } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
@@ -53,33 +54,29 @@ const REFRESH_MS = 1_000;
 const SLIDER_VALUE_MS = 300;
 const BUCKET_PX = 4;
 let timer: ReturnType<typeof setTimeout> | undefined;
-let isLoading = false;
 let lastMs = -Infinity;
 
-async function load(): Promise<void> {
-  timer = undefined;
-  const runId = run.runId;
-  const endNs = Math.ceil(run.endNs);
-  if (isLoading || !runId || endNs <= 0 || size.value.widthPx < 50 || visibility.value === 'hidden') return;
-  isLoading = true;
-  lastMs = performance.now();
-  try {
+// On an error, the previous data stays. The main Timeline queries the same trace and reports the error.
+const load = useQueryLoop(
+  () => run.runId !== null && run.endNs > 0 && size.value.widthPx >= 50 && visibility.value !== 'hidden',
+  async () => {
+    const [runId, endNs] = [run.runId, Math.ceil(run.endNs)];
+    lastMs = performance.now();
     const buckets = Math.min(Math.max(Math.floor(plotPx.value / BUCKET_PX), 1), 2_000);
     const answer = await run.query('density', { fromNs: 0, toNs: endNs, buckets });
     if (run.runId !== runId) return;
     density.value = answer.buckets;
     bucketNs.value = endNs / buckets;
     loadedEndNs.value = endNs;
-  } catch {
-    // Keep the previous data and ignore the error. The main Timeline queries the same trace and already
-    // reports it.
-  } finally {
-    isLoading = false;
-  }
-}
+  },
+);
 function refresh(): void {
   if (timer !== undefined || loadedEndNs.value === Math.ceil(run.endNs)) return;
-  timer = setTimeout(() => void load(), Math.max(0, lastMs + REFRESH_MS - performance.now()));
+  const delayMs = Math.max(0, lastMs + REFRESH_MS - performance.now());
+  timer = setTimeout(() => {
+    timer = undefined;
+    void load();
+  }, delayMs);
 }
 watch(
   [() => run.runId, plotPx, visibility],

@@ -1,4 +1,5 @@
 /** Describes a linearizability violation in plain language, for students. */
+import { pluralizePlain } from '../../../text/words.ts';
 import type { LastValidOrder } from './last-order.ts';
 import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
@@ -41,8 +42,7 @@ export function listContradictingOperations({ few, others, object, moment }: Con
     const returned = completed === null ? 'never returned' : `returned at ${moment(completed)}`;
     return `  ${formatOperationWithClient(operation)}: called at ${moment(invoked)}, ${returned} [${id}]`;
   });
-  const before =
-    left === 0 ? [] : [`  (${left} earlier ${left === 1 ? 'operation' : 'operations'} not shown)`];
+  const before = left === 0 ? [] : [`  (${pluralizePlain(left, 'earlier operation')} not shown)`];
   return [`${heading}${rest}:`, ...before, ...lines].join('\n');
 }
 
@@ -72,7 +72,7 @@ export function describeContradiction(contradiction: Contradiction): readonly st
 function orderText({ last: { steps }, model, object }: Contradiction): string {
   const parts = steps.slice(-STEPS_SHOWN_MAX).map(({ operation }) => formatOperationWithClient(operation));
   const left = steps.length - parts.length;
-  if (left > 0) parts.unshift(`${left} earlier ${left === 1 ? 'operation' : 'operations'}`);
+  if (left > 0) parts.unshift(pluralizePlain(left, 'earlier operation'));
   return `${parts.join(', then ')}; ${object} then ${holdsText(model, [steps.at(-1)?.state ?? model.initial])}`;
 }
 

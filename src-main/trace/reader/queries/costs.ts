@@ -3,6 +3,7 @@
  * same metrics, but this implementation scales to traces of any length.
  */
 import { getMeasureCertainty, COST_MEASURES } from '../../model/certainty.ts';
+import { findFailoverPeriod } from '../../model/elections.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { ConsensusCosts } from '../../model/run-metrics.ts';
@@ -14,6 +15,7 @@ import type { QueryableTrace } from '../queryable-trace.ts';
 import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
+import { CATCH_UP_TYPES } from './cost-sql.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
 import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findSlotsRecoveredByNewLeader } from './recovered-slots.ts';
@@ -101,24 +103,19 @@ function perCommandCosts(
   };
 }
 
-/**
- * Finds the election that completed the failover. It takes the last fault that was followed by a leaderless
- * period, and returns the election that ended the first such period. If there is no such fault, it uses the
- * run's first leaderless period.
- */
+/** Finds the election that completed the failover. */
 function findFailover(
   trace: QueryableTrace,
   endNs: Nanoseconds,
   elections: readonly ElectionRow[],
 ): ElectionRow | undefined {
   const lost = readLeaderlessPeriods(trace.database, ELECTIONS_MAX).filter(({ fromNs }) => fromNs <= endNs);
-  const faultNs = trace
+  const lastFault = trace
     .statement(
       `SELECT coalesce(max(at_ns), 0) FROM event INDEXED BY event_by_kind WHERE kind = 'fault-started' AND at_ns <= ?`,
     )
-    .pluck()
-    .get(lost.at(-1)?.fromNs ?? 0) as Nanoseconds;
-  const period = lost.find(({ fromNs }) => fromNs >= faultNs);
+    .pluck();
+  const period = findFailoverPeriod(lost, (untilNs) => lastFault.get(untilNs) as Nanoseconds);
   return elections.find(({ number }) => number === period?.election);
 }
 
@@ -140,7 +137,7 @@ function leaderChangeCosts(
         UNION ALL
         SELECT bytes FROM message INDEXED BY message_by_rank
         WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @electedNs
-          AND type IN ('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply') AND @leader IN (sender, receiver)
+          AND type IN ${CATCH_UP_TYPES} AND @leader IN (sender, receiver)
       )`,
     )
     .get({ lostNs: lostNs ?? 0, endNs, number, term, leader, electedNs }) as Pick<

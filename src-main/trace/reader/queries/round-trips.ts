@@ -5,6 +5,7 @@
 import { splitEventId } from '../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
+import { CHAIN_START_KINDS, IS_ACKNOWLEDGED_WRITE } from './cost-sql.ts';
 
 /**
  * Writes are sampled from this many intervals across the run. A sample is enough, because a stable leader
@@ -16,11 +17,6 @@ const WRITES_PER_INTERVAL = 25;
 const ANSWERS_PER_INTERVAL = 5_000;
 /** Limits the length of a causal chain, because an untrusted trace may contain a cycle. */
 const CAUSES_MAX = 1_000;
-/**
- * The kinds of events at which to stop following a causal chain. Their own causes are unrelated to the write
- * being traced.
- */
-const BEGINNINGS: ReadonlySet<EventKind> = new Set(['timer-fired', 'operator', 'invoke']);
 
 interface Cause {
   readonly kind: EventKind;
@@ -48,7 +44,7 @@ function answeredWrites(trace: QueryableTrace, endNs: Nanoseconds): Map<number, 
     `SELECT key, cause FROM (
       SELECT key, cause, body FROM event INDEXED BY event_by_kind
       WHERE kind = 'answer' AND at_ns >= ? AND at_ns <= ? ORDER BY at_ns LIMIT ${ANSWERS_PER_INTERVAL}
-    ) WHERE body ->> '$.outcome' = 'ok' AND body ->> '$.read' IS NULL LIMIT ${WRITES_PER_INTERVAL}`,
+    ) WHERE ${IS_ACKNOWLEDGED_WRITE} LIMIT ${WRITES_PER_INTERVAL}`,
   );
   const found = new Map<number, EventId | null>();
   for (let interval = 0; interval < SAMPLE_INTERVALS; interval++) {
@@ -61,13 +57,13 @@ function answeredWrites(trace: QueryableTrace, endNs: Nanoseconds): Map<number, 
 
 function messagesBefore(trace: QueryableTrace, cause: EventId | null): number {
   const event = trace.statement(
-    'SELECT kind, cause FROM event WHERE source = ? AND incarnation = ? AND seq = ?',
+    `SELECT kind, cause FROM event WHERE source = ? AND incarnation = ? AND seq = ? AND kind NOT IN ${CHAIN_START_KINDS}`,
   );
   let messages = 0;
   let next = cause;
   for (let followed = 0; next !== null && followed < CAUSES_MAX; followed++) {
     const found = event.get(...splitEventId(next)) as Cause | undefined;
-    if (found === undefined || BEGINNINGS.has(found.kind)) break;
+    if (found === undefined) break;
     if (found.kind === 'send') messages++;
     next = found.cause;
   }

@@ -5,6 +5,7 @@
 import type { Nanoseconds } from '../../model/events.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import type { CommandCounter } from './command-count.ts';
+import { IS_LOG_CHANGE_OR_WRITE } from './cost-sql.ts';
 
 const SAMPLE_INTERVALS = 20;
 /**
@@ -33,7 +34,7 @@ export function estimateFsyncsPerCommand(
       `SELECT count(*) FROM (
         SELECT kind, lag(kind) OVER (PARTITION BY source ORDER BY incarnation, seq) AS earlier
         FROM event INDEXED BY event_by_kind
-        WHERE kind IN ('append', 'accept', 'choose', 'truncate', 'snapshot', 'compact', 'persist-begun')
+        WHERE ${IS_LOG_CHANGE_OR_WRITE}
           AND at_ns >= ? AND at_ns < ?
       ) WHERE kind = 'persist-begun'${isLed ? " AND earlier <> 'persist-begun'" : ''}`,
     )

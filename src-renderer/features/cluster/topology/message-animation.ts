@@ -3,6 +3,7 @@ import {
   type MessageRow,
   type Nanoseconds,
   type NodeId,
+  pluralizePlain,
 } from '../../../../src-main/api/index.ts';
 
 /** A message in flight, as drawn in the topology. */
@@ -133,7 +134,7 @@ export function formatMessageLabel({ type, granted, entries }: MessageRow): stri
   switch (mark) {
     case 'entries':
       if (entries === 0) return 'heartbeat';
-      return `${type}, ${entries} ${entries === 1 ? 'entry' : 'entries'}`;
+      return `${type}, ${pluralizePlain(entries, 'entry', 'entries')}`;
     case 'snapshot':
       return 'snapshot';
     case 'snapshot-reply':

@@ -1,5 +1,11 @@
 /** Computes what the picture of each node shows. The window, its table and exported images share the result. */
-import { readElectionTimer, readQuorums, resolveQuorumSize } from '../../../../src-main/api/index.ts';
+import {
+  readElectionTimer,
+  readQuorums,
+  resolveQuorumSize,
+  isNodeDown,
+  findRunningLeader,
+} from '../../../../src-main/api/index.ts';
 import type {
   ClusterState,
   Coverage,
@@ -16,7 +22,6 @@ import {
   getNodeAriaLabel,
   getNodeDetailLine,
   getRoleOrStatusLabel,
-  isNodeDown,
 } from '../../../wording/nodes.ts';
 import { findCutOffLeaders } from '../../faults/sides-store.ts';
 
@@ -103,9 +108,7 @@ export function buildNodeModels(
  * so that extra entries on a crashed node do not count.
  */
 function getHighestIndex(nodes: readonly NodeState[]): number {
-  const leaders = nodes.filter(({ role, status }) => role === 'leader' && status === 'running');
-  const [newest] = leaders.toSorted((a, b) => b.term - a.term);
-  return newest?.lastIndex ?? Math.max(0, ...nodes.map((node) => node.lastIndex));
+  return findRunningLeader(nodes)?.lastIndex ?? Math.max(0, ...nodes.map((node) => node.lastIndex));
 }
 
 function countVotes(

@@ -1,0 +1,15 @@
+/** Formats a count with thousands separators and a singular or plural noun: `1 node`, `12,480 events`. */
+export function pluralize(count: number, one: string, many = `${one}s`): string {
+  return `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+}
+
+/** Like {@link pluralize}, but without thousands separators, as the command line prints counts. */
+export function pluralizePlain(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}
+
+/** Joins names into a list: `n1, n3 and n4`. */
+export function formatList(names: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
+  const last = names.at(-1) ?? '';
+  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} ${conjunction} ${last}`;
+}
