@@ -3,12 +3,7 @@
  * blocking the caller.
  */
 import type { NodeId } from '../consensus/replica.ts';
-
-/**
- * A node that has not replied for this long is unresponsive. It may have been stopped externally or be stuck
- * in a task.
- */
-export const ACKNOWLEDGEMENT_TIMEOUT_MS = 5_000;
+import { ACKNOWLEDGEMENT_TIMEOUT_MS } from '../systems/member.ts';
 
 export const UNRESPONSIVE_NODE_MESSAGE = `it has not responded for ${ACKNOWLEDGEMENT_TIMEOUT_MS / 1_000} s; kill it, or find out what is blocking it`;
 

@@ -3,7 +3,7 @@ import { withDefaultReplicationOptions } from '../consensus/log-options.ts';
 import { parseProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { LoadGeneratorStartMessage, PeerAddress } from '../node/node-messages.ts';
-import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
+import type { System } from '../systems/system.ts';
 import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
 import type { NodeStartSettings } from './cluster-nodes.ts';
 import type { ForkedRunInitialState } from './restore-disks.ts';
@@ -70,6 +70,7 @@ export function createLoadGeneratorStartMessage(
   config: ClusterConfig,
   run: SharedRunSettings,
   members: PeerAddress[],
+  system: System,
 ): LoadGeneratorStartMessage {
   return {
     ...commonStartFields(config, run),
@@ -78,8 +79,8 @@ export function createLoadGeneratorStartMessage(
     members,
     timeoutMs: config.operationTimeoutMs,
     reads: withDefaultReplicationOptions(config.options).reads,
-    asksAny: isLeaderlessProtocol(config.header.protocol),
-    retries: config.options.clientSessions,
+    system: { id: system.id, module: system.module },
+    ...system.clients(config.header.protocol, config.options),
     ...(config.fork === undefined ? {} : { operationsFrom: config.fork.restoration.operationsFrom }),
   };
 }

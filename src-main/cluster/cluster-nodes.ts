@@ -10,7 +10,8 @@ import type { NodeStartMessage, PeerAddress } from '../node/node-messages.ts';
 import type { EventId } from '../trace/model/events.ts';
 import { compareNodeIds } from '../trace/model/reducer.ts';
 import { withElectionsDelayed } from './forked-start.ts';
-import type { ClusterMember } from './member.ts';
+import { adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
+import type { MemberHost } from '../systems/system.ts';
 import type { ClusterPorts } from './ports.ts';
 import { RequestRejectedError } from './refused.ts';
 
@@ -30,13 +31,6 @@ export type NodeStartSettings = Pick<
   | 'hashAt'
 >;
 
-/**
- * Creates a cluster member.
- *
- * @param diskCopy The folder in which a copy of the node's disk can be saved.
- */
-export type MemberFactory = (start: NodeStartMessage, diskCopy: string) => ClusterMember;
-
 export class ClusterNodes {
   #common: NodeStartSettings;
   /**
@@ -45,7 +39,7 @@ export class ClusterNodes {
    */
   readonly #folder: string;
   readonly #ports: ClusterPorts;
-  readonly #makeMember: MemberFactory;
+  readonly #host: MemberHost;
   /** All nodes, including removed ones, sorted by number. */
   readonly #nodes: ClusterMember[];
   #addresses: readonly PeerAddress[];
@@ -59,13 +53,13 @@ export class ClusterNodes {
     folder: string,
     first: readonly PeerAddress[],
     ports: ClusterPorts,
-    makeMember: MemberFactory,
+    host: MemberHost,
     restored: readonly RestoredNode[] = [],
   ) {
     this.#common = common;
     this.#folder = folder;
     this.#ports = ports;
-    this.#makeMember = makeMember;
+    this.#host = host;
     this.#addresses = first;
     const known = new Map(restored.map((node) => [node.id, node]));
     const storage: Record<NodeId, StorageId> = {};
@@ -130,7 +124,7 @@ export class ClusterNodes {
     if (known === undefined) {
       this.#nodes.push(node);
       this.#nodes.sort((a, b) => compareNodeIds(a.id, b.id));
-    } else node.resetDisk(randomUUID());
+    } else diskOf(node).reset(randomUUID());
     return node;
   }
 
@@ -138,12 +132,12 @@ export class ClusterNodes {
   setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void {
     const options = mergeOptionChanges(this.#common.options, changes);
     this.#common = { ...this.#common, options };
-    for (const node of this.#nodes) node.setOptions(options, changes, cause);
+    for (const node of this.#nodes) adminOf(node).setOptions(options, changes, cause);
   }
 
   /** Sends the current addresses to all nodes, including those that start later. */
   broadcastAddresses(): void {
-    for (const node of this.#nodes) node.updateAddresses(this.#addresses);
+    for (const node of this.#nodes) node.admin?.updateAddresses(this.#addresses);
   }
 
   /** Removes a node from the address list. */
@@ -169,6 +163,6 @@ export class ClusterNodes {
       storageId,
       witness: path.join(this.#folder, 'witness', id),
     };
-    return this.#makeMember(start, path.join(this.#folder, 'copies', id));
+    return this.#host.create(start, path.join(this.#folder, 'copies', id));
   }
 }

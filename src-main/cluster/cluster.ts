@@ -21,19 +21,19 @@ import type { ClusterConfig } from './cluster-config.ts';
 import type { HealResult } from './fault-manager.ts';
 import { LoadGeneratorUnavailableError, type Workload } from './load-supervisor.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
-import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { STOP_GRACE_MS, adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
 import { RequestRejectedError } from './refused.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
-import { getAbilities } from '../trace/model/abilities.ts';
+import { getAbilities, type Abilities } from '../trace/model/abilities.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
 export { RequestRejectedError } from './refused.ts';
 export type { ClusterRunResult, ClusterEvents } from './run.ts';
 export type { Workload } from './load-supervisor.ts';
 
-/** A cluster of Quorum Lab's own node processes. */
+/** A cluster of real processes, of the system that the run's header names. */
 export class Cluster implements RunningCluster {
   readonly #run: ClusterRun;
   readonly #lifecycle: NodeLifecycle;
@@ -54,6 +54,10 @@ export class Cluster implements RunningCluster {
 
   get protocol(): ProtocolId {
     return parseProtocolId(this.#run.config.header.protocol);
+  }
+
+  get systemAbilities(): Abilities {
+    return this.#run.system.abilities;
   }
 
   get platform(): string {
@@ -167,7 +171,7 @@ export class Cluster implements RunningCluster {
       throw new RequestRejectedError(
         `${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release held messages.`,
       );
-    const released = await receiver.release(which, how, cause);
+    const released = await receiver.links.release(which, how, cause);
     if (released === undefined)
       throw new RequestRejectedError(`${node} did not confirm that it released its held messages.`);
     return released;
@@ -235,7 +239,7 @@ export class Cluster implements RunningCluster {
       throw new RequestRejectedError(
         `${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`,
       );
-    node.operate(command, cause);
+    adminOf(node).operate(command, cause);
   }
 
   /**
@@ -261,8 +265,9 @@ export class Cluster implements RunningCluster {
   async replaceDisk(id: NodeId, cause?: EventId): Promise<void> {
     this.#assertRunning();
     const node = this.node(id);
+    const disk = diskOf(node);
     if (node.alive) await node.stop(STOP_GRACE_MS, cause);
-    node.resetDisk(randomUUID());
+    disk.reset(randomUUID());
     await this.#run.faults.restart(id, cause);
   }
 
@@ -277,7 +282,7 @@ export class Cluster implements RunningCluster {
       throw new RequestRejectedError(
         `${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`,
       );
-    await node.copyDisk(cause);
+    await diskOf(node).copy(cause);
   }
 
   /**

@@ -11,7 +11,7 @@ import { createSeededRandom } from '../node/random.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
 import { checkFaultPrecondition } from '../trace/model/faults/preconditions.ts';
-import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { STOP_GRACE_MS, diskOf, type ClusterMember } from '../systems/member.ts';
 import { RequestRejectedError } from './refused.ts';
 import { getAbilities } from '../trace/model/abilities.ts';
 
@@ -26,10 +26,10 @@ export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): vo
   const refusal = checkFaultPrecondition(fault, node);
   if (refusal !== undefined) throw new RequestRejectedError(refusal);
   if (type === 'bit-rot') {
-    const nothing = explainWhyFileCannotBeCorrupted(node.folder, fault.file);
+    const nothing = explainWhyFileCannotBeCorrupted(diskOf(node).folder, fault.file);
     if (nothing !== undefined) throw new RequestRejectedError(`Cannot flip a bit on ${node.id}: ${nothing}.`);
   }
-  if (type === 'stale-disk' && !node.hasDiskCopy)
+  if (type === 'stale-disk' && !diskOf(node).hasCopy)
     throw new RequestRejectedError(
       `There is no copy of the disk of ${node.id}. Make one first with copy-disk.`,
     );
@@ -60,17 +60,17 @@ export function getOutOfProcessFaultHandler(
     case 'bit-rot':
       return async (node, cause) => {
         await node.kill(cause);
-        flipRandomBit(node.folder, fault.file, createSeededRandom(fault.seed ?? 0));
+        flipRandomBit(diskOf(node).folder, fault.file, createSeededRandom(fault.seed ?? 0));
       };
     case 'stale-disk':
       return async (node, cause) => {
         await node.kill(cause);
-        restoreDiskCopy(node.diskCopy, node.folder);
+        restoreDiskCopy(diskOf(node).copyFolder, diskOf(node).folder);
       };
     case 'wiped-disk':
       return async (node, cause) => {
         await node.kill(cause);
-        wipeDisk(node.folder);
+        wipeDisk(diskOf(node).folder);
       };
     default:
       return undefined;
@@ -78,6 +78,7 @@ export function getOutOfProcessFaultHandler(
 }
 
 /** Discards the unsynced data on the disk of a node that lost power. */
-export function discardUnsyncedData({ folder, witness }: ClusterMember, loss: FaultOf<'power-loss'>): void {
+export function discardUnsyncedData(node: ClusterMember, loss: FaultOf<'power-loss'>): void {
+  const { folder, witness } = diskOf(node);
   applyPowerLoss(folder, loss.kept ?? 0, witness);
 }

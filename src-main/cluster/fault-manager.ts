@@ -30,7 +30,7 @@ import {
   awaitAcknowledgements,
   type NodeAcknowledgements,
 } from './acknowledgements.ts';
-import type { ClusterMember } from './member.ts';
+import type { ClusterMember } from '../systems/member.ts';
 import { RequestRejectedError } from './refused.ts';
 
 /** The result of healing a cluster. */
@@ -181,7 +181,7 @@ export class FaultManager {
     const over = this.#active.on(id).filter(({ fault }) => takesNodeDown(fault) || fault.type === 'pause');
     const others = this.#active.concerning(id).filter((acting) => !over.some((one) => one.id === acting.id));
     this.#takeUnsynced(id);
-    await this.#node(id).setFaults(others);
+    await this.#node(id).links.setFaults(others);
     await this.#node(id).start(cause);
     for (const fault of over) this.#active.end(fault.id, cause);
     this.#active.endOutside(id, cause);
@@ -350,7 +350,7 @@ export class FaultManager {
   #notifyNodes(nodes: readonly NodeId[]): NodeAcknowledgements {
     const present = this.#nodes.present.filter(({ id }) => nodes.includes(id));
     return awaitAcknowledgements(
-      new Map(present.map((node) => [node.id, node.setFaults(this.#active.concerning(node.id))])),
+      new Map(present.map((node) => [node.id, node.links.setFaults(this.#active.concerning(node.id))])),
     );
   }
 

@@ -11,7 +11,7 @@ import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { ClusterConfig } from './cluster-config.ts';
-import type { ClusterMember } from './member.ts';
+import { adminOf, type ClusterMember } from '../systems/member.ts';
 import type { ForkedRunInitialState } from './restore-disks.ts';
 
 export interface ForkedCluster {
@@ -105,7 +105,7 @@ async function elect(
   await delay(LINKS_MS);
   if (leader !== null) {
     const cause = cluster.recordOperator({ kind: 'campaign', node: leader }, ORIGIN);
-    cluster.node(leader).operate({ kind: 'campaign' }, cause);
+    adminOf(cluster.node(leader)).operate({ kind: 'campaign' }, cause);
     const { min, max } = HEAD_START_MS;
     await delay(Math.min(Math.max(options.electionTimeoutMs.max, min), max));
   }
@@ -113,7 +113,7 @@ async function elect(
   const { electionTimeoutMs } = options;
   const cause = cluster.recordOperator({ kind: 'set-options', options: { electionTimeoutMs } }, ORIGIN);
   for (const { id, status } of nodes)
-    if (status !== 'down') cluster.node(id).setOptions(options, { electionTimeoutMs }, cause);
+    if (status !== 'down') adminOf(cluster.node(id)).setOptions(options, { electionTimeoutMs }, cause);
 }
 
 /**
@@ -131,7 +131,8 @@ export function verifyCommittedEntries(
   if (committed === null) return [];
   const same: NodeId[] = [];
   for (const { id, commit } of nodes) {
-    const { hash, ready } = cluster.node(id);
+    const { disk, ready } = cluster.node(id);
+    const hash = disk?.hash;
     if (!ready || hash === undefined) continue;
     if (hash === committed.hash) same.push(id);
     else if (commit >= committed.index)

@@ -8,7 +8,7 @@ import { NODES_MAX } from './cluster-config.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
-import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { STOP_GRACE_MS, type ClusterMember } from '../systems/member.ts';
 import { RequestRejectedError } from './refused.ts';
 import type { MessageStepModeController } from './step-mode.ts';
 

@@ -31,8 +31,9 @@ import { SupervisorEventWriter } from './lab-spool.ts';
 import type { RunVerdict } from '../checks/live/live-check-messages.ts';
 import { CheckerSupervisor } from './checker-supervisor.ts';
 import { LoadGeneratorSupervisor } from './load-supervisor.ts';
-import { STOP_GRACE_MS } from './member.ts';
-import { NodeSupervisor } from './node-supervisor.ts';
+import { STOP_GRACE_MS } from '../systems/member.ts';
+import type { MemberHost, OpenHost, System } from '../systems/system.ts';
+import { getSystem } from '../systems/systems.ts';
 import { ClusterPorts } from './ports.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { RecorderSupervisor } from './recorder-supervisor.ts';
@@ -52,8 +53,8 @@ export interface ClusterEvents {
    */
   stoppedAt?(finding: NewFinding, frozen: Promise<string | undefined>): void;
   /**
-   * Called when the trace reaches a limit. The cluster must then be stopped, so that nothing goes unrecorded.
-   * It may be called more than once.
+   * Called when the trace reaches a limit or the system cannot continue. The cluster must then be stopped, so
+   * that nothing goes unrecorded. It may be called more than once.
    */
   limitReached?(reason: string): void;
   /** Called if recording cannot continue. The cluster keeps running. */
@@ -71,6 +72,7 @@ export interface ClusterRunResult {
 export class ClusterRun {
   readonly originNs: bigint;
   readonly config: ClusterConfig;
+  readonly system: System;
   readonly spool: SupervisorEventWriter;
   readonly recording: RecorderSupervisor | undefined;
   readonly checking: CheckerSupervisor | undefined;
@@ -81,12 +83,20 @@ export class ClusterRun {
   readonly freeze: FreezeOnViolationController;
   readonly #events: ClusterEvents;
   readonly #ports: ClusterPorts;
+  readonly #host: MemberHost;
   readonly #reaper: ChildProcessReaper;
   #sameCommitted: readonly NodeId[] = [];
   #ending: Promise<ClusterRunResult> | undefined;
 
-  private constructor(config: ClusterConfig, ports: ClusterPorts, events: ClusterEvents) {
+  private constructor(
+    config: ClusterConfig,
+    system: System,
+    openHost: OpenHost,
+    ports: ClusterPorts,
+    events: ClusterEvents,
+  ) {
     this.config = config;
+    this.system = system;
     this.#events = events;
     this.#ports = ports;
     const members: PeerAddress[] = [];
@@ -123,21 +133,23 @@ export class ClusterRun {
     }
     const common = { spoolFolder, originNs: this.originNs, secret };
     this.load = new LoadGeneratorSupervisor(
-      createLoadGeneratorStartMessage(config, common, members),
+      createLoadGeneratorStartMessage(config, common, members, system),
       this.#reaper,
       record,
     );
+    this.#host = openHost({
+      reaper: this.#reaper,
+      record,
+      down: (node, type, parameters) => this.faults.wentDown(node, type, parameters),
+      changed: () => events.changed?.(),
+      failed: (reason) => events.limitReached?.(reason),
+    });
     this.nodes = new ClusterNodes(
       createNodeStartSettings(config, common),
       config.folder,
       members,
       ports,
-      (start, diskCopy) =>
-        new NodeSupervisor(start, diskCopy, this.#reaper, {
-          record,
-          down: (node, type, parameters) => this.faults.wentDown(node, type, parameters),
-          changed: () => events.changed?.(),
-        }),
+      this.#host,
       config.fork?.restoration.nodes,
     );
     this.faults = new FaultManager(this.nodes, (payload, cause) => {
@@ -181,6 +193,8 @@ export class ClusterRun {
     if (ids.length < NODES_MIN || ids.length > NODES_MAX) {
       throw new Error(`A cluster must have ${NODES_MIN} to ${NODES_MAX} nodes, not ${ids.length}.`);
     }
+    const system = getSystem(config.header.system?.id);
+    const openHost = await system.loadHost();
     const ports = await ClusterPorts.claim();
     const forget = remover([
       config.folder,
@@ -190,7 +204,7 @@ export class ClusterRun {
     let run: ClusterRun | undefined;
     try {
       mkdirSync(config.folder, { recursive: true });
-      run = new ClusterRun(config, ports, events);
+      run = new ClusterRun(config, system, openHost, ports, events);
       run.spool.record({ kind: 'run-started', nodes: ids });
       if (config.fork === undefined) await run.#startNew();
       else await run.#startForked(config.fork);
@@ -247,6 +261,7 @@ export class ClusterRun {
     await this.load.stop(this.config.operationTimeoutMs + STOP_GRACE_MS);
     this.faults.close();
     await Promise.all(this.nodes.every.map((node) => node.retire(STOP_GRACE_MS)));
+    await this.#host.close?.();
     this.spool.record({ kind: 'run-stopped', reason });
     try {
       // Finish the checks first, so that the last findings are in the trace before it is closed.
@@ -283,7 +298,7 @@ export class ClusterRun {
     this.#ending = Promise.resolve({ events: 0, gaps: 0 });
     this.faults.close();
     await Promise.all([this.load.abandon(), ...this.nodes.every.map((node) => node.abandon())]);
-    await Promise.all([this.recording?.abandon(), this.checking?.abandon()]);
+    await Promise.all([this.#host.close?.(), this.recording?.abandon(), this.checking?.abandon()]);
     this.#releaseResources();
   }
 }

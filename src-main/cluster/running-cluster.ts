@@ -17,7 +17,7 @@ import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { HealResult } from './fault-manager.ts';
 import type { Workload } from './load-supervisor.ts';
-import type { ClusterMember, QueryableNodeState } from './member.ts';
+import type { ClusterMember, QueryableNodeState } from '../systems/member.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
 import type { ClusterRunResult } from './run.ts';
 import type { Abilities } from '../trace/model/abilities.ts';

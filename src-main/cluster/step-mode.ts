@@ -84,7 +84,7 @@ export class MessageStepModeController {
   async step(cause: EventId): Promise<NodeId> {
     const waiting = await Promise.all(
       this.#nodes.present.map(async (node) => {
-        const sinceNs = await node.heldSinceNs();
+        const sinceNs = await node.links.heldSinceNs();
         if (sinceNs === undefined)
           throw new RequestRejectedError(
             `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_NODE_MESSAGE}.`,
@@ -94,7 +94,7 @@ export class MessageStepModeController {
     );
     const next = waiting.reduce((oldest, one) => (one.sinceNs < oldest.sinceNs ? one : oldest));
     if (next.sinceNs === Infinity) throw new RequestRejectedError('There are no held messages.');
-    const released = await next.node.release('next', 'deliver', cause);
+    const released = await next.node.links.release('next', 'deliver', cause);
     if (released !== 1) throw new RequestRejectedError(`${next.node.id} did not release its held message.`);
     return next.node.id;
   }

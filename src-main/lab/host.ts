@@ -6,6 +6,7 @@ import { getAppVersion } from '../runtime/version.ts';
 import type { AvailableFeatures } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { UPLOAD_BYTES_MAX } from './file-opener.ts';
+import { SYSTEMS } from '../systems/systems.ts';
 import { getAbilities } from '../trace/model/abilities.ts';
 
 const CLIENTS_MAX = 256;
@@ -35,6 +36,7 @@ export function getHostCapabilities(host: HostEnvironment, dataFolder: string): 
     platform: process.platform,
     version: getAppVersion(),
     pause: noPause === undefined ? { available: true } : { available: false, reason: `${noPause}.` },
+    systemAbilities: Object.fromEntries(SYSTEMS.map(({ id, abilities }) => [id, abilities])),
     openDialog:
       host.openDialog !== undefined
         ? { available: true }

@@ -276,12 +276,12 @@ export class LiveRun {
       setTimeout(PERFORMED_MS_MAX, undefined, { ref: false }),
     ]);
     const { verdict } = await this.#cluster.stop(reason).finally(() => this.#memory?.end());
-    const { traceFile, folder } = this;
+    const { header, traceFile, folder } = this;
     const [scenario, memory] = [this.#scenario, this.#memory];
     if (scenario === undefined || memory === undefined || isLeft) return undefined;
     const met = listUnevaluatedExpectations(scenario, new Set(), this.#cluster.protocol);
     const seen = performed ?? { failure: null, interrupted: true, met, faults: {} };
-    return () => evaluateProcessRun({ scenario, traceFile, folder }, seen, verdict, memory);
+    return () => evaluateProcessRun({ scenario, header, traceFile, folder }, seen, verdict, memory);
   }
 
   /** True if the run's scenario has been aborted, but the cluster is neither frozen nor being stopped. */

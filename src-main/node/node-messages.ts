@@ -132,9 +132,17 @@ type KeyCall =
   /** Compare-and-set. If `expected` is omitted, it succeeds only if the key does not exist. */
   | { call: 'cas'; key: string; expected?: string; value: string };
 
+/** Tells a child process which system to load. See `System` for the fields. */
+export interface SystemReference {
+  id: string;
+  module?: string | undefined;
+}
+
 /** The first message sent to the load generator process, which runs all the clients. */
 export interface LoadGeneratorStartMessage {
   kind: 'start';
+  /** Defaults to the lab's own nodes. */
+  system?: SystemReference;
   runId: string;
   incarnation: number;
   members: PeerAddress[];

@@ -7,6 +7,7 @@ import path from 'node:path';
 export type ChildKind =
   | 'node'
   | 'load'
+  | 'wire'
   | 'recorder'
   | 'reader'
   | 'writer'
@@ -20,7 +21,8 @@ export type ChildKind =
 
 const SOURCES: Record<ChildKind, string> = {
   node: '../node/main.ts',
-  load: '../node/client/main.ts',
+  load: '../systems/load-main.ts',
+  wire: '../systems/wire/main.ts',
   recorder: '../trace/recorder/main.ts',
   reader: '../trace/reader/main.ts',
   writer: '../trace/writer/main.ts',

@@ -39,79 +39,24 @@ const STDERR_BYTES_KEPT = 8_192;
  */
 export const CHILD_STARTUP_TIMEOUT_MS = 30_000;
 
-/**
- * A child process of the supervisor. `In` is the type of the messages that it sends to the supervisor, and
- * `Out` the type of those that it receives. It runs on the same binary as its parent: Node.js, or Electron in
- * Node mode.
- */
-export class SupervisedChildProcess<In extends { kind: string }, Out extends { kind: string }> {
-  readonly pid: number;
-  readonly exited: Promise<ChildExit>;
-  readonly #process: ChildProcess;
-  readonly #kind: ChildKind;
-  #stderr = '';
-  #ended = false;
+/** The supervisor's handle to a process that it started, directly or through another process. */
+export abstract class ProcessHandle<Out> {
+  /** Undefined until the process has been spawned. */
+  abstract readonly pid: number | undefined;
+  abstract readonly exited: Promise<ChildExit>;
+  abstract readonly running: boolean;
+  readonly #kind: string;
   readonly #start = Promise.withResolvers<undefined>();
 
-  constructor(
-    kind: ChildKind,
-    reaper: ChildProcessReaper,
-    onMessage: (message: In) => void,
-    { heapMibMax, flags = [], stdout = 'ignore' }: ChildProcessLaunchOptions = {},
-  ) {
+  /** @param kind The name of the process in error messages. */
+  constructor(kind: string) {
     this.#kind = kind;
-    this.#process = fork(childEntryPath(kind), [], {
-      execArgv: [...flags, ...(heapMibMax === undefined ? [] : [`--max-old-space-size=${heapMibMax}`])],
-      serialization: 'advanced',
-      stdio: ['ignore', stdout, 'pipe', 'ipc'],
-      env: {
-        ...(compileCacheFolder === undefined ? {} : { NODE_COMPILE_CACHE: compileCacheFolder }),
-        ...process.env,
-        ELECTRON_RUN_AS_NODE: '1',
-        NODE_OPTIONS: '',
-        // Unset this variable to speed up startup: some Node.js versions always load the extra certificates,
-        // and no child process uses TLS.
-        NODE_EXTRA_CA_CERTS: undefined,
-      },
-    });
     // Avoid an unhandled rejection if the caller has stopped waiting for the start.
     this.#start.promise.catch(() => undefined);
-    const pid = this.#process.pid;
-    this.exited = new Promise((resolve) => {
-      this.#process.once('error', (error) => {
-        if (pid === undefined) resolve({ code: null, signal: null, lastWords: error.message });
-      });
-      this.#process.once('close', (code, signal) => {
-        this.#ended = true;
-        if (pid !== undefined) reaper.forget(pid);
-        resolve({ code, signal, lastWords: this.#lastWords() });
-      });
-    });
-    if (pid === undefined)
-      throw new Error(`The ${kind} process could not be started from ${childEntryPath(kind)}.`);
-    this.pid = pid;
-    reaper.watch(pid);
-    this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
-      this.#stderr = (this.#stderr + text).slice(-STDERR_BYTES_KEPT);
-    });
-    this.#process.on('message', (message) => onMessage(message as In));
   }
 
-  get running(): boolean {
-    return !this.#ended && this.#process.exitCode === null && this.#process.signalCode === null;
-  }
-
-  /**
-   * Sends a message to the child process. It does nothing if the child has exited; use `exited` to detect
-   * that.
-   */
-  send(message: Out): void {
-    if (this.#process.connected) this.#process.send(message as Serializable, () => undefined);
-  }
-
-  signal(signal: NodeJS.Signals): void {
-    this.#process.kill(signal);
-  }
+  abstract send(message: Out): void;
+  abstract signal(signal: NodeJS.Signals): void;
 
   /** Waits for the process to exit, and kills it after `graceMs`. */
   async waitForExit(graceMs: number): Promise<ChildExit> {
@@ -156,6 +101,80 @@ export class SupervisedChildProcess<In extends { kind: string }, Out extends { k
     } finally {
       clearTimeout(timer);
     }
+  }
+}
+
+/**
+ * A child process of the supervisor. `In` is the type of the messages that it sends to the supervisor, and
+ * `Out` the type of those that it receives. It runs on the same binary as its parent: Node.js, or Electron in
+ * Node mode.
+ */
+export class SupervisedChildProcess<
+  In extends { kind: string },
+  Out extends { kind: string },
+> extends ProcessHandle<Out> {
+  readonly pid: number;
+  readonly exited: Promise<ChildExit>;
+  readonly #process: ChildProcess;
+  #stderr = '';
+  #ended = false;
+
+  constructor(
+    kind: ChildKind,
+    reaper: ChildProcessReaper,
+    onMessage: (message: In) => void,
+    { heapMibMax, flags = [], stdout = 'ignore' }: ChildProcessLaunchOptions = {},
+  ) {
+    super(kind);
+    this.#process = fork(childEntryPath(kind), [], {
+      execArgv: [...flags, ...(heapMibMax === undefined ? [] : [`--max-old-space-size=${heapMibMax}`])],
+      serialization: 'advanced',
+      stdio: ['ignore', stdout, 'pipe', 'ipc'],
+      env: {
+        ...(compileCacheFolder === undefined ? {} : { NODE_COMPILE_CACHE: compileCacheFolder }),
+        ...process.env,
+        ELECTRON_RUN_AS_NODE: '1',
+        NODE_OPTIONS: '',
+        // Unset this variable to speed up startup: some Node.js versions always load the extra certificates,
+        // and no child process uses TLS.
+        NODE_EXTRA_CA_CERTS: undefined,
+      },
+    });
+    const pid = this.#process.pid;
+    this.exited = new Promise((resolve) => {
+      this.#process.once('error', (error) => {
+        if (pid === undefined) resolve({ code: null, signal: null, lastWords: error.message });
+      });
+      this.#process.once('close', (code, signal) => {
+        this.#ended = true;
+        if (pid !== undefined) reaper.forget(pid);
+        resolve({ code, signal, lastWords: this.#lastWords() });
+      });
+    });
+    if (pid === undefined)
+      throw new Error(`The ${kind} process could not be started from ${childEntryPath(kind)}.`);
+    this.pid = pid;
+    reaper.watch(pid);
+    this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
+      this.#stderr = (this.#stderr + text).slice(-STDERR_BYTES_KEPT);
+    });
+    this.#process.on('message', (message) => onMessage(message as In));
+  }
+
+  get running(): boolean {
+    return !this.#ended && this.#process.exitCode === null && this.#process.signalCode === null;
+  }
+
+  /**
+   * Sends a message to the child process. It does nothing if the child has exited; use `exited` to detect
+   * that.
+   */
+  send(message: Out): void {
+    if (this.#process.connected) this.#process.send(message as Serializable, () => undefined);
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    this.#process.kill(signal);
   }
 
   #lastWords(): string | undefined {

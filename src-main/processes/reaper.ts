@@ -13,7 +13,7 @@ while read -r sign pid; do
     -) kept=" "; for p in $pids; do [ "$p" = "$pid" ] || kept="$kept$p "; done; pids=$kept ;;
   esac
 done
-for p in $pids; do kill -9 "$p" 2>/dev/null; done
+for p in $pids; do kill -s KILL -- "$p" 2>/dev/null; done
 `;
 
 export class ChildProcessReaper {
@@ -37,6 +37,7 @@ export class ChildProcessReaper {
     return this.#shell?.pid;
   }
 
+  /** Watches a process. As in `kill`, a negative pid stands for a whole process group. */
   watch(pid: number): void {
     this.#shell?.stdin?.write(`+ ${pid}\n`);
   }

@@ -3,7 +3,7 @@
  * processes and for the simulation.
  */
 import type { CheckProgress } from '../checks/model/verdict.ts';
-import type { CompleteAuditResult } from '../cluster/audit.ts';
+import type { CompleteAuditResult } from '../node/audit/audit-messages.ts';
 import { checkTraceFile, toRunVerdict } from '../trace-tasks/check-trace-file.ts';
 import type { RunVerdict } from '../checks/live/live-check-messages.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
@@ -112,11 +112,11 @@ export interface FinishedScenarioRun {
 /**
  * Checks a finished run and evaluates its expectations.
  *
- * @param audit Compares the nodes' disks with the trace.
+ * @param audit Compares the nodes' disks with the trace. Without its result, lost writes are unknown.
  */
 export async function evaluateScenario(
   run: FinishedScenarioRun,
-  audit: (reaper: ChildProcessReaper) => CompleteAuditResult | Promise<CompleteAuditResult>,
+  audit: (reaper: ChildProcessReaper) => CompleteAuditResult | Promise<CompleteAuditResult> | undefined,
 ): Promise<ScenarioResult> {
   const reaper = new ChildProcessReaper();
   try {
@@ -137,7 +137,7 @@ export async function evaluateScenario(
         reader.query('faults', {}),
       ]);
       const { gaps, durationNs, runId } = info;
-      const ofDisks = audited.disks.flatMap(({ stateFlaw }): NewFinding[] =>
+      const ofDisks = (audited?.disks ?? []).flatMap(({ stateFlaw }): NewFinding[] =>
         stateFlaw === null
           ? []
           : [{ rule: 'state-machine-safety', atNs: durationNs, event: null, text: stateFlaw, events: [] }],
@@ -146,7 +146,7 @@ export async function evaluateScenario(
       await writeFindings(run.traceFile, runId, run.verdict ? ofDisks : findings, reaper);
       const { named } = run;
       const doubts = listDoubts(verdict, info);
-      const lost = lostWrites(audited, verdict);
+      const lost = audited === undefined ? null : lostWrites(audited, verdict);
       const outcome = {
         elections,
         leaderless,

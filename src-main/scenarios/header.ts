@@ -5,13 +5,16 @@ import { getAppVersion } from '../runtime/version.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
-import { FULL_COVERAGE } from '../trace/model/coverage.ts';
+import { getSystem } from '../systems/systems.ts';
+import type { RunSystem } from '../trace/model/run-system.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 
 export interface RunHeaderInput {
   title: string;
   /** Defaults to Raft. */
   protocol?: ProtocolId;
+  /** Defaults to the lab's own nodes. */
+  system?: RunSystem;
   profile: string;
   options: ProtocolOptions;
   nodes: number;
@@ -48,7 +51,8 @@ export function createRunHeader(plan: RunHeaderInput): RunHeader {
     startedAt: new Date().toISOString(),
     scenario: plan.scenario ?? null,
     ...describeEnvironment(),
-    coverage: FULL_COVERAGE,
+    ...(plan.system === undefined ? {} : { system: plan.system }),
+    coverage: getSystem(plan.system?.id).coverage,
   };
 }
 

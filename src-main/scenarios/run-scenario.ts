@@ -1,15 +1,14 @@
 /** Runs a scenario on real processes and evaluates the result. */
-import { readdirSync } from 'node:fs';
-import path from 'node:path';
-import { auditDisks } from '../cluster/audit.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster, type ClusterRunResult } from '../cluster/cluster.ts';
 import { MemoryUsageTracker, type ProcessNamesAndPids } from '../cluster/memory-log.ts';
 import type { ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
+import { getSystem } from '../systems/systems.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
+import { assertPlatformSupportsScenario } from './cluster-setup.ts';
 import { needsAckTimes } from './expectations.ts';
 import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
 import { AwaitableClusterState } from '../control/live-state.ts';
@@ -80,20 +79,24 @@ export async function runScenario(run: ScenarioRunOptions): Promise<ScenarioResu
   }
 }
 
-/** Evaluates a finished run on real processes from its closed trace and its disks. */
+/** Evaluates a finished run on real processes from its closed trace and, if its system has an audit, its disks. */
 export function evaluateProcessRun(
-  { scenario, traceFile, folder }: Pick<ScenarioRunOptions, 'scenario' | 'traceFile' | 'folder'>,
+  {
+    scenario,
+    header,
+    traceFile,
+    folder,
+  }: Pick<ScenarioRunOptions, 'scenario' | 'header' | 'traceFile' | 'folder'>,
   { faults: named, ...performed }: StepsOutcome,
   verdict: ClusterRunResult['verdict'],
   memory: MemoryUsageTracker,
   auditing: (pid: number | undefined) => void = () => undefined,
 ): Promise<ScenarioResult> {
   const judged = { scenario, traceFile, engine: 'process', named, ...performed, verdict } as const;
+  const system = getSystem(header.system?.id);
+  const options = { times: scenario.expect.some(needsAckTimes), spawned: auditing };
   return evaluateScenario({ ...judged, memory: () => memory.end() }, (reaper) =>
-    auditDisks(traceFile, disksIn(folder), reaper, {
-      times: scenario.expect.some(needsAckTimes),
-      spawned: auditing,
-    }),
+    system.audit?.({ traceFile, folder }, reaper, options),
   );
 }
 
@@ -110,6 +113,7 @@ async function record(
   checked: boolean,
   onUp?: (cluster: RunningCluster) => void,
 ): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict'] }> {
+  assertPlatformSupportsScenario(run.scenario, undefined, getSystem(run.header.system?.id));
   const live = new AwaitableClusterState();
   const failed = new AbortController();
   let recordingError: string | undefined;
@@ -190,11 +194,4 @@ function stopReason(
   if (isStopped) return performed?.interrupted === false ? 'the scenario finished' : 'stopped by the user';
   if (error instanceof Error) return error.message;
   return performed?.failure ?? 'the scenario finished';
-}
-
-function disksIn(folder: string): string[] {
-  const nodes = path.join(folder, 'nodes');
-  return readdirSync(nodes)
-    .map((id) => path.join(nodes, id))
-    .sort();
 }

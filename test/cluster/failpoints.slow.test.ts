@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { auditDisks } from '../../src-main/cluster/audit.ts';
+import { auditDisks } from '../../src-main/systems/own-nodes/audit.ts';
 import { ChildProcessReaper } from '../../src-main/processes/reaper.ts';
 import { FAILPOINT_NAMES } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';

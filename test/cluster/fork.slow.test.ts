@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
-import { auditDisks } from '../../src-main/cluster/audit.ts';
+import { auditDisks } from '../../src-main/systems/own-nodes/audit.ts';
 import { prepareFork } from '../../src-main/scenarios/fork.ts';
 import type { ClusterState } from '../../src-main/trace/model/state.ts';
 import { startCluster, type TestCluster } from './test-cluster.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
-import { auditDisks } from '../../src-main/cluster/audit.ts';
+import { auditDisks } from '../../src-main/systems/own-nodes/audit.ts';
 import { LogStore } from '../../src-main/node/disk/log-store.ts';
 import { findLeader } from '../../src-main/control/live-state.ts';
 import type { RestoredNode } from '../../src-main/node/restore/restore-messages.ts';

@@ -38,6 +38,7 @@ const groups: readonly (readonly string[])[] = [
   ['scenarios'],
   ['control'],
   ['cluster', 'simulation'],
+  ['systems'],
   ['trace-tasks'],
   ['processes'],
   ['node'],

@@ -39,7 +39,7 @@ import type { InjectedFault, Fault } from '../../trace/model/faults/fault.ts';
 import { formatUnknownNodeError } from '../../trace/model/faults/preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
-import type { QueryableNodeState } from '../../cluster/member.ts';
+import type { QueryableNodeState } from '../../systems/member.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ControlClock } from '../control-clock.ts';
 import { SimulatedLoadGenerator } from './simulated-load.ts';

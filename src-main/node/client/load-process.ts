@@ -16,7 +16,7 @@ import { LatencyMeter } from './meter.ts';
 import { ProcessClock } from './process-clock.ts';
 import { ClientSession } from './session.ts';
 import { FreezableClock } from './freezable-clock.ts';
-import { createTcpConnectionFactory } from './tcp-connection.ts';
+import type { ConnectionFactory } from './ports.ts';
 import { Workload } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 
@@ -37,8 +37,8 @@ export class LoadGeneratorProcess {
   readonly #workload: Workload;
   readonly #console: ClientConsole;
 
-  constructor(start: LoadGeneratorStartMessage) {
-    const { runId, incarnation, members, spoolFolder, untraced, originNs, secret, seed } = start;
+  constructor(start: LoadGeneratorStartMessage, connect: ConnectionFactory) {
+    const { incarnation, members, spoolFolder, untraced, originNs, seed } = start;
     const { spoolPartBytes: partBytes } = start;
     const { timeoutMs, reads, asksAny, retries, operationsFrom = 1 } = start;
     const recorder = openSpool(
@@ -47,7 +47,6 @@ export class LoadGeneratorProcess {
     );
     const random = createSeededRandom(seed);
     const clock = this.#clock;
-    const connect = createTcpConnectionFactory({ runId, secret, id: LOAD_GENERATOR_NAME, incarnation });
     const session = new ClientSession({
       ...{ clock, connect, members, recorder, timeoutMs, reads, asksAny, retries, random },
     });

@@ -14,7 +14,11 @@ const NEEDLESS = [
     'node/main.ts',
     /^consensus\/[^/]+\/(record|replica|state)\.ts$/,
   ],
-  ['the clients', 'node/client/main.ts', /^consensus\/(?!kv\/)[^/]+\/|^node\/(disk|host)\/|^better-sqlite3$/],
+  [
+    'the clients',
+    'systems/load-main.ts',
+    /^consensus\/(?!kv\/)[^/]+\/|^node\/(disk|host)\/|^better-sqlite3$/,
+  ],
   [
     '`quorum-lab run` on real processes',
     'cli/run.ts',

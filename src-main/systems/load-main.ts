@@ -2,12 +2,19 @@
  * The entry point of the load generator process. It is forked with `serialization: 'advanced'` and exchanges
  * `MessageToLoadGenerator` and `MessageFromLoadGenerator` messages over IPC.
  */
-import { connectToParent } from '../child.ts';
-import { enableEarlyJitOptimization, runOnceOnHighOperationRate } from '../early-optimization.ts';
-import type { MessageFromLoadGenerator, MessageToLoadGenerator } from '../node-messages.ts';
-import { LoadGeneratorProcess } from './load-process.ts';
+import { connectToParent } from '../node/child.ts';
+import { enableEarlyJitOptimization, runOnceOnHighOperationRate } from '../node/early-optimization.ts';
+import {
+  LOAD_GENERATOR_NAME,
+  type MessageFromLoadGenerator,
+  type MessageToLoadGenerator,
+} from '../node/node-messages.ts';
+import { LoadGeneratorProcess } from '../node/client/load-process.ts';
+import { loadSystem } from './systems.ts';
 
 let load: LoadGeneratorProcess | undefined;
+/** Messages are handled in sequence, because others can arrive while the first one loads the system. */
+let handled = Promise.resolve();
 
 const { say, fail } = connectToParent<MessageFromLoadGenerator>({
   end: () => load?.end(),
@@ -15,13 +22,23 @@ const { say, fail } = connectToParent<MessageFromLoadGenerator>({
 });
 
 process.on('message', (message: MessageToLoadGenerator) => {
+  handled = handled.then(() => handleMessage(message));
+});
+
+async function handleMessage(message: MessageToLoadGenerator): Promise<void> {
   switch (message.kind) {
-    case 'start':
+    case 'start': {
       if (load !== undefined) throw new Error('this load process has already been started');
-      load = new LoadGeneratorProcess(message);
+      const { runId, secret, incarnation } = message;
+      const system = await loadSystem(message.system);
+      load = new LoadGeneratorProcess(
+        message,
+        system.connect({ runId, secret, id: LOAD_GENERATOR_NAME, incarnation }),
+      );
       runOnceOnHighOperationRate(() => load?.begun ?? 0, enableEarlyJitOptimization);
       load.run().then(() => say({ kind: 'ready' }), fail);
       return;
+    }
     case 'workload':
       load?.workload(message);
       return;
@@ -43,4 +60,4 @@ process.on('message', (message: MessageToLoadGenerator) => {
       if (load === undefined) process.exit(0);
       load.stop().then(() => process.exit(0), fail);
   }
-});
+}

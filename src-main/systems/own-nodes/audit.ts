@@ -1,9 +1,7 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
-import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../node/audit/audit-messages.ts';
-import { runChildTask } from '../processes/child-task.ts';
-import type { ChildProcessReaper } from '../processes/reaper.ts';
-
-export type { CompleteAuditResult } from '../node/audit/audit-messages.ts';
+import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../../node/audit/audit-messages.ts';
+import { runChildTask } from '../../processes/child-task.ts';
+import type { ChildProcessReaper } from '../../processes/reaper.ts';
 
 export interface AuditOptions {
   /** Whether to report the acknowledgement time of each write. Defaults to true. */

@@ -1,0 +1,107 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { setTimeout as wait } from 'node:timers/promises';
+import { EMPTY_CONFIGURATION } from '../../consensus/configuration.ts';
+import type { StorageId } from '../../consensus/replica.ts';
+import { copyDisk } from '../../node/disk/disk-damage.ts';
+import type { MessageFromNode, MessageToNode, NodeStartMessage } from '../../node/node-messages.ts';
+import { SupervisedChildProcess, type ProcessHandle } from '../../processes/child.ts';
+import type { ChildProcessReaper } from '../../processes/reaper.ts';
+import type { EventId } from '../../trace/model/events.ts';
+import type { MemberAdmin, MemberDisk } from '../member.ts';
+import { SupervisedMember } from '../supervised-member.ts';
+import type { SystemContext } from '../system.ts';
+
+const STOPPED_MS_MAX = 100;
+const STOPPED_POLL_MS = 2;
+/**
+ * Matches a stopped or zombie process in `/proc/<pid>/stat`, where the state follows the name in parentheses.
+ */
+const STOPPED_STATE = /\) [TtZ] /;
+
+/** A cluster member that runs Quorum Lab's own node process. */
+export class NodeSupervisor extends SupervisedMember {
+  readonly disk: MemberDisk;
+  readonly admin: MemberAdmin = {
+    updateAddresses: (members) => {
+      this.settings = { ...this.settings, members: [...members] };
+      this.send({ kind: 'members', members: [...members] });
+    },
+    setOptions: (options, changes, cause) => {
+      this.settings = { ...this.settings, options };
+      this.admin.operate({ kind: 'set-options', options: changes }, cause);
+    },
+    operate: (command, cause) => this.send({ kind: 'operator', command, cause }),
+  };
+  readonly #reaper: ChildProcessReaper;
+
+  /** @param copyFolder The folder for a copy of the node's disk. */
+  constructor(start: NodeStartMessage, copyFolder: string, context: SystemContext) {
+    super(start, context);
+    this.#reaper = context.reaper;
+    this.disk = {
+      folder: start.folder,
+      witness: start.witness,
+      copyFolder,
+      hash: undefined,
+      get hasCopy() {
+        return existsSync(copyFolder);
+      },
+      reset: (storageId) => this.#resetDisk(storageId),
+      copy: (cause) => this.#copyDisk(cause),
+    };
+  }
+
+  protected spawn(
+    spawned: (pid: number, port?: number) => void,
+    onMessage: (message: MessageFromNode) => void,
+  ): ProcessHandle<MessageToNode> {
+    const child = new SupervisedChildProcess<MessageFromNode, MessageToNode>(
+      'node',
+      this.#reaper,
+      (message) => {
+        if (message.kind === 'ready') this.disk.hash = message.hash;
+        onMessage(message);
+      },
+    );
+    spawned(child.pid, this.settings.members.find(({ id }) => id === this.id)?.port);
+    return child;
+  }
+
+  #resetDisk(storageId: StorageId): void {
+    if (this.alive) throw new Error(`The disk of ${this.id} cannot be replaced while the node is up.`);
+    rmSync(this.settings.folder, { recursive: true, force: true });
+    if (this.settings.witness !== undefined) rmSync(this.settings.witness, { force: true });
+    this.settings = { ...this.settings, storageId, configuration: EMPTY_CONFIGURATION };
+    this.renew();
+  }
+
+  async #copyDisk(cause?: EventId): Promise<void> {
+    const { pid } = this;
+    const stop = this.alive && !this.paused;
+    if (stop) this.pause(cause);
+    try {
+      if (this.alive && pid !== undefined) await waitUntilStopped(pid);
+      copyDisk(this.settings.folder, this.disk.copyFolder);
+    } finally {
+      if (stop && this.alive && this.paused) this.resume(cause);
+    }
+  }
+}
+
+/**
+ * Waits for SIGSTOP to take effect. If the system does not report the process state, it waits for the whole
+ * timeout.
+ */
+async function waitUntilStopped(pid: number): Promise<void> {
+  const deadline = performance.now() + STOPPED_MS_MAX;
+  while (performance.now() < deadline && !STOPPED_STATE.test(statusOf(pid))) await wait(STOPPED_POLL_MS);
+}
+
+/** Returns `/proc/<pid>/stat`, or an empty string on other systems or if the process has exited. */
+function statusOf(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/stat`, 'utf8');
+  } catch {
+    return '';
+  }
+}

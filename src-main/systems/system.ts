@@ -1,0 +1,54 @@
+/** The seam between the lab and the software that runs as the members of a cluster. */
+import type { ProtocolOptions } from '../consensus/protocols.ts';
+import type { CompleteAuditResult } from '../node/audit/audit-messages.ts';
+import type { ConnectionFactory } from '../node/client/ports.ts';
+import type { LoadGeneratorStartMessage, NodeStartMessage } from '../node/node-messages.ts';
+import type { LocalIdentity } from '../node/transport/handshake.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
+import type { Abilities } from '../trace/model/abilities.ts';
+import type { Coverage } from '../trace/model/coverage.ts';
+import type { ClusterMember } from './member.ts';
+import type { NodeProcessEvents } from './supervised-member.ts';
+
+/** An implementation that the lab can run. A system is not a protocol: several systems implement Raft. */
+export interface System {
+  readonly id: string;
+  /**
+   * The URL of the module whose default export is this system. Only a system that is added to the list at run
+   * time needs it, so that child processes can load it too. It must never come from a file or an API call.
+   */
+  readonly module?: string;
+  /** What the traces of this system record. */
+  readonly coverage: Coverage;
+  /** What this system cannot do, with the reasons. */
+  readonly abilities: Abilities;
+  /** Loads the code that starts and links the members. Only the lab needs it, so child processes skip it. */
+  loadHost(): Promise<OpenHost>;
+  /** Whether a client may ask any member, and whether it may resend an unanswered operation. */
+  clients(protocol: string, options: ProtocolOptions): Pick<LoadGeneratorStartMessage, 'asksAny' | 'retries'>;
+  /** Connects the clients to the members. Called in the load process. */
+  connect(self: LocalIdentity): ConnectionFactory;
+  /** Compares the disks in a finished run's folder with its trace. If absent, lost writes are unknown. */
+  audit?(
+    run: { readonly traceFile: string; readonly folder: string },
+    reaper: ChildProcessReaper,
+    options: { readonly times: boolean; readonly spawned: (pid: number) => void },
+  ): Promise<CompleteAuditResult>;
+}
+
+/** What a run provides to its system. */
+export interface SystemContext extends NodeProcessEvents {
+  readonly reaper: ChildProcessReaper;
+  /** Ends the run gracefully, because the system cannot continue. */
+  failed(reason: string): void;
+}
+
+export type OpenHost = (context: SystemContext) => MemberHost;
+
+/** Creates the members of one cluster, and owns the processes that they share. */
+export interface MemberHost {
+  /** @param copyFolder The folder in which a copy of the member's disk can be saved. */
+  create(settings: NodeStartMessage, copyFolder: string): ClusterMember;
+  /** Called after all members have exited. */
+  close?(): Promise<void>;
+}

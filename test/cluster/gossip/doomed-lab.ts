@@ -1,0 +1,11 @@
+/** A lab that a test will kill. It pauses one member, and prints the pids of all members and grandchildren. */
+import { Cluster } from '../../../src-main/cluster/cluster.ts';
+import { listMemberPids, planRun } from './run.ts';
+
+const [folder = ''] = process.argv.slice(2);
+const cluster = await Cluster.start({
+  ...planRun(folder, 'steps: [{ end: run }]'),
+  operationTimeoutMs: 2_000,
+});
+await cluster.pause('n1');
+console.log(JSON.stringify(listMemberPids(folder, cluster)));
