@@ -33,11 +33,11 @@ import {
 import { ResultsFile, ResultsFileError } from '../experiments/trials/results-file.ts';
 import { runExperiment } from '../experiments/trials/run-experiment.ts';
 import { summarizeExperiment, type GridPointSummary } from '../experiments/trials/summary.ts';
-import { openDataRoot } from '../lab/data-root.ts';
 import { runClaimsCommand } from './claims.ts';
 import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { openDataRootOrUsageError } from './run-location.ts';
 
 interface ExperimentFlags {
   engine?: string;
@@ -106,7 +106,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
   const title = path.basename(file, '.yaml');
   const { folder, leftBehind }: ResultsLocation =
     flags.out === undefined
-      ? chooseResultsFolder(path.join(rootOrUsage(), title), asked)
+      ? chooseResultsFolder(path.join(openDataRootOrUsageError().experiments, title), asked)
       : { folder: path.resolve(flags.out), leftBehind: undefined };
   if (leftBehind !== undefined)
     printProgress(
@@ -196,14 +196,6 @@ function readQuantiles(list: string): number[] {
       `--quantiles "${text}" is not a valid percentile. Give numbers between 0 and 100, such as 50,90,99.`,
     );
   });
-}
-
-function rootOrUsage(): string {
-  try {
-    return openDataRoot().experiments;
-  } catch (error) {
-    throw new UsageError((error as Error).message, { cause: error });
-  }
 }
 
 function openResults(file: string, experiment: Experiment, text: string): ResultsFile {

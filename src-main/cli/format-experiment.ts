@@ -5,7 +5,7 @@ import { PREDICTED_SPLIT_VOTE_RATE_INFO } from '../experiments/model/results.ts'
 import type { ConfidenceInterval, MachineNoiseMetrics } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../experiments/trials/summary.ts';
-import { formatPercent } from '../text/amounts.ts';
+import { formatPercent, formatPValue } from '../text/amounts.ts';
 import { formatMilliseconds } from '../text/time-format.ts';
 import { formatTextTable } from './output.ts';
 
@@ -142,10 +142,6 @@ function lateness(noise: Pick<MachineNoiseMetrics, 'timerLateMsP50'> | null): st
 
 function formatPercentage(share: number | null | undefined): string {
   return share === null || share === undefined ? '-' : formatPercent(share);
-}
-
-function formatPValue(p: number): string {
-  return p < 0.001 ? '< 0.001' : p.toFixed(3);
 }
 
 function formatNumber(value: number | null | undefined): string {

@@ -50,7 +50,7 @@ export function chooseRunLocation(
   }
   if (engine === 'simulation') return simulatedLocation(runId, traceFile);
   if (traceFile === undefined) {
-    const folder = path.join(rootOrUsage().runs, runId);
+    const folder = path.join(openDataRootOrUsageError().runs, runId);
     return recordedLocation(runId, folder, getTraceFilePath(folder), 'run');
   }
   return recordedLocation(runId, path.join(tmpdir(), `quorum-lab-run-${runId}`), traceFile, 'trace');
@@ -65,7 +65,7 @@ function simulatedLocation(runId: string, traceFile: string | undefined): RunOut
     const { folder, remove } = createScratchFolder('run');
     return { folder, traceFile, started: () => undefined, cleanUp: remove };
   }
-  const folder = path.join(rootOrUsage().runs, runId);
+  const folder = path.join(openDataRootOrUsageError().runs, runId);
   const claim = registerFilesForCleanup(folder, getTraceFilePath(folder));
   const started = (): void => claim.release();
   const cleanUp = (): void => {
@@ -142,7 +142,7 @@ function registerRecording(run: Parameters<RecordingRegistry['begin']>[0]): Regi
   }
 }
 
-function rootOrUsage(): ReturnType<typeof openDataRoot> {
+export function openDataRootOrUsageError(): ReturnType<typeof openDataRoot> {
   try {
     return openDataRoot();
   } catch (error) {

@@ -13,7 +13,7 @@ import { withElectionsDelayed } from './forked-start.ts';
 import { adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
 import type { MemberHost } from '../systems/system.ts';
 import type { ClusterPorts } from './ports.ts';
-import { RequestRejectedError } from './refused.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 
 /** The start settings that are the same for all nodes. */
 export type NodeStartSettings = Pick<

@@ -22,14 +22,14 @@ import type { HealResult } from './fault-manager.ts';
 import { LoadGeneratorUnavailableError, type Workload } from './load-supervisor.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
 import { STOP_GRACE_MS, adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
-import { RequestRejectedError } from './refused.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { getAbilities, type Abilities } from '../trace/model/abilities.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
-export { RequestRejectedError } from './refused.ts';
+export { RequestRejectedError } from '../trace/model/rejected-error.ts';
 export type { ClusterRunResult, ClusterEvents } from './run.ts';
 export type { Workload } from './load-supervisor.ts';
 
@@ -226,10 +226,6 @@ export class Cluster implements RunningCluster {
     this.#assertRunning();
     if (this.node(id).alive) await this.kill(id, cause);
     await this.#run.faults.restart(id, cause);
-  }
-
-  async stopNode(id: NodeId, cause?: EventId): Promise<void> {
-    await this.inject({ type: 'stop', node: id }, cause);
   }
 
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {

@@ -12,7 +12,7 @@ import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
 import { checkFaultPrecondition } from '../trace/model/faults/preconditions.ts';
 import { STOP_GRACE_MS, diskOf, type ClusterMember } from '../systems/member.ts';
-import { RequestRejectedError } from './refused.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import { getAbilities } from '../trace/model/abilities.ts';
 
 const KEPT_STEPS = 2 ** 32;

@@ -31,7 +31,7 @@ import {
   type NodeAcknowledgements,
 } from './acknowledgements.ts';
 import type { ClusterMember } from '../systems/member.ts';
-import { RequestRejectedError } from './refused.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 
 /** The result of healing a cluster. */
 export interface HealResult {

@@ -9,7 +9,7 @@ import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS, type ClusterMember } from '../systems/member.ts';
-import { RequestRejectedError } from './refused.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { MessageStepModeController } from './step-mode.ts';
 
 export class NodeLifecycle {

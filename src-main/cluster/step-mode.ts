@@ -11,7 +11,7 @@ import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
 import { UNRESPONSIVE_NODE_MESSAGE } from './acknowledgements.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
-import { RequestRejectedError } from './refused.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 
 export class MessageStepModeController {
   readonly #nodes: ClusterNodes;

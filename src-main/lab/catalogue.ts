@@ -75,11 +75,6 @@ export class RunCatalogue {
     return this.#known(runId)?.file;
   }
 
-  externalRuns(): RunId[] {
-    this.#refresh();
-    return [...this.#runs].filter(([, run]) => run.file !== undefined).map(([runId]) => runId);
-  }
-
   /**
    * Registers the private copy of an external trace. `original` holds the source file's size and modification
    * time before it was copied.

@@ -1,4 +1,5 @@
 /** Merges and validates protocol options from profiles, scenarios and the command line. */
+import { withoutUndefined } from '../consensus/log-options.ts';
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import {
   getProtocol,
@@ -69,7 +70,7 @@ export function splitOptionsByProtocolSupport<Options extends object>(
  * produce exactly the same JSON text as the original run.
  */
 export function toOptionChanges(overrides: OptionOverrides): AnyProtocolOptionChanges {
-  const fields = Object.entries(withoutUndefined(overrides));
+  const fields = Object.entries(withoutUndefined<object>(overrides));
   const plain = fields.filter(([, value]) => typeof value !== 'object');
   const records = fields.filter(([, value]) => typeof value === 'object');
   const definedRecords = records.map(([name, value]) => [name, withoutUndefined(value as object)]);
@@ -88,11 +89,6 @@ export function omitDefaultOptions(options: object, base: ProtocolOptions): obje
       ([name, value]) => known.includes(name) && JSON.stringify(value) !== JSON.stringify(usual[name]),
     ),
   );
-}
-
-/** Removes fields whose value is undefined. */
-function withoutUndefined(fields: object): object {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
 /**

@@ -44,3 +44,8 @@ export function formatWholePercent(part: number, whole = 1): string {
 export function appendUnit(number: string | number, unit: string): string {
   return unit === '' || unit === '%' ? `${number}${unit}` : `${number} ${unit}`;
 }
+
+/** Formats a p-value: `0.032`, `< 0.001`. */
+export function formatPValue(p: number): string {
+  return p < 0.001 ? '< 0.001' : p.toFixed(3);
+}

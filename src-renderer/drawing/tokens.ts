@@ -79,8 +79,3 @@ export function readPrintTokens(): DesignTokens {
   const { colour } = tokens;
   return { ...tokens, colour: { ...colour, s0: '#ffffff', s1: '#ffffff', t2: colour.t1, t3: colour.t1 } };
 }
-
-/** Returns the colour that identifies a Raft term, as a CSS `var()` expression. */
-export function getTermCssColour(term: number): string {
-  return term < 1 ? 'var(--t3)' : `var(--term-${((term - 1) % TERM_COLOUR_COUNT) + 1})`;
-}

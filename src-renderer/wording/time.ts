@@ -1,5 +1,4 @@
 /** Formats timestamps with the precision that the current zoom level can resolve. */
-import { formatTimestamp } from '../../src-main/api/index.ts';
 
 const SECOND = 1_000_000_000;
 
@@ -10,11 +9,6 @@ const SECOND = 1_000_000_000;
 export function getDecimalsForTimeStep(stepNs: number): number {
   if (stepNs >= SECOND) return 0;
   return Math.min(9, Math.max(0, 9 - Math.floor(Math.log10(Math.max(stepNs, 1)) + 1e-9)));
-}
-
-/** Formats the cursor's time to the precision of one pixel, between a millisecond and a nanosecond. */
-export function formatCursorTime(atNs: number, nsPerPx: number): string {
-  return formatTimestamp(atNs, Math.max(3, getDecimalsForTimeStep(nsPerPx)));
 }
 
 /** Removes the unit or time zone from a formatted timestamp, for a narrow column. */

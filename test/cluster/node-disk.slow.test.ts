@@ -76,7 +76,7 @@ describe('a node whose disk is damaged', () => {
 
   it('fails with the file, the position and a remedy when a bit in its log is flipped', async () => {
     const { cluster, folder } = await writtenCluster();
-    await cluster.stopNode('n3');
+    await cluster.inject({ type: 'stop', node: 'n3' });
     const log = path.join(folder, 'nodes/n3/log.db');
     const database = new Database(log);
     const value = database

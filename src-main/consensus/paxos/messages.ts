@@ -3,7 +3,7 @@
  * In catch-up messages, it holds the sender's promised ballot.
  */
 import { validateConfiguration } from '../configuration.ts';
-import type { ChainHash, Configuration, Entry, LogIndex, Message, NodeId, Term } from '../replica.ts';
+import type { ChainHash, Configuration, Entry, LogIndex, Message, Term } from '../replica.ts';
 
 /**
  * The maximum number of slots by which the log may extend past its chosen prefix. A leader keeps fewer slots
@@ -323,6 +323,3 @@ export function toSlotRanges(slots: readonly LogIndex[]): SlotRange[] {
   }
   return ranges;
 }
-
-/** The sender, ballot and type of a request, which are needed to reply to it. */
-export type RequestHeader = { readonly from: NodeId; readonly term: Term; readonly type: string };

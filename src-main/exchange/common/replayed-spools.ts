@@ -89,15 +89,6 @@ export class ImportSpoolWriter {
   }
 
   /**
-   * Returns the sequence number of the latest event written for the given incarnation (one lifetime) of a
-   * process, or 0 if there is none.
-   */
-  lastSeq(source: string, incarnation: number): number {
-    const spool = this.#spools.get(spoolFileName(source, incarnation));
-    return spool === undefined ? 0 : spool.next - 1;
-  }
-
-  /**
    * Flushes all spools.
    *
    * @throws SpoolReplayError if events are missing.

@@ -22,16 +22,6 @@ export interface CdfPoint {
   readonly share: number;
 }
 
-/** Samples the distribution function at up to `pointsMax` points, including the first and last values. */
-export function sampleEmpiricalCdf(sorted: ArrayLike<number>, pointsMax: number = 200): CdfPoint[] {
-  const { length } = sorted;
-  const points = Math.min(length, pointsMax);
-  return Array.from({ length: points }, (_, point) => {
-    const at = points === 1 ? length - 1 : Math.round((point * (length - 1)) / (points - 1));
-    return { value: sorted[at] ?? Number.NaN, share: (at + 1) / length };
-  });
-}
-
 export interface KolmogorovSmirnovResult {
   /** The largest distance between the two distribution functions, from 0 to 1. */
   readonly distance: number;

@@ -5,51 +5,23 @@
 import { getBallotProposer } from '../../consensus/paxos/ballots.ts';
 import type { Message, StorageRow, Term } from '../../consensus/replica.ts';
 import type { CrashPointMatchers, CrashPointContext } from './crash-points.ts';
-import {
-  isSelfVoteRow,
-  isLogEntryRow,
-  isReceivedSnapshotRow,
-  isLocallyCreatedSnapshotRow,
-  isVoteRow,
-  createMessageMatcher,
-  createRowMatcher,
-} from './crash-point-predicates.ts';
+import { createMessageMatcher, createRowMatcher } from './crash-point-predicates.ts';
+import { RAFT_CRASH_POINTS } from './raft-crash-points.ts';
 
 /**
  * The Multi-Paxos crash points. There are none for truncation or configuration changes, which Paxos does not
  * have.
  */
 export const PAXOS_CRASH_POINTS: CrashPointMatchers = {
-  receive: { at: 'deliver' },
-  'vote-before-write': { at: 'write-begin', is: createRowMatcher(isVoteRow) },
-  'vote-in-write': { at: 'write-open', is: createRowMatcher(isVoteRow) },
-  'vote-after-write': { at: 'write-durable', is: createRowMatcher(isVoteRow) },
+  ...Object.fromEntries(
+    Object.entries(RAFT_CRASH_POINTS).filter(([name]) => !/^(?:truncate|configuration)-/.test(name)),
+  ),
   'vote-before-reply': { at: 'send', is: createMessageMatcher(isOfType('Promise')) },
   'vote-after-reply': { at: 'sent', is: createMessageMatcher(isOfType('Promise')) },
-  'candidacy-before-write': { at: 'write-begin', is: createRowMatcher(isSelfVoteRow) },
-  'candidacy-after-write': { at: 'write-durable', is: createRowMatcher(isSelfVoteRow) },
-  'append-before-write': { at: 'write-begin', is: createRowMatcher(isLogEntryRow) },
-  'append-in-write': { at: 'write-open', is: createRowMatcher(isLogEntryRow) },
-  'append-after-write': { at: 'write-durable', is: createRowMatcher(isLogEntryRow) },
   'append-before-reply': { at: 'send', is: createMessageMatcher(isOfType('Accepted')) },
   'append-after-reply': { at: 'sent', is: createMessageMatcher(isOfType('Accepted')) },
   'replicate-before-send': { at: 'send', is: createMessageMatcher(isOfType('Accept')) },
   'replicate-after-send': { at: 'sent', is: createMessageMatcher(isOfType('Accept')) },
-  'commit-before-apply': { at: 'apply' },
-  'apply-in-write': { at: 'store-open' },
-  'apply-after-write': { at: 'store-done' },
-  'answer-before-send': { at: 'answer' },
-  'answer-after-send': { at: 'answered' },
-  'snapshot-before-save': { at: 'save' },
-  'snapshot-after-save': { at: 'saved' },
-  'compact-before-write': { at: 'write-begin', is: createRowMatcher(isLocallyCreatedSnapshotRow) },
-  'compact-in-write': { at: 'write-open', is: createRowMatcher(isLocallyCreatedSnapshotRow) },
-  'compact-after-write': { at: 'write-durable', is: createRowMatcher(isLocallyCreatedSnapshotRow) },
-  'install-before-keep': { at: 'keep' },
-  'install-after-keep': { at: 'kept' },
-  'install-after-write': { at: 'write-durable', is: createRowMatcher(isReceivedSnapshotRow) },
-  'restore-before': { at: 'restore' },
-  'restore-after': { at: 'restored' },
 };
 
 /**

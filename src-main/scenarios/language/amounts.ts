@@ -103,7 +103,6 @@ export const durationRangeSchema = z
       context.addIssue({ code: 'custom', path: ['min'], message: 'min must not be greater than max' });
     return range;
   });
-export type DurationRangeMs = z.infer<typeof durationRangeSchema>;
 
 /**
  * A random delay between `min` and `max`. The `heartbeats` unit uses the heartbeat interval in effect when

@@ -37,3 +37,26 @@ export function countEntriesInMessage(body: object): number {
   const { count } = entries as { count?: unknown };
   return typeof count === 'number' ? count : 0;
 }
+
+interface ReplyBody {
+  readonly installed?: unknown;
+  readonly index?: unknown;
+  readonly reason?: unknown;
+}
+
+/** The message types that Raft and Paxos have in common. */
+export const SNAPSHOT_AND_READ_MESSAGES = {
+  InstallSnapshot: { mark: 'snapshot' },
+  InstallSnapshotReply: {
+    mark: 'snapshot-reply',
+    granted: ({ installed, reason }: ReplyBody) =>
+      installed === true ? true : reason === undefined ? null : false,
+    answers: ['installed', 'rejected'],
+  },
+  ReadIndex: { mark: 'read' },
+  ReadIndexReply: {
+    mark: 'read',
+    granted: ({ index }: ReplyBody) => index !== null,
+    answers: ['read index', 'no read index'],
+  },
+} as const;

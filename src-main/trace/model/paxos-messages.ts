@@ -1,12 +1,6 @@
 /** Classifies the Paxos message types. Their fields are defined in `consensus/paxos/messages.ts`. */
 import type { PaxosMessage } from '../../consensus/paxos/messages.ts';
-import type { MessageTypeInfo } from './message-type-info.ts';
-
-interface Body {
-  readonly installed?: unknown;
-  readonly index?: unknown;
-  readonly reason?: unknown;
-}
+import { SNAPSHOT_AND_READ_MESSAGES, type MessageTypeInfo } from './message-type-info.ts';
 
 const always = (): true => true;
 const never = (): false => false;
@@ -21,19 +15,7 @@ export const PAXOS_MESSAGES = {
   HeartbeatReply: { mark: 'append-reply', isHeartbeat: always },
   Learn: { mark: 'read' },
   Chosen: { mark: 'entries' },
-  InstallSnapshot: { mark: 'snapshot' },
-  InstallSnapshotReply: {
-    mark: 'snapshot-reply',
-    granted: ({ installed, reason }: Body) =>
-      installed === true ? true : reason === undefined ? null : false,
-    answers: ['installed', 'rejected'],
-  },
-  ReadIndex: { mark: 'read' },
-  ReadIndexReply: {
-    mark: 'read',
-    granted: ({ index }: Body) => index !== null,
-    answers: ['read index', 'no read index'],
-  },
+  ...SNAPSHOT_AND_READ_MESSAGES,
 } as const satisfies Record<PaxosMessage['type'], MessageTypeInfo>;
 
 export const PAXOS_MESSAGE_GROUPS = [

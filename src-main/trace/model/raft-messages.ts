@@ -1,15 +1,16 @@
 /** Classifies the Raft message types. Their fields are defined in `consensus/raft/messages.ts`. */
 import type { RaftMessage } from '../../consensus/raft/messages.ts';
-import { countEntriesInMessage, type MessageTypeInfo } from './message-type-info.ts';
+import {
+  countEntriesInMessage,
+  SNAPSHOT_AND_READ_MESSAGES,
+  type MessageTypeInfo,
+} from './message-type-info.ts';
 
 interface Body {
   readonly granted?: unknown;
   readonly success?: unknown;
   readonly matchIndex?: unknown;
   readonly prevLogIndex?: unknown;
-  readonly installed?: unknown;
-  readonly index?: unknown;
-  readonly reason?: unknown;
 }
 
 const flag = (value: unknown): boolean | null => (typeof value === 'boolean' ? value : null);
@@ -38,19 +39,7 @@ export const RAFT_MESSAGES = {
     answers: ['ok', 'rejected'],
   },
   TimeoutNow: { isElection: true, mark: 'hand-over' },
-  InstallSnapshot: { mark: 'snapshot' },
-  InstallSnapshotReply: {
-    mark: 'snapshot-reply',
-    granted: ({ installed, reason }: Body) =>
-      installed === true ? true : reason === undefined ? null : false,
-    answers: ['installed', 'rejected'],
-  },
-  ReadIndex: { mark: 'read' },
-  ReadIndexReply: {
-    mark: 'read',
-    granted: ({ index }: Body) => index !== null,
-    answers: ['read index', 'no read index'],
-  },
+  ...SNAPSHOT_AND_READ_MESSAGES,
 } as const satisfies Record<RaftMessage['type'], MessageTypeInfo>;
 
 export const RAFT_MESSAGE_GROUPS = [

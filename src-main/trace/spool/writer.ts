@@ -99,16 +99,6 @@ export class SpoolWriter {
     return this.#idPrefix + (this.#seq + 1);
   }
 
-  /**
-   * Returns the id of the last recorded event.
-   *
-   * @throws If no event has been recorded.
-   */
-  lastId(): EventId {
-    if (this.#seq === 0) throw new Error(`${this.file} contains no events yet`);
-    return this.#idPrefix + this.#seq;
-  }
-
   /** True if there are buffered events. */
   get dirty(): boolean {
     return this.#pending !== '';

@@ -7,7 +7,7 @@ import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import type { ChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 import { computeLogAxisRange } from './curves.ts';
-import { logarithmicTicks } from './logarithmic.ts';
+import { createLogAxis } from './logarithmic.ts';
 
 /**
  * One box of the box plot, for one configuration of an experiment. Outliers are dots that link to their
@@ -51,17 +51,13 @@ function placeOf(axis: Scale, value: number): number {
 }
 
 function configuration(): ChartConfiguration<'bar'> {
-  const { colour, mono, sans, scale, isOnPaper } = look.value;
-  const unit = props.unit === '' ? '' : ` (${props.unit})`;
+  const { colour, mono, scale } = look.value;
   return {
     type: 'bar',
     data: { labels: [], datasets: [{ data: [] }] },
     plugins: [whiskers(look.value)],
     options: {
       indexAxis: 'y',
-      animation: false,
-      responsive: true,
-      maintainAspectRatio: false,
       interaction: { mode: 'index', axis: 'y', intersect: false },
       layout: { padding: { right: 12 * scale } },
       onClick: (event, items, chart) => {
@@ -74,25 +70,7 @@ function configuration(): ChartConfiguration<'bar'> {
         emit('choose', item.index, hit === -1 ? null : hit);
       },
       scales: {
-        x: {
-          type: 'logarithmic',
-          afterBuildTicks: logarithmicTicks.afterBuildTicks,
-          grid: { color: colour.line },
-          border: { display: false },
-          ticks: {
-            color: colour.t3,
-            font: mono,
-            maxRotation: 0,
-            autoSkip: false,
-            callback: logarithmicTicks.read,
-          },
-          title: {
-            display: true,
-            text: isOnPaper ? `${props.quantity}${unit}, log scale` : props.unit,
-            color: colour.t3,
-            font: sans,
-          },
-        },
+        x: createLogAxis(look.value, props.quantity, props.unit),
         y: {
           grid: { display: false },
           border: { display: false },

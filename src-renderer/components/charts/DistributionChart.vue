@@ -13,7 +13,7 @@ import {
   computeLogAxisRange,
   downsampleCurve,
 } from './curves.ts';
-import { logarithmicTicks } from './logarithmic.ts';
+import { createLogAxis } from './logarithmic.ts';
 
 /**
  * One of the distributions that the chart overlays, drawn as a CDF or a histogram. Clicking the chart selects
@@ -50,15 +50,11 @@ const BINS = 48;
 function configuration(): ChartConfiguration<'line'> {
   const { colour, mono, sans, scale, isOnPaper } = look.value;
   const isFunction = props.form === 'cdf';
-  const unit = props.unit === '' ? '' : ` (${props.unit})`;
   return {
     type: 'line',
     data: { datasets: [] },
     plugins: [createCurveLabelsPlugin(() => props.series.map(({ label }) => label ?? null), look.value)],
     options: {
-      animation: false,
-      responsive: true,
-      maintainAspectRatio: false,
       parsing: false,
       normalized: true,
       interaction: { mode: 'nearest', axis: 'xy', intersect: false },
@@ -71,25 +67,7 @@ function configuration(): ChartConfiguration<'line'> {
       },
       layout: { padding: { right: 10 * scale, top: 4 * scale } },
       scales: {
-        x: {
-          type: 'logarithmic',
-          afterBuildTicks: logarithmicTicks.afterBuildTicks,
-          grid: { color: colour.line },
-          border: { display: false },
-          ticks: {
-            color: colour.t3,
-            font: mono,
-            maxRotation: 0,
-            autoSkip: false,
-            callback: logarithmicTicks.read,
-          },
-          title: {
-            display: true,
-            text: isOnPaper ? `${props.quantity}${unit}, log scale` : props.unit,
-            color: colour.t3,
-            font: sans,
-          },
-        },
+        x: createLogAxis(look.value, props.quantity, props.unit),
         y: {
           type: 'linear',
           min: 0,

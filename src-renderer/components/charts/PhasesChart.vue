@@ -53,9 +53,6 @@ function configuration(): ChartConfiguration<'bar'> {
       ],
     },
     options: {
-      animation: false,
-      responsive: true,
-      maintainAspectRatio: false,
       interaction: { mode: 'index', intersect: false },
       onClick: (_event, items) => {
         const at = items[0]?.index;

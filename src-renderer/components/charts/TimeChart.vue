@@ -66,9 +66,6 @@ function configuration(): ChartConfiguration<'line'> {
       },
     ],
     options: {
-      animation: false,
-      responsive: true,
-      maintainAspectRatio: false,
       parsing: false,
       normalized: true,
       interaction: { mode: 'nearest', axis: 'x', intersect: false },

@@ -53,9 +53,6 @@ function configuration(): ChartConfiguration<'scatter'> {
       },
     ],
     options: {
-      animation: false,
-      responsive: true,
-      maintainAspectRatio: false,
       parsing: false,
       interaction: { mode: 'nearest', intersect: false },
       layout: { padding: { right: 10 * scale, top: 4 * scale } },

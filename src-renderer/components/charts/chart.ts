@@ -31,6 +31,8 @@ Chart.register(
   ScatterController,
   Tooltip,
 );
+Chart.defaults.animation = false;
+Chart.defaults.maintainAspectRatio = false;
 
 /** A chart rendered for export. */
 export interface RenderedChart {

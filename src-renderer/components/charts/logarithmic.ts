@@ -1,5 +1,6 @@
-import type { Scale } from 'chart.js';
+import type { Scale, ScaleOptions } from 'chart.js';
 import { formatCount } from '../../wording/format.ts';
+import type { ChartStyle } from './chart-style.ts';
 
 const ROUND = new Set([1, 2, 5]);
 /** An axis that spans more decades than this has grid lines only at powers of ten. */
@@ -19,3 +20,17 @@ export const logarithmicTicks = {
     return number >= 1 ? formatCount(number) : String(number);
   },
 } as const;
+
+/** Returns the options of a horizontal logarithmic axis. On paper, its title also names the quantity. */
+export function createLogAxis(look: ChartStyle, quantity: string, unit: string): ScaleOptions<'logarithmic'> {
+  const { colour, mono, sans, isOnPaper } = look;
+  const text = isOnPaper ? `${quantity}${unit === '' ? '' : ` (${unit})`}, log scale` : unit;
+  return {
+    type: 'logarithmic',
+    afterBuildTicks: logarithmicTicks.afterBuildTicks,
+    grid: { color: colour.line },
+    border: { display: false },
+    ticks: { color: colour.t3, font: mono, maxRotation: 0, autoSkip: false, callback: logarithmicTicks.read },
+    title: { display: true, text, color: colour.t3, font: sans },
+  };
+}

@@ -42,7 +42,6 @@ export interface StoredValueInterval {
 export interface ViolationDiagramLayout {
   readonly widthPx: number;
   readonly heightPx: number;
-  readonly plotX: number;
   readonly lanes: readonly { readonly name: string; readonly y: number }[];
   readonly ticks: readonly { readonly x: number; readonly text: string | null }[];
   readonly bars: readonly OperationBar[];
@@ -91,7 +90,6 @@ export function layoutViolationDiagram(
   return {
     widthPx,
     heightPx: heldY + LANE_PX,
-    plotX: GUTTER_PX,
     lanes: laneNames(rows),
     ticks: ticksOf(operations, failsAt, xOf),
     bars,

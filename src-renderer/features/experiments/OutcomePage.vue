@@ -4,6 +4,7 @@ import {
   formatMillisecondsValue,
   PREDICTED_SPLIT_VOTE_RATE_INFO,
   formatPercent,
+  formatPValue,
 } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
 import { computeBoxPlot } from '../../components/charts/box-plot.ts';
@@ -21,13 +22,7 @@ import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 import { describeExperimentConclusion } from './conclusion.ts';
 import { buildTrialsTable } from './trials-table.ts';
-import {
-  formatGridPointName,
-  formatGridPointTitle,
-  formatMeasureValue,
-  formatPValue,
-  idToHeading,
-} from './grid-points.ts';
+import { formatGridPointName, formatGridPointTitle, formatMeasureValue, idToHeading } from './grid-points.ts';
 import type { TrialRow } from './grid-points.ts';
 import { buildBoxPlotSql, buildDistributionsSql } from './results-sql.ts';
 import TrialsPanes from './TrialsPanes.vue';

@@ -35,11 +35,6 @@ export function formatMeasureValue(value: number): string {
   return Number.isInteger(value) ? formatCount(value) : formatMeasurement(value);
 }
 
-/** Formats a p-value: `0.032`, `< 0.001`. */
-export function formatPValue(p: number): string {
-  return p < 0.001 ? '< 0.001' : p.toFixed(3);
-}
-
 /** One trial of an experiment, with its value for each metric that has been loaded. */
 export interface TrialRow {
   readonly trial: number;

@@ -3,7 +3,6 @@ import {
   listLinksCutByBridgePartition,
   listLinksBetweenGroups,
   listLinksCutByMajorityRing,
-  parseLinkName,
   listLinksBetween,
   majoritySize,
   pluralizePlain,
@@ -164,10 +163,4 @@ export function describePartition(
         ? 'no side has a quorum'
         : `${able.join(', ')} ${able.length === 1 ? 'keeps' : 'keep'} a quorum`;
   return `Blocks ${pluralizePlain(count, 'link')}; ${outcome}.`;
-}
-
-/** Returns the sender and the receiver of a link. */
-export function getLinkEndpoints(link: LinkName): readonly [NodeId, NodeId] {
-  const { from, to } = parseLinkName(link);
-  return [from, to];
 }

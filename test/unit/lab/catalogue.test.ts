@@ -23,7 +23,6 @@ describe('a catalogue shared by two labs', () => {
       expect(catalogue.originalPath('c')).toBe('/traces/c.qlab');
       expect(catalogue.verified('c')).toEqual({ problems: ['page 7'] });
       expect([catalogue.title('a'), catalogue.title('b')]).toEqual(['From one', 'From the other']);
-      expect(catalogue.externalRuns()).toEqual(['c']);
     }
   });
 
@@ -32,7 +31,7 @@ describe('a catalogue shared by two labs', () => {
     one.addExternal('a', '/traces/a.qlab', undefined);
     other.drop('a');
     other.rename('b', 'Still there');
-    expect(one.externalRuns()).toEqual([]);
+    expect(one.originalPath('a')).toBeUndefined();
     expect(one.title('b')).toBe('Still there');
   });
 
@@ -46,7 +45,7 @@ describe('a catalogue shared by two labs', () => {
   it('starts empty if the file cannot be read', () => {
     writeFileSync(file, '{"format":"quorum-lab/catalogue","version":1,"runs":{"a":');
     const catalogue = new RunCatalogue(file);
-    expect(catalogue.externalRuns()).toEqual([]);
+    expect(catalogue.title('a')).toBeUndefined();
     catalogue.rename('a', 'New');
     expect(new RunCatalogue(file).title('a')).toBe('New');
     // The unreadable file is kept, because the user may want to recover its titles.

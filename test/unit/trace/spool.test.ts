@@ -48,13 +48,12 @@ describe('a spool', () => {
       incarnation: 2,
       originNs: process.hrtime.bigint(),
     });
-    expect(() => writer.lastId()).toThrow('no events yet');
     expect(writer.nextId()).toBe('n1/2/1');
     const head = writer.record({ kind: 'apply', from: 1, to: 2, hash: 201 }, 5, 'n2/1/7');
     expect(formatEventId(head)).toBe('n1/2/1');
     expect(head.atNs).toBeGreaterThan(0);
     writer.record({ kind: 'node-stopped', reason: 'a\tb\nc "ü"' }, 0);
-    expect(writer.lastId()).toBe('n1/2/2');
+    expect(writer.nextId()).toBe('n1/2/3');
     writer.close();
     const reader = new SpoolReader(writer.file);
     const events = readAll(reader);

@@ -33,7 +33,6 @@ import {
 import type { LoadedRange } from '../../../src-renderer/features/timeline/picture/loaded-ranges.ts';
 import { createViewportController } from '../../../src-renderer/stores/viewport-controller.ts';
 import type { ViewportController } from '../../../src-renderer/stores/viewport-controller.ts';
-import { formatCursorTime } from '../../../src-renderer/wording/time.ts';
 
 const SECOND = 1e9;
 const RUN = 8 * SECOND;
@@ -284,11 +283,6 @@ describe('time formatting', () => {
   it('carries correctly into minutes and hours', () => {
     expect(formatTimestamp(59_999_999_999, 3)).toBe('1:00.000');
     expect(formatTimestamp(3_849_500_000_000, 1)).toBe('1:04:09.5');
-  });
-
-  it('shows the cursor time with the precision of one pixel', () => {
-    expect(formatCursorTime(2_477_530_412, 1_000_000)).toBe('2.478 s');
-    expect(formatCursorTime(2_477_530_412, 10)).toBe('2.47753041 s');
   });
 
   it('formats durations with a unit and a suitable precision', () => {

@@ -8,7 +8,6 @@ import {
 import { computeBootstrapInterval } from './bootstrap.ts';
 import {
   computeDistanceToQuantiles,
-  sampleEmpiricalCdf,
   runKolmogorovSmirnovTest,
   computeKolmogorovTailProbability,
   runMannWhitneyTest,
@@ -169,15 +168,6 @@ describe('two distributions', () => {
 });
 
 describe('an empirical CDF', () => {
-  it('is sampled from the first value to the last', () => {
-    const curve = sampleEmpiricalCdf(upTo(1_000), 5);
-    expect(curve).toHaveLength(5);
-    expect([curve[0], curve[4]]).toEqual([
-      { value: 1, share: 0.001 },
-      { value: 1_000, share: 1 },
-    ]);
-  });
-
   it('is compared with a distribution known only at some quantiles, at those quantiles', () => {
     const known = [
       { share: 0.1, value: 10 },

@@ -1,1 +1,0 @@
-export { RequestRejectedError } from '../trace/model/rejected-error.ts';
