@@ -6,6 +6,7 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import { spoolFileName } from '../../trace/trace-messages.ts';
+import { formatEventLine } from '../../trace/spool/event-batch.ts';
 import {
   FRAME_BODY_BYTES_MAX,
   FRAME_HEADER_BYTES,
@@ -115,8 +116,8 @@ export class ImportSpoolWriter {
     spool.from = spool.next;
   }
 
-  #write(spool: Spool, { atNs, step, cause, json }: ReplayedEvent): void {
-    spool.pending += `${atNs}\t${step}\t${cause ?? ''}\t${json}\n`;
+  #write(spool: Spool, event: ReplayedEvent): void {
+    spool.pending += formatEventLine(event);
     spool.next++;
     if (spool.pending.length >= FRAME_CHARACTERS) this.#flush(spool);
   }

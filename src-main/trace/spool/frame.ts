@@ -11,7 +11,9 @@ export const FRAME_HEADER_BYTES = 8;
 export const FRAME_BODY_BYTES_MAX = 64 * 1024 * 1024;
 
 const FORMAT = 'quorum-lab-spool';
-const VERSION = 1;
+const VERSION = 2;
+/** A spool of version 1 remains if an older release was killed during a run. */
+const READABLE_VERSIONS: readonly unknown[] = [1, VERSION];
 
 /** The contents of a spool's first frame, stored as JSON. */
 export interface SpoolHeader {
@@ -78,9 +80,9 @@ export function parseSpoolHeader(text: string): SpoolHeader {
   if (format !== FORMAT || typeof source !== 'string' || typeof incarnation !== 'number') {
     throw new Error('the spool has no header');
   }
-  if (version !== VERSION)
+  if (!READABLE_VERSIONS.includes(version))
     throw new Error(
-      `the spool has version ${String(version)}, but this version of Quorum Lab reads version ${VERSION}`,
+      `the spool has version ${String(version)}, but this version of Quorum Lab reads versions up to ${VERSION}`,
     );
   return { source, incarnation, originNs: BigInt(String(originNs)) };
 }

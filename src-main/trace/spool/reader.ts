@@ -1,19 +1,17 @@
 /** Reads a spool (per-process event file), either while it is being written or after its process has died. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { EventId, Nanoseconds, SourceId } from '../model/events.ts';
+import type { SourceId } from '../model/events.ts';
+import { parseEventBatch } from './event-batch.ts';
+import type { BatchedEvent } from './event-batch.ts';
 import { FRAME_HEADER_BYTES, checkFrame, parseSpoolHeader } from './frame.ts';
 import type { SpoolHeader } from './frame.ts';
 
-/** An event as stored in a spool. `json` is its unparsed payload. */
-export interface SpooledEvent {
+/** An event as stored in a spool. */
+export interface SpooledEvent extends BatchedEvent {
   source: SourceId;
   incarnation: number;
   seq: number;
-  atNs: Nanoseconds;
-  step: number;
-  cause: EventId | null;
-  json: string;
   /**
    * The file offset of the frame that contains the event. A later reader can resume from this offset and skip
    * the events that were already read.
@@ -167,41 +165,21 @@ export class SpoolReader {
     return undefined;
   }
 
-  /**
-   * Parses a frame body: the first sequence number, then one tab-separated line of
-   * `atNs, step, cause, payload` per event.
-   */
   #take(body: string, frame: number, events: SpooledEvent[]): void {
     if (frame === 0) {
       this.header = parseSpoolHeader(body);
       return;
     }
-    let from = body.indexOf('\n') + 1;
-    let seq = Number.parseInt(body, 10);
-    let missing = Math.max(0, seq - this.#seq);
-    while (from < body.length) {
-      const afterTime = body.indexOf('\t', from);
-      const afterStep = body.indexOf('\t', afterTime + 1);
-      const afterCause = body.indexOf('\t', afterStep + 1);
-      const end = body.indexOf('\n', afterCause + 1);
+    const { source, incarnation } = this;
+    const batch = parseEventBatch(body);
+    let seq = batch.firstSeq;
+    for (const { atNs, step, cause, json } of batch.events) {
       if (seq >= this.#seq) {
-        events.push({
-          source: this.source,
-          incarnation: this.incarnation,
-          seq,
-          atNs: Number(body.slice(from, afterTime)),
-          step: Number(body.slice(afterTime + 1, afterStep)),
-          cause: afterCause === afterStep + 1 ? null : body.slice(afterStep + 1, afterCause),
-          json: body.slice(afterCause + 1, end),
-          frame,
-          missing,
-        });
-        missing = 0;
+        events.push({ source, incarnation, seq, atNs, step, cause, json, frame, missing: seq - this.#seq });
+        this.#seq = seq + 1;
       }
       seq++;
-      from = end + 1;
     }
-    this.#seq = Math.max(this.#seq, seq);
   }
 
   #readHeader(): void {

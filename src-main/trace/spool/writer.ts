@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
+import { EventBatch } from './event-batch.ts';
 import {
   FRAME_BODY_BYTES_MAX,
   FRAME_HEADER_BYTES,
@@ -49,9 +50,6 @@ export function createEventHeader(
  * Buffers events and writes them as one frame per flush. Once `flush` returns, the events are in the page
  * cache and survive a crash of the process, so it is safe to send the messages whose `send` events were
  * flushed.
- *
- * A frame's body is text: the first sequence number, then one tab-separated line of
- * `atNs, step, cause, payload` per event. The payload is the JSON that the trace will store.
  */
 export class SpoolWriter {
   readonly source: SourceId;
@@ -64,8 +62,7 @@ export class SpoolWriter {
   #fd: number | undefined;
   #writtenBytes = 0;
   #seq = 0;
-  #pendingFrom = 1;
-  #pending = '';
+  #pending = new EventBatch(1);
   #bytes = Buffer.allocUnsafe(64 * 1024);
 
   /**
@@ -101,23 +98,23 @@ export class SpoolWriter {
 
   /** True if there are buffered events. */
   get dirty(): boolean {
-    return this.#pending !== '';
+    return !this.#pending.isEmpty;
   }
 
   /**
    * Assigns the event a sequence number and buffers it. Returns the event's header, which `formatEventId`
-   * converts to an id.
+   * converts to an id. The payload must not be changed afterwards, because `flush` serializes it.
    */
   record(payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = this.now()): EventHeader {
     const seq = ++this.#seq;
-    this.#pending += `${atNs}\t${step}\t${cause ?? ''}\t${JSON.stringify(payload)}\n`;
+    this.#pending.add(payload, step, cause, atNs);
     return createEventHeader(this, seq, atNs, step, cause);
   }
 
   /** Leaves a sequence number unused, which readers report as a gap. */
   skip(): void {
     this.flush();
-    this.#pendingFrom = ++this.#seq + 1;
+    this.#pending = new EventBatch(++this.#seq + 1);
   }
 
   /**
@@ -127,10 +124,9 @@ export class SpoolWriter {
    *   buffered.
    */
   flush(): void {
-    if (this.#pending === '') return;
-    this.#write(`${this.#pendingFrom}\n${this.#pending}`);
-    this.#pending = '';
-    this.#pendingFrom = this.#seq + 1;
+    if (this.#pending.isEmpty) return;
+    this.#write(this.#pending.serialize());
+    this.#pending = new EventBatch(this.#seq + 1);
     if (this.#writtenBytes >= (this.#options.partBytes ?? Infinity)) this.#beginPart();
   }
 

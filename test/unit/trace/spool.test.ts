@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { formatEventId } from '../../../src-main/trace/model/events.ts';
+import { writeSpoolFrameHeader } from '../../../src-main/trace/spool/frame.ts';
 import { SpoolReader } from '../../../src-main/trace/spool/reader.ts';
 import type { SpooledEvent } from '../../../src-main/trace/spool/reader.ts';
 import { SpoolWriter } from '../../../src-main/trace/spool/writer.ts';
@@ -66,6 +67,37 @@ describe('a spool', () => {
       { kind: 'node-stopped', reason: 'a\tb\nc "ü"' },
     ]);
     expect(reader.header).toMatchObject({ source: 'n1', incarnation: 2 });
+    reader.close();
+  });
+
+  it('keeps the text of payloads that contain the separator, and times that go backwards', () => {
+    const writer = new SpoolWriter({ folder, source: 'n1', incarnation: 1, originNs: 0n });
+    const bodies = [{ list: [1, '', 2] }, { text: ',"",' }, { list: [{}, '', '', {}] }, {}];
+    const payloads = bodies.map((body) => ({ kind: 'send', to: 'n2', type: 'x', term: 1, bytes: 1, body }));
+    const times = [2 ** 52 + 1, 7, 0, 2 ** 53 - 1];
+    for (const [at, payload] of payloads.entries())
+      writer.record(payload, at, at ? 'n1/1/1' : undefined, times[at]);
+    writer.close();
+    const reader = new SpoolReader(writer.file);
+    const events = readAll(reader);
+    reader.close();
+    expect(events.map(({ json }) => json)).toEqual(payloads.map((payload) => JSON.stringify(payload)));
+    expect(events.map(({ atNs }) => atNs)).toEqual(times);
+  });
+
+  it('reads version 1, which an older release leaves behind when it is killed', () => {
+    const file = join(folder, 'n1-1.spool');
+    const frames = [
+      '{"format":"quorum-lab-spool","version":1,"source":"n1","incarnation":1,"originNs":"5"}',
+      '1\n10\t0\t\t{"kind":"node-stopped","reason":"a"}\n20\t3\tn1/1/1\t{"kind":"node-stopped","reason":"b"}\n',
+    ].map((body) => Buffer.concat([Buffer.alloc(8), Buffer.from(body)]));
+    for (const frame of frames) writeSpoolFrameHeader(frame, frame.length);
+    writeFileSync(file, Buffer.concat(frames));
+    const reader = new SpoolReader(file);
+    expect(readAll(reader)).toMatchObject([
+      { seq: 1, atNs: 10, step: 0, cause: null, json: '{"kind":"node-stopped","reason":"a"}' },
+      { seq: 2, atNs: 20, step: 3, cause: 'n1/1/1', json: '{"kind":"node-stopped","reason":"b"}' },
+    ]);
     reader.close();
   });
 
