@@ -74,6 +74,7 @@ export { describeStaleness } from '../checks/model/staleness.ts';
 export { formatEffectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
 export * from '../experiments/figure/draw-figure.ts';
+export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
 export * from '../experiments/statistics/cdf.ts';

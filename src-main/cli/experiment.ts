@@ -52,6 +52,7 @@ import {
   addFigureOptions,
   FIGURE_FLAGS,
   parseFigureFlags,
+  type FigureRequest,
   writeFigure,
   type FigureFlags,
 } from './experiment-figure.ts';
@@ -154,8 +155,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
   const threads = readThreads(flags);
   if ((flags.shard ?? flags.submit) !== undefined)
     refuseFlags(flags, FIGURE_FLAGS, 'Shards have no figure, but merge can draw one.');
-  // Report a mistake in these flags before the trials run.
-  parseFigureFlags(flags, asked.measures);
+  const figure = parseFigureFlags(flags, asked.measures);
   const title = path.basename(file, '.yaml');
   if ((flags.submit ?? flags.shards) !== undefined) {
     submitExperiment(isName ? name : file, title, asked, flags);
@@ -179,7 +179,7 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
     const plan = { experiment: asked, results, folder, threads, progress: createProgressReporter() };
     if (shard === undefined) {
       const isWhole = await runInterruptibly((signal) => runExperiment({ ...plan, signal }));
-      return isWhole ? report(title, asked, results, reference, flags) : reportInterruption(results);
+      return isWhole ? report(title, asked, results, reference, flags, figure) : reportInterruption(results);
     }
     const trials = await runInterruptibly((signal) => runShard({ ...plan, signal }, shard));
     if (trials === undefined) return reportInterruption(results);
@@ -210,11 +210,11 @@ async function merge(folders: readonly string[], flags: ExperimentFlags): Promis
   const { experiment: asked, results } = openMergedResults(found, folder);
   try {
     const [reference = 0] = pointsWith(asked, '--against', flags.against).chosen;
-    parseFigureFlags(flags, asked.measures);
+    const figure = parseFigureFlags(flags, asked.measures);
     const plan = { experiment: asked, results, folder, threads };
     const isWhole = await runInterruptibly((signal) => mergeShards(found, { ...plan, signal }));
     const name = found.shards[0].asked.name ?? asked.title;
-    return isWhole ? report(name, asked, results, reference, flags) : reportInterruption(results);
+    return isWhole ? report(name, asked, results, reference, flags, figure) : reportInterruption(results);
   } finally {
     results.close();
   }
@@ -236,10 +236,10 @@ function report(
   results: ResultsFile,
   reference: number,
   flags: ExperimentFlags,
+  figure: FigureRequest | undefined,
 ): number {
   const points = summarizeExperiment(asked, results, reference);
   const outcome = { points, reference };
-  const figure = parseFigureFlags(flags, asked.measures);
   if (figure) writeFigure(figure, results.file);
   if (flags.json) printJson(inJson(title, asked, outcome, results.file));
   else print(`${formatExperimentOutcome(asked, outcome)}\nresults  ${results.file}`);

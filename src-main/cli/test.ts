@@ -46,7 +46,10 @@ export function addTestCommand(program: Command, finish: (code: number) => void)
   const defaults: TestScenarioFlags = TEST_DEFAULTS;
   for (const [name, [flag, help]] of Object.entries(SCENARIO_FLAGS))
     command.option(flag, help, defaults[name as keyof TestScenarioFlags]);
-  for (const name of IGNORED_FLAGS) command.addOption(new Option(`--${name} <ignored>`).hideHelp());
+  for (const name of IGNORED_FLAGS)
+    command.addOption(
+      new Option(`--${name} <ignored>`, 'accepted for compatibility with Maelstrom').hideHelp(),
+    );
   command
     .option('--course', 'run the stages of the course for implementers, up to the first that fails')
     .option('--stage <name>', 'run one stage of the course')

@@ -18,7 +18,7 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
   'Inject faults': ['faults', 'scenarios', 'planted-bugs', 'simulation'],
   'Other systems': ['real-systems', 'own-programs'],
   Check: ['checks'],
-  Measure: ['experiments', 'many-machines', 'measures', 'performance'],
+  Measure: ['experiments', 'figures', 'many-machines', 'measures', 'performance'],
   Exercises: ['exercises', 'teaching', 'writing-exercises', 'tours'],
   'Import and export': ['exchange', 'server-logs', 'log-inference', 'foreign-traces', 'trace-format'],
   Reference: ['command-line', 'raft', 'paxos', 'raft-and-paxos', 'limits', 'glossary', 'papers'],

@@ -1,11 +1,10 @@
 /**
  * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same code can
- * draw on screen and export a vector image. It implements only what the charts and views use.
+ * draw on screen and export a vector image. It implements only what the views use.
  */
 import { escapeMarkup } from '../../src-main/api/index.ts';
 
-/** A 2D transform (a, b, c, d, e, f), as in the canvas API. */
-type Matrix = readonly [number, number, number, number, number, number];
+type Offset = readonly [x: number, y: number];
 
 interface Pen {
   fillStyle: string;
@@ -19,7 +18,7 @@ interface Pen {
   textAlign: string;
   textBaseline: string;
   dash: readonly number[];
-  matrix: Matrix;
+  offset: Offset;
   clip: string | null;
 }
 
@@ -35,7 +34,7 @@ const FIRST: Pen = {
   textAlign: 'start',
   textBaseline: 'alphabetic',
   dash: [],
-  matrix: [1, 0, 0, 1, 0, 0],
+  offset: [0, 0],
   clip: null,
 };
 const ANCHORS: Readonly<Record<string, string>> = { center: 'middle', right: 'end', end: 'end' };
@@ -46,7 +45,6 @@ const ANCHORS: Readonly<Record<string, string>> = { center: 'middle', right: 'en
 const BASELINES: Readonly<Record<string, number>> = { top: 0.8, hanging: 0.8, middle: 0.35, bottom: -0.2 };
 
 export class SvgContext {
-  readonly canvas: { width: number; height: number; getContext(): SvgContext };
   fillStyle = FIRST.fillStyle;
   strokeStyle = FIRST.strokeStyle;
   lineWidth = FIRST.lineWidth;
@@ -61,14 +59,13 @@ export class SvgContext {
   readonly #saved: Pen[] = [];
   readonly #parts: string[] = [];
   #dash: readonly number[] = [];
-  #matrix: Matrix = FIRST.matrix;
+  #offset: Offset = FIRST.offset;
   #clip: string | null = null;
   #clips = 0;
   #path = '';
 
   /** `measure` returns the width of a text in a CSS font. */
-  constructor(width: number, height: number, measure: (text: string, font: string) => number) {
-    this.canvas = { width, height, getContext: () => this };
+  constructor(measure: (text: string, font: string) => number) {
     this.#measure = measure;
   }
 
@@ -83,43 +80,29 @@ export class SvgContext {
     this.#saved.push({
       ...{ fillStyle, strokeStyle, lineWidth, lineCap, lineJoin, lineDashOffset },
       ...{ globalAlpha, font, textAlign, textBaseline },
-      ...{ dash: this.#dash, matrix: this.#matrix, clip: this.#clip },
+      ...{ dash: this.#dash, offset: this.#offset, clip: this.#clip },
     });
   }
 
   restore(): void {
     const pen = this.#saved.pop();
     if (pen === undefined) return;
-    const { dash, matrix, clip, ...open } = pen;
+    const { dash, offset, clip, ...open } = pen;
     Object.assign(this, open);
     this.#dash = dash;
-    this.#matrix = matrix;
+    this.#offset = offset;
     this.#clip = clip;
   }
 
-  setTransform(...matrix: Matrix): void {
-    this.#matrix = matrix;
-  }
+  /** An SVG image is never scaled. */
   getTransform(): { a: number } {
-    return { a: this.#matrix[0] };
-  }
-  resetTransform(): void {
-    this.#matrix = FIRST.matrix;
+    return { a: 1 };
   }
   translate(x: number, y: number): void {
-    const [a, b, c, d, e, f] = this.#matrix;
-    this.#matrix = [a, b, c, d, a * x + c * y + e, b * x + d * y + f];
-  }
-  rotate(angle: number): void {
-    const [a, b, c, d, e, f] = this.#matrix;
-    const [sin, cos] = [Math.sin(angle), Math.cos(angle)];
-    this.#matrix = [a * cos + c * sin, b * cos + d * sin, c * cos - a * sin, d * cos - b * sin, e, f];
+    this.#offset = [this.#offset[0] + x, this.#offset[1] + y];
   }
   setLineDash(dash: readonly number[]): void {
     this.#dash = dash;
-  }
-  getLineDash(): readonly number[] {
-    return this.#dash;
   }
 
   beginPath(): void {
@@ -133,9 +116,6 @@ export class SvgContext {
   }
   lineTo(x: number, y: number): void {
     this.#path += `${this.#path === '' ? 'M' : 'L'}${this.#place(x, y)}`;
-  }
-  bezierCurveTo(x1: number, y1: number, x2: number, y2: number, x: number, y: number): void {
-    this.#path += `C${this.#place(x1, y1)} ${this.#place(x2, y2)} ${this.#place(x, y)}`;
   }
   rect(x: number, y: number, width: number, height: number): void {
     const [right, bottom] = [x + width, y + height];
@@ -193,7 +173,7 @@ export class SvgContext {
     this.stroke();
     this.#path = path;
   }
-  /** Does nothing: charts call it only before drawing, when the SVG is still empty. */
+  /** Does nothing: views call it only before drawing, when the SVG is still empty. */
   clearRect(): void {
     return;
   }
@@ -201,9 +181,8 @@ export class SvgContext {
   measureText(text: string): { width: number } {
     return { width: this.#measure(text, this.font) };
   }
-  /** Accepts numbers too, as a real canvas does, because Chart.js passes numeric tick labels unconverted. */
-  fillText(text: string | number, x: number, y: number): void {
-    this.#write(String(text), x, y, `fill="${escapeMarkup(this.fillStyle)}"`);
+  fillText(text: string, x: number, y: number): void {
+    this.#write(text, x, y, `fill="${escapeMarkup(this.fillStyle)}"`);
   }
   strokeText(text: string, x: number, y: number): void {
     this.#write(
@@ -218,11 +197,7 @@ export class SvgContext {
     if (text === '') return;
     const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 10);
     const below = (BASELINES[this.textBaseline] ?? 0) * size;
-    const [a, b, c, d] = this.#matrix;
-    const isTurned = b !== 0 || c !== 0 || a !== 1 || d !== 1;
-    const place = isTurned
-      ? `transform="matrix(${this.#matrix.map(short).join(' ')})" x="${short(x)}" y="${short(y + below)}"`
-      : `x="${short(x + this.#matrix[4])}" y="${short(y + below + this.#matrix[5])}"`;
+    const place = `x="${short(x + this.#offset[0])}" y="${short(y + below + this.#offset[1])}"`;
     const look = `style="font:${escapeMarkup(this.font)}" ${paint}`;
     this.#parts.push(
       `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escapeMarkup(text)}</text>`,
@@ -239,8 +214,7 @@ export class SvgContext {
     return this.#clip === null ? '' : ` clip-path="url(#${this.#clip})"`;
   }
   #place(x: number, y: number): string {
-    const [a, b, c, d, e, f] = this.#matrix;
-    return `${short(a * x + c * y + e)} ${short(b * x + d * y + f)}`;
+    return `${short(x + this.#offset[0])} ${short(y + this.#offset[1])}`;
   }
 }
 

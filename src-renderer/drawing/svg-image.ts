@@ -7,7 +7,7 @@ export function drawSvgImage(
   heightPx: number,
   draw: (context: CanvasRenderingContext2D) => void,
 ): string {
-  const context = new SvgContext(widthPx, heightPx, estimateTextWidth);
+  const context = new SvgContext(estimateTextWidth);
   draw(context as unknown as CanvasRenderingContext2D);
   return `<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" width="${widthPx}" height="${heightPx}" viewBox="0 0 ${widthPx} ${heightPx}">\n${context.markup}\n</svg>\n`;
 }

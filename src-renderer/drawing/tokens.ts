@@ -72,10 +72,3 @@ export function readThemeTokens(theme: 'dark' | 'light'): DesignTokens {
     else root.dataset['theme'] = before;
   }
 }
-
-/** Returns the tokens for printed figures: black on white, regardless of the current theme and density. */
-export function readPrintTokens(): DesignTokens {
-  const tokens = readThemeTokens('light');
-  const { colour } = tokens;
-  return { ...tokens, colour: { ...colour, s0: '#ffffff', s1: '#ffffff', t2: colour.t1, t3: colour.t1 } };
-}

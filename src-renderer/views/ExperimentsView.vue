@@ -2,7 +2,7 @@
 import { ArrowLeft } from '@lucide/vue';
 import { computed, onUnmounted, ref, watch } from 'vue';
 import { findNumericParameter } from '../../src-main/api/index.ts';
-import type { FigureKind } from '../../src-main/api/index.ts';
+import type { ExperimentFigureKind } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
@@ -28,7 +28,7 @@ const experiments = useExperimentsStore();
 const store = useExperimentResultsStore();
 onUnmounted(experiments.look());
 
-type ChartForm = FigureKind | 'histogram';
+type ChartForm = ExperimentFigureKind | 'histogram';
 const parameter = computed(() => findNumericParameter(store.points));
 const forms = computed((): { value: ChartForm; label: string }[] => [
   ...(parameter.value ? [{ value: 'parameter', label: `By ${parameter.value.name}` } as const] : []),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref, useTemplateRef } from 'vue';
-import type { RunMetricName } from '../../src-main/api/index.ts';
+import { computed, onUnmounted, ref } from 'vue';
+import type { Figure, RunMetricName } from '../../src-main/api/index.ts';
 import {
   getMeasureCertainty,
   formatDuration,
@@ -11,6 +11,7 @@ import {
 } from '../../src-main/api/index.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { defineCommands } from '../commands/registry.ts';
+import { buildPhasesFigure, buildTimeFigure } from '../components/charts/chart-figures.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
 import ChartDataTable from '../components/charts/ChartDataTable.vue';
@@ -22,6 +23,7 @@ import CommandButton from '../components/CommandButton.vue';
 import WorkPane from '../components/WorkPane.vue';
 import { formatElectionTitle } from '../drawing/spans.ts';
 import CursorInspector from '../features/inspector/CursorInspector.vue';
+import { describeDetectionBound, describeMissingTimestamps } from '../features/latency/caveats.ts';
 import { useLatencyData } from '../features/latency/latency-data.ts';
 import LatencyDistribution from '../features/latency/LatencyDistribution.vue';
 import LatencyMetrics from '../features/latency/LatencyMetrics.vue';
@@ -53,9 +55,8 @@ const OF = 'this run’s trace file (export the run as .qlab)';
 const elections = computed(() => data.value?.elections ?? []);
 const colour = computed(() => appearance.tokens.colour);
 
-const electionChart = useTemplateRef('electionChart');
-const latencyChart = useTemplateRef('latencyChart');
-const throughputChart = useTemplateRef('throughputChart');
+const missingTimestamps = computed(() => describeMissingTimestamps(run.coverage));
+const detectionBound = computed(() => describeDetectionBound(run.coverage));
 
 const phases = computed(() => [
   { name: 'detection', colour: colour.value.follower },
@@ -172,6 +173,20 @@ const hasOperations = computed(
   () => (data.value?.whole?.invoked ?? 0) + (data.value?.whole?.acknowledged ?? 0) > 0,
 );
 
+function listElectionFigures(): Figure[] {
+  const caption = { title: file.value, caveat: missingTimestamps.value ?? detectionBound.value };
+  return [buildPhasesFigure(caption, 'Election', phases.value, bars.value)];
+}
+function listLatencyFigures(): Figure[] {
+  const caption = { title: file.value, quantity: 'Latency (ms)', caveat: missingTimestamps.value };
+  return [{ ...buildTimeFigure(caption, latencyLines.value, marks.value), allowsLogScale: true }];
+}
+function listThroughputFigures(): Figure[] {
+  const caveat = missingTimestamps.value ?? `Averaged over ${formatDuration(series.value.intervalNs)}.`;
+  const caption = { title: file.value, quantity: 'Operations per second', caveat };
+  return [buildTimeFigure(caption, throughputLines.value, marks.value)];
+}
+
 function latencyTick(ms: number): string {
   const rounded = Number(ms.toPrecision(3));
   return rounded >= 1_000 ? `${rounded / 1_000} s` : `${rounded} ms`;
@@ -221,18 +236,11 @@ onUnmounted(dispose);
       <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
         Could not read the trace: {{ error }}
       </p>
-      <p v-if="run.coverage.times === 'none'" class="border-b border-line px-3.5 py-2" role="note">
-        The file that this run was imported from has no timestamps. Its lines are placed 1 ms apart, so the
-        charts show only their order, not real durations.
+      <p v-if="missingTimestamps" class="border-b border-line px-3.5 py-2" role="note">
+        {{ missingTimestamps }}
       </p>
       <LatencyMetrics :data="data" />
-      <p
-        v-if="getMeasureCertainty('detection', run.coverage) === 'at-least'"
-        class="border-b border-line px-3.5 py-2 text-t2"
-      >
-        This trace does not record every fault. A leader that hung or was partitioned counts as lost only when
-        another node starts an election, so detection and leaderless times are lower bounds.
-      </p>
+      <p v-if="detectionBound" class="border-b border-line px-3.5 py-2 text-t2">{{ detectionBound }}</p>
 
       <div class="flex flex-[5] flex-col border-b border-line @min-[48rem]:min-h-64 @min-[48rem]:flex-row">
         <LatencyDistribution
@@ -267,9 +275,9 @@ onUnmounted(dispose);
           :sql="ELECTIONS_SQL"
           :sql-of="OF"
           :file="file"
-          :chart="electionChart"
+          :figures="elections.length > 0 ? listElectionFigures : undefined"
         >
-          <PhasesChart v-if="elections.length > 0" ref="electionChart" :bars="bars" @choose="showElection" />
+          <PhasesChart v-if="elections.length > 0" :bars="bars" @choose="showElection" />
           <p v-else-if="data === null" class="text-t2">Reading the trace…</p>
           <p v-else class="text-t2">
             No elections have been recorded yet. This chart splits each election into detection, campaign and
@@ -288,16 +296,14 @@ onUnmounted(dispose);
         :sql="buildOperationsSql(bucketNs)"
         :sql-of="OF"
         :file="file"
-        :chart="latencyChart"
+        :figures="hasOperations ? listLatencyFigures : undefined"
       >
         <TimeChart
           v-if="hasOperations"
-          ref="latencyChart"
           label="Operation latency over time, p50 and p99. The values are available as a table."
           :lines="latencyLines"
           :marks="marks"
           :format="latencyTick"
-          quantity="Latency (request to response)"
           logarithmic
         />
         <p v-else-if="data === null" class="text-t2">Reading the trace…</p>
@@ -318,15 +324,13 @@ onUnmounted(dispose);
         :sql="buildOperationsSql(series.intervalNs)"
         :sql-of="OF"
         :file="file"
-        :chart="throughputChart"
+        :figures="listThroughputFigures"
       >
         <TimeChart
-          ref="throughputChart"
           label="Acknowledged operations per second over time. The values are available as a table."
           :lines="throughputLines"
           :marks="marks"
           :format="rateTick"
-          quantity="Acknowledged operations per second"
         />
       </ChartFrame>
     </div>

@@ -90,6 +90,15 @@ describe('runSql', () => {
     expect(await cancelled).toBe(CANCELLED);
   });
 
+  it('is refused in an exercise until the student has found the planted bug', async () => {
+    const lab = openLab();
+    const { runId } = (await lab.call('startExercise', { name: 'planted-bug' })) as { runId: string };
+    const run = () => lab.call('runSql', { runId, sql: 'SELECT * FROM run' }).catch(getErrorMessage);
+    expect(await run()).toBe('This would reveal the bug. Find it first.');
+    await lab.call('stopRun', { runId });
+    expect(await run()).toBe('This would reveal the bug. Find it first.');
+  });
+
   it('reads a live run, and does not keep it from stopping', async () => {
     const lab = openLab();
     const { runId } = (await lab.call('startRun', { nodes: 1, profile: 'raft-paper' })) as { runId: string };

@@ -9,6 +9,7 @@ import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inEveryWindow, inWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
+import { exportFigure } from './harness/figures.ts';
 import { checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
@@ -56,7 +57,14 @@ inWindow('desktop', 'an experiment', (open) => {
     for (const form of ['PDF', 'PNG']) expect(readFileSync(kept(form)).subarray(1, 4).toString()).toBe(form);
     await dialog.getByRole('button', { name: 'Close' }).press('Enter');
     await dialog.waitFor({ state: 'detached' });
+    // The PNG states its resolution: 23,622 pixels per metre are 600 per inch.
+    const png = readFileSync(kept('PNG'));
+    expect(png.readUInt32BE(png.lastIndexOf('pHYs', 200) + 4)).toBe(23_622);
     rmSync(folder, { recursive: true });
+    const figureOf = (name: string) =>
+      exportFigure(window, page.getByRole('button', { name: `Export: ${name}` }));
+    expect(await figureOf('All trials')).toContain('>Trial<');
+    expect(await figureOf('Breakdown by phase')).toContain('>campaign<');
 
     await page.getByRole('button', { name: '150-300', exact: true }).press('Enter');
     await page.getByRole('spinbutton', { name: 'Longer than' }).fill('1');
@@ -75,6 +83,8 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.getByRole('button', { name: '150-300 ms' }).press('Enter');
     await page.getByRole('button', { name: 'Done' }).press('Enter');
     await page.getByRole('img', { name: /^Distribution of “Detection \+ campaign”: 2 curves/ }).waitFor();
+    expect(await figureOf('Distribution')).toContain('>150-300 ms, published<');
+    expect(await figureOf('Elections by phase')).toContain('>Duration (ms)<');
     await expectAccessible(page);
 
     await page.keyboard.press('Shift+M');

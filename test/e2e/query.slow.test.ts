@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { saveDownload } from './harness/downloads.ts';
+import { exportFigure } from './harness/figures.ts';
 import { inAnyWindow } from './harness/every-window.ts';
 import { WAIT_MS } from './harness/person.ts';
 import { takeScreenshot } from './harness/pictures.ts';
@@ -30,6 +31,9 @@ inAnyWindow('the Query view', (open) => {
     await page.getByRole('radio', { name: 'Chart', exact: true }).click();
     await page.getByRole('img', { name: /^Chart of/ }).waitFor(waiting);
     await takeScreenshot(window, 'query');
+    expect(await exportFigure(window, page.getByRole('button', { name: /^Export: / }))).toMatch(
+      />AppendEntries<.*>n5</s,
+    );
     await page.getByRole('radio', { name: 'Table', exact: true }).click();
 
     await editor.press('ControlOrMeta+A');

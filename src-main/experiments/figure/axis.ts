@@ -12,6 +12,13 @@ const LINEAR_RATIO_MAX = 30;
 const TICKS_MAX = 8;
 const tidy = (value: number): number => Number(value.toPrecision(12));
 
+/** Returns 1, 2 and 5 times each power of ten, starting in the decade of `from`. */
+function roundValues(from: number, decades: number): number[] {
+  return Array.from({ length: decades }, (_, at) => Math.floor(Math.log10(from)) + at).flatMap((power) =>
+    [1, 2, 5].map((digit) => tidy(digit * 10 ** power)),
+  );
+}
+
 function createAxis(min: number, max: number, ticks: readonly number[], isLogarithmic: boolean): Axis {
   const scale = (value: number): number => (isLogarithmic ? Math.log(value) : value);
   return {
@@ -31,34 +38,44 @@ function findRange(values: readonly number[]): { min: number; max: number; isWid
   return { min, max, isWide: min > 0 && max / min > LINEAR_RATIO_MAX };
 }
 
-/** Returns an axis with round ends that contains all finite values. If it is linear, it includes zero. */
+/** Returns a logarithmic axis if the values span a wide range, and otherwise a linear axis that includes zero. */
 export function chooseValueAxis(values: readonly number[]): Axis {
-  const { min, max, isWide } = findRange(values);
-  const roundValues = (from: number, decades: number): number[] =>
-    Array.from({ length: decades }, (_, at) => Math.floor(Math.log10(from)) + at).flatMap((power) =>
-      [1, 2, 5].map((digit) => tidy(digit * 10 ** power)),
-    );
-  if (isWide) {
-    const round = roundValues(min, Math.ceil(Math.log10(max / min)) + 2);
-    const from = round.findLast((value) => value <= min) ?? min;
-    const to = round.find((value) => value >= max) ?? max;
-    const inside = (value: number): boolean => value >= from && value <= to;
-    const all = round.filter(inside);
-    const axis = createAxis(from, to, all, true);
-    if (all.length <= TICKS_MAX) return axis;
-    // Only powers of ten have a label.
-    const isLabelled = (value: number): boolean => round.indexOf(value) % 3 === 0;
-    return {
-      ...axis,
-      ticks: axis.ticks.map((tick) => (isLabelled(tick.value) ? tick : { ...tick, label: '' })),
-    };
-  }
-  const least = (max - Math.min(0, min) || 1) / 6;
+  return findRange(values).isWide ? chooseLogAxis(values) : chooseLinearAxis([0, ...values]);
+}
+
+/** Returns a logarithmic axis with round ends. The values must be positive. */
+export function chooseLogAxis(values: readonly number[]): Axis {
+  const { min, max } = findRange(values.length > 0 ? values : [1, 10]);
+  const round = roundValues(min, Math.ceil(Math.log10(max / min)) + 2);
+  const from = round.findLast((value) => value <= tidy(min)) ?? min;
+  const to = round.find((value) => value >= tidy(max) && value > from) ?? max;
+  const all = round.filter((value) => value >= from && value <= to);
+  const axis = createAxis(from, to, all, true);
+  if (all.length <= TICKS_MAX) return axis;
+  // Only powers of ten have a label.
+  const isLabelled = (value: number): boolean => round.indexOf(value) % 3 === 0;
+  return {
+    ...axis,
+    ticks: axis.ticks.map((tick) => (isLabelled(tick.value) ? tick : { ...tick, label: '' })),
+  };
+}
+
+/** Returns a linear axis with round ends that contains all finite values. */
+export function chooseLinearAxis(values: readonly number[]): Axis {
+  const { min, max } = findRange(values);
+  // Ticks have 12 significant digits, so they cannot be arbitrarily close to each other.
+  const least = Math.max(max - min || Math.abs(max) || 1, Math.abs(max) * 1e-9) / 6;
   const step = roundValues(least, 2).find((value) => value >= least) ?? least;
-  const first = Math.floor(Math.min(0, min) / step);
+  const first = Math.floor(min / step);
   const last = Math.max(first + 1, Math.ceil(tidy(max / step)));
   const ticks = Array.from({ length: last - first + 1 }, (_, at) => tidy((first + at) * step));
   return createAxis(first * step, last * step, ticks, false);
+}
+
+/** Returns an axis on which the category with the index i is at the value i. */
+export function createCategoryAxis(names: readonly string[]): Axis {
+  const ticks = names.map((label, value) => ({ value, label }));
+  return { ...createAxis(-0.5, Math.max(1, names.length) - 0.5, [], false), ticks };
 }
 
 /** Returns an axis that has a tick at each value of a parameter, and a margin at both ends. */

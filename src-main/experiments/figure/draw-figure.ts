@@ -1,5 +1,13 @@
 /** Lays out a figure: its title, legend, axes, series and note. */
-import { chooseParameterAxis, chooseValueAxis, type Axis } from './axis.ts';
+import {
+  chooseLinearAxis,
+  chooseLogAxis,
+  chooseParameterAxis,
+  chooseValueAxis,
+  createCategoryAxis,
+} from './axis.ts';
+import type { Axis } from './axis.ts';
+import { BAR_PITCH, drawBarRow, drawBarSwatch, drawStacks, groupBars, stackSeries } from './bar-marks.ts';
 import { measureFigureText, wrapText } from './drawing.ts';
 import type { Drawing, PathMark, TextMark } from './drawing.ts';
 import type { Figure } from './figure.ts';
@@ -7,8 +15,13 @@ import {
   drawBox,
   drawCdf,
   drawCdfBackground,
+  drawDots,
+  drawHistogram,
   drawLine,
+  drawLines,
+  drawMarker,
   drawMedians,
+  drawRectangle,
   drawSwatch,
   SWATCH_WIDTH,
 } from './series-marks.ts';
@@ -42,6 +55,8 @@ const SIZE = { title: 9, label: 8, small: 7.5, note: 7 };
 const LINE = 9.5;
 const MARGIN = 3;
 const BOX_ROW = 15;
+const SHADE = '#cfcfcf';
+const SHADE_WIDTH_MIN = 1.5;
 /** Series are shifted sideways by up to this much, so that equal medians do not hide each other. */
 const SHIFT = 4;
 
@@ -51,7 +66,7 @@ interface Sheet {
 }
 
 export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
-  const { kind, series } = figure;
+  const { kind, series, categories = [] } = figure;
   const { width, style, palette = PAPER } = layout;
   const sheet: Sheet = { paths: [], texts: [] };
   const write = (lines: string[], x: number, y: number, size: number, anchor: TextMark['anchor']): void =>
@@ -67,21 +82,22 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
   const title = wrapText(figure.title, SIZE.title, inner);
   write(title, width / 2, MARGIN + 7, SIZE.title, 'middle');
   let top = MARGIN + title.length * LINE + 4;
-  const hasLegend = kind !== 'boxes' && (series.length > 1 || series[0]?.name !== 'all trials');
+  const hasLegend = kind !== 'boxes' && series.some(({ name }) => name !== '' && name !== 'all trials');
   if (hasLegend) top = drawLegend(sheet, figure, penOf, top, inner) + 4;
 
-  const all = series.flatMap(({ points, published }) => [...points, ...published]);
-  const xAxis = (kind === 'parameter' ? chooseParameterAxis : chooseValueAxis)([
-    ...all.map(({ x }) => x),
-    ...series.flatMap(({ cutOff }) => cutOff ?? []),
-  ]);
-  const yAxis = chooseValueAxis(
-    kind === 'parameter' ? all.flatMap(({ y, low = y, high = y }) => [y, low, high]) : [0, 1],
+  const { xAxis, yAxis } = chooseAxes(figure);
+  const bars = kind === 'bars' ? groupBars(series, categories.length) : [];
+  const hasRows = kind === 'boxes' || kind === 'bars';
+  const rowNames = (kind === 'boxes' ? series.map(({ name }) => name) : hasRows ? categories : []).map(
+    (name) => wrapText(name, SIZE.small, width * 0.4),
   );
-  const rowNames = series.map(({ name }) => wrapText(name, SIZE.small, width * 0.4));
-  const yTicks = kind === 'boxes' ? rowNames.flat() : yAxis.ticks.map(({ label }) => label);
-  const rowHeight = Math.max(BOX_ROW, ...rowNames.map((lines) => lines.length * LINE + 2));
-  const naturalHeight = kind === 'boxes' ? Math.max(1, series.length) * rowHeight : 90 + width / 7;
+  const yTicks = hasRows ? rowNames.flat() : yAxis.ticks.map(({ label }) => label);
+  const rowHeight = Math.max(
+    BOX_ROW,
+    ...rowNames.map((lines) => lines.length * LINE + 2),
+    ...bars.map((row) => row.length * BAR_PITCH + 5),
+  );
+  const naturalHeight = hasRows ? Math.max(1, rowNames.length) * rowHeight : 90 + width / 7;
   const yLabel = wrapText(labelAxis(figure.yLabel, yAxis), SIZE.label, Math.max(60, naturalHeight));
   const widest = (labels: string[]) =>
     Math.max(0, ...labels.map((one) => measureFigureText(one, SIZE.small)));
@@ -97,18 +113,21 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
     y: (value) => bottom - yAxis.fractionOf(value) * (bottom - top),
   };
 
+  for (const { from, to } of figure.shaded ?? []) {
+    const end = Math.max(plot.x(to), plot.x(from) + SHADE_WIDTH_MIN);
+    sheet.paths.push(drawRectangle(plot.x(from), top, end, bottom, SHADE));
+  }
   let freeFrom = -Infinity;
   for (const { value, label } of xAxis.ticks) {
     const [x, half] = [plot.x(value), widest([label]) / 2];
-    sheet.paths.push(
-      drawLine(x, top, x, bottom, palette.grid, 0.4),
-      drawLine(x, bottom, x, bottom + 2.5, palette.ink),
-    );
-    if (label === '' || x - half < freeFrom) continue;
+    const isLabelled = label !== '' && x - half >= freeFrom;
+    if (kind !== 'stacks') sheet.paths.push(drawLine(x, top, x, bottom, palette.grid, 0.4));
+    if (kind !== 'stacks' || isLabelled) sheet.paths.push(drawLine(x, bottom, x, bottom + 2.5, palette.ink));
+    if (!isLabelled) continue;
     write([label], x, bottom + 10, SIZE.small, 'middle');
     freeFrom = x + half + 3;
   }
-  for (const { value, label } of kind === 'boxes' ? [] : yAxis.ticks) {
+  for (const { value, label } of hasRows ? [] : yAxis.ticks) {
     const y = plot.y(value);
     sheet.paths.push(
       drawLine(left, y, right, y, palette.grid, 0.4),
@@ -120,6 +139,8 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
     drawLine(left, top, left, bottom, palette.ink),
     drawLine(left, bottom, right, bottom, palette.ink),
   );
+  for (const x of (figure.marked ?? []).map((value) => plot.x(value)))
+    sheet.paths.push({ ...drawLine(x, top, x, bottom, palette.ink), dashes: [0.6, 1.6] });
   write(xLabel, (left + right) / 2, bottom + 21, SIZE.label, 'middle');
   write(note, MARGIN, bottom + 23 + xLabel.length * LINE, SIZE.note, 'start');
   yLabel.forEach((text, at) => {
@@ -127,21 +148,73 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
     sheet.texts.push({ text, at: place, size: SIZE.label, anchor: 'middle', upright: true });
   });
 
-  if (kind === 'cdf')
-    sheet.paths.push(...series.flatMap((one, at) => drawCdfBackground(one, plot, penOf(at))));
-  series.forEach((one, at) => {
-    if (kind === 'cdf') sheet.paths.push(...drawCdf(one, plot, penOf(at), series.length));
-    else if (kind === 'parameter') {
-      const shift = (at - (series.length - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / series.length);
-      sheet.paths.push(...drawMedians(one, { ...plot, x: (value) => plot.x(value) + shift }, penOf(at)));
-    } else {
-      const y = top + ((at + 0.42) * (bottom - top)) / series.length;
-      const lines = rowNames[at] ?? [];
-      write(lines, left - 4, y + 2.6 - ((lines.length - 1) * LINE) / 2, SIZE.small, 'end');
-      sheet.paths.push(...drawBox(one, plot, penOf(at), y));
-    }
+  rowNames.forEach((lines, at) => {
+    const y = top + ((at + (kind === 'boxes' ? 0.42 : 0.5)) * (bottom - top)) / rowNames.length;
+    write(lines, left - 4, y + 2.6 - ((lines.length - 1) * LINE) / 2, SIZE.small, 'end');
+    const box = kind === 'boxes' ? series[at] : undefined;
+    const row = (bars[at] ?? []).map(({ index, value }) => ({ value, pen: penOf(index) }));
+    sheet.paths.push(
+      ...(box ? drawBox(box, plot, penOf(at), y) : drawBarRow(row, plot, y, series.length > 1)),
+    );
   });
+  // A figure can have more marks than a call can have arguments.
+  for (const path of drawSeries(figure, plot, penOf)) sheet.paths.push(path);
   return { title: figure.title, width, height: Math.ceil(bottom + below), ...sheet };
+}
+
+function chooseAxes({ kind, series, categories = [], ...figure }: Figure): { xAxis: Axis; yAxis: Axis } {
+  const all = series.flatMap(({ points, published = [] }) => [...points, ...published]);
+  const xs = [...all.map(({ x }) => x), ...series.flatMap(({ cutOff }) => cutOff ?? [])];
+  const ys = all.flatMap(({ y, low = y, high = y }) => [y, low, high]);
+  const fromZero = (values: readonly number[]): Axis => chooseLinearAxis([0, ...values]);
+  switch (kind) {
+    case 'parameter':
+      return { xAxis: chooseParameterAxis(xs), yAxis: chooseValueAxis(ys) };
+    case 'cdf':
+    case 'boxes':
+      return { xAxis: chooseValueAxis(xs), yAxis: fromZero([1]) };
+    case 'histogram':
+      return { xAxis: chooseLogAxis(xs), yAxis: fromZero(ys) };
+    case 'bars':
+      return { xAxis: fromZero(xs), yAxis: fromZero([1]) };
+    case 'stacks':
+      return {
+        xAxis: createCategoryAxis(categories),
+        yAxis: fromZero(stackSeries(series).map(({ to }) => to)),
+      };
+    case 'lines':
+    case 'dots': {
+      const annotated = [...(figure.marked ?? []), ...(figure.shaded ?? []).map(({ from }) => from)];
+      const yAxis = figure.allowsLogScale ? chooseValueAxis(ys) : fromZero(ys);
+      return { xAxis: chooseLinearAxis([...xs, ...annotated]), yAxis };
+    }
+  }
+}
+
+/** Draws the series of a figure that has no rows. */
+function drawSeries({ kind, series }: Figure, plot: Plot, penOf: (index: number) => Pen): PathMark[] {
+  const drawEach = (draw: typeof drawCdf): PathMark[] =>
+    series.flatMap((one, at) => draw(one, plot, penOf(at), series.length));
+  switch (kind) {
+    case 'parameter':
+      return drawEach((one, _, pen, count) => {
+        const shift = (pen.index - (count - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / count);
+        return drawMedians(one, { ...plot, x: (value) => plot.x(value) + shift }, pen);
+      });
+    case 'cdf':
+      return [...drawEach(drawCdfBackground), ...drawEach(drawCdf)];
+    case 'histogram':
+      return drawEach(drawHistogram);
+    case 'lines':
+      return drawEach(drawLines);
+    case 'dots':
+      return drawEach(drawDots);
+    case 'stacks':
+      return drawStacks(series, plot, penOf);
+    case 'boxes':
+    case 'bars':
+      return [];
+  }
 }
 
 function labelAxis(label: string, { isLogarithmic }: Axis): string {
@@ -151,7 +224,7 @@ function labelAxis(label: string, { isLogarithmic }: Axis): string {
 /** Draws the legend in as many columns as fit, and returns the position of its lower edge. */
 function drawLegend(
   sheet: Sheet,
-  { series }: Figure,
+  { kind, series }: Figure,
   penOf: (at: number) => Pen,
   top: number,
   width: number,
@@ -165,7 +238,11 @@ function drawLegend(
   names.forEach((lines, at) => {
     if (at % columns === 0) y = end;
     const x = left + (at % columns) * cell;
-    sheet.paths.push(...drawSwatch([x, y + 3.4], penOf(at)));
+    const [middle, pen] = [y + 3.4, penOf(at)];
+    if (kind === 'bars' || kind === 'stacks')
+      sheet.paths.push(...drawBarSwatch(x, middle, pen, kind === 'bars' && series.length > 1));
+    else if (kind === 'dots') sheet.paths.push(drawMarker([x + SWATCH_WIDTH - 4, middle], pen));
+    else sheet.paths.push(...drawSwatch([x, middle], pen));
     lines.forEach((text, line) =>
       sheet.texts.push({ text, at: [x + indent, y + 6 + line * LINE], size: SIZE.small, anchor: 'start' }),
     );

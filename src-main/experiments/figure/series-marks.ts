@@ -1,4 +1,4 @@
-/** Draws the series of a figure: lines, markers, error bars and boxes. */
+/** Draws the series of a figure: lines, steps, markers, error bars and boxes. */
 import type { PathMark, Position } from './drawing.ts';
 import type { FigurePoint, FigureSeries } from './figure.ts';
 
@@ -33,10 +33,13 @@ const MARKERS = [
   [4, 2.8, 0],
   [3, 2.9, 1 / 2],
 ] as const;
+/** The size of a dot, relative to a marker. */
+const DOT_SCALE = 0.45;
 
 /** Markers alternate between filled and hollow, so ten series have ten different markers. */
-function drawMarker([x, y]: Position, { index, stroke, palette }: Pen): PathMark {
-  const [corners, radius, turn] = MARKERS[index % MARKERS.length] ?? MARKERS[0];
+export function drawMarker([x, y]: Position, { index, stroke, palette }: Pen, scale = 1): PathMark {
+  const [corners, size, turn] = MARKERS[index % MARKERS.length] ?? MARKERS[0];
+  const radius = size * scale;
   const points = Array.from({ length: corners }, (_, at): Position => {
     const angle = 2 * Math.PI * (at / corners + turn);
     return [x + radius * Math.sin(angle), y - radius * Math.cos(angle)];
@@ -63,6 +66,11 @@ export function drawLine(
   return { points: [from, [x2, y2]], stroke, width };
 }
 
+export function drawRectangle(x1: number, y1: number, x2: number, y2: number, fill: string): PathMark {
+  const points = [x1, x2, x2, x1].map((x, at): Position => [x, at < 2 ? y1 : y2]);
+  return { points, fill, closed: true };
+}
+
 export const SWATCH_WIDTH = 24;
 
 export function drawSwatch([x, y]: Position, pen: Pen): PathMark[] {
@@ -70,18 +78,25 @@ export function drawSwatch([x, y]: Position, pen: Pen): PathMark[] {
   return [{ ...line, dashes: pen.dashes }, drawMarker([x + SWATCH_WIDTH / 2, y], pen)];
 }
 
+const toPosition = ({ x, y }: FigurePoint, plot: Plot): Position => [plot.x(x), plot.y(y)];
+
+/** Returns the positions of the known values, in runs that unknown values separate. */
+function splitAtUnknown(points: readonly FigurePoint[], plot: Plot): Position[][] {
+  const runs: Position[][] = [[]];
+  for (const point of points) {
+    if (Number.isFinite(point.y)) runs.at(-1)?.push(toPosition(point, plot));
+    else runs.push([]);
+  }
+  return runs.filter((run) => run.length > 0);
+}
+
 /** Draws medians with error bars. An unknown median breaks the line, and an unknown bound has no cap. */
 export function drawMedians({ points }: FigureSeries, plot: Plot, pen: Pen): PathMark[] {
-  const runs: Position[][] = [[]];
+  const runs = splitAtUnknown(points, plot);
   const bars: PathMark[] = [];
   for (const { x: value, y, low = y, high = y } of points) {
-    if (!Number.isFinite(y)) {
-      runs.push([]);
-      continue;
-    }
     const x = plot.x(value);
-    runs.at(-1)?.push([x, plot.y(y)]);
-    if (low === high) continue;
+    if (!Number.isFinite(y) || low === high) continue;
     bars.push(drawLine(x, plot.y(low), x, plot.y(high), pen.stroke));
     for (const end of [low, high].filter(Number.isFinite))
       bars.push(drawLine(x - 2, plot.y(end), x + 2, plot.y(end), pen.stroke));
@@ -99,7 +114,7 @@ function toSteps(points: readonly FigurePoint[], plot: Plot, key: 'y' | 'low' | 
 
 /** Draws what lies behind all CDFs: the confidence band and the published curve. */
 export function drawCdfBackground(
-  { points, published }: FigureSeries,
+  { points, published = [] }: FigureSeries,
   plot: Plot,
   { palette }: Pen,
 ): PathMark[] {
@@ -110,7 +125,7 @@ export function drawCdfBackground(
   }
   if (published.length > 1)
     marks.push({
-      points: published.map(({ x, y }) => [plot.x(x), plot.y(y)]),
+      points: published.map((point) => toPosition(point, plot)),
       stroke: palette.faint,
       width: 0.6,
     });
@@ -118,19 +133,57 @@ export function drawCdfBackground(
 }
 
 /** Draws a CDF. Each of the `count` series has its markers at other heights, so that they do not overlap. */
-export function drawCdf({ points }: FigureSeries, plot: Plot, pen: Pen, count: number): PathMark[] {
+export function drawCdf(
+  { points, isInterpolated }: FigureSeries,
+  plot: Plot,
+  pen: Pen,
+  count: number,
+): PathMark[] {
   if (points.length === 0) return [];
   const markers = [0, 1, 2].flatMap((third) => {
     const share = (third + (pen.index + 0.5) / count) / 3;
     const point = points.find(({ y }) => y >= share);
-    return point ? [drawMarker([plot.x(point.x), plot.y(share)], pen)] : [];
+    return point ? [drawMarker([plot.x(point.x), plot.y(isInterpolated ? point.y : share)], pen)] : [];
   });
-  return [drawCurve(toSteps(points, plot, 'y'), pen), ...markers];
+  const line = isInterpolated ? points.map((point) => toPosition(point, plot)) : toSteps(points, plot, 'y');
+  return [drawCurve(line, pen), ...markers];
+}
+
+/** Draws the outline of a histogram. If there are several, each has a marker on its highest bin. */
+export function drawHistogram({ points }: FigureSeries, plot: Plot, pen: Pen, count: number): PathMark[] {
+  const highest = Math.max(...points.map(({ y }) => y));
+  const at = points.findIndex(({ y }) => y === highest);
+  const [peak, next] = [points[at], points[at + 1]];
+  if (!peak || !next) return [];
+  const marker = drawMarker([(plot.x(peak.x) + plot.x(next.x)) / 2, plot.y(highest)], pen);
+  return [drawCurve(toSteps(points, plot, 'y'), pen), ...(count > 1 ? [marker] : [])];
+}
+
+/**
+ * Draws a line that breaks at unknown values, with a dot for each isolated value. If there are several series,
+ * each has three markers, at other places than those of the others.
+ */
+export function drawLines({ points }: FigureSeries, plot: Plot, pen: Pen, count: number): PathMark[] {
+  const runs = splitAtUnknown(points, plot);
+  const known = runs.flat();
+  const markers = (count > 1 ? [0, 1, 2] : []).flatMap((third) => {
+    const at = known[Math.floor((known.length * (third + (pen.index + 0.5) / count)) / 3)];
+    return at ? [drawMarker(at, pen)] : [];
+  });
+  const draw = (run: Position[]): PathMark =>
+    run.length === 1 && run[0] ? drawMarker(run[0], pen, DOT_SCALE) : drawCurve(run, pen);
+  return [...runs.map(draw), ...markers];
+}
+
+export function drawDots({ points }: FigureSeries, plot: Plot, pen: Pen): PathMark[] {
+  return splitAtUnknown(points, plot)
+    .flat()
+    .map((at) => drawMarker(at, pen, DOT_SCALE));
 }
 
 /** Draws a box at the height `y`. If trials timed out, an arrow starts where they were cut off. */
 export function drawBox(
-  { points, published, cutOff = 0 }: FigureSeries,
+  { points, published = [], cutOff = 0 }: FigureSeries,
   plot: Plot,
   pen: Pen,
   y: number,
@@ -152,10 +205,8 @@ export function drawBox(
   const isKnown = (at: number): boolean => Number.isFinite(points[at]?.x);
   marks.push(drawLine(min, y, max, y, stroke));
   if (isKnown(0)) marks.push(tick(min, 1.8));
-  if (isKnown(1)) {
-    const corners = [lower, upper, upper, lower].map((x, at): Position => [x, at < 2 ? y - 3 : y + 3]);
-    marks.push({ points: corners, stroke, fill: palette.ground, width: 0.6, closed: true });
-  }
+  if (isKnown(1))
+    marks.push({ ...drawRectangle(lower, y - 3, upper, y + 3, palette.ground), stroke, width: 0.6 });
   if (isKnown(2)) marks.push(tick(median, 3, 1.3));
   const arrow = [-2.5, 0, 2.5].map((by): Position => [by === 0 ? max + 5 : max, y + by]);
   return [...marks, isKnown(4) ? tick(max, 1.8) : { points: arrow, fill: stroke, closed: true }];

@@ -37,7 +37,7 @@ export interface BoxRow {
     readonly threeQuarters: number;
   } | null;
 }
-const props = defineProps<{ label: string; unit: string; quantity: string; rows: readonly BoxRow[] }>();
+const props = defineProps<{ label: string; unit: string; rows: readonly BoxRow[] }>();
 /** `outlier` is the index among the row's outliers, or null if the box itself was clicked. */
 const emit = defineEmits<{ choose: [row: number, outlier: number | null] }>();
 
@@ -70,7 +70,7 @@ function configuration(): ChartConfiguration<'bar'> {
         emit('choose', item.index, hit === -1 ? null : hit);
       },
       scales: {
-        x: createLogAxis(look.value, props.quantity, props.unit),
+        x: createLogAxis(look.value, props.unit),
         y: {
           grid: { display: false },
           border: { display: false },
@@ -196,8 +196,7 @@ function update(chart: Chart<'bar'>): void {
   if (axis) Object.assign(axis, ends);
 }
 
-const drawn = useChart<'bar'>(canvas, configuration, update);
-defineExpose({ drawn });
+useChart<'bar'>(canvas, configuration, update);
 </script>
 
 <template>

@@ -10,15 +10,11 @@ import {
 import { computed, ref, shallowRef } from 'vue';
 import { toFileStem } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
-import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
-import { useAppearanceStore } from '../../stores/appearance.ts';
 import { getErrorMessage } from '../../wording/format.ts';
-import type { LegendEntry } from './chart-export.ts';
-import { createTextMeasurer, renderChartPng, renderChartSvg } from './chart-export.ts';
+import type { LegendEntry } from './chart-style.ts';
 import type { ChartTable } from './chart-table.ts';
 import { downloadTable } from './download-table.ts';
-import type { RenderedChart } from './chart.ts';
 import ChartSql from './ChartSql.vue';
 import ChartDataTable from './ChartDataTable.vue';
 import FigureDialog from './FigureDialog.vue';
@@ -39,17 +35,12 @@ const props = defineProps<{
   /** An SQL query that returns the chart's data. The `sqlOf` prop names the database file to run it on. */
   sql: string;
   sqlOf: string;
-  /** The source of the data, which is printed on exported images. */
-  source?: string | undefined;
-  /** Returns the data as figures for a paper. If set, images are exported through the figure dialog. */
+  /** Returns the data as figures for a paper, starting with the one on screen. Absent if there is no data. */
   figures?: (() => Figure[]) | undefined;
   /** The prefix for the names of exported files. */
   file: string;
-  /** The chart component inside this frame, or null if there is nothing to draw. */
-  chart?: { drawn(): RenderedChart | null } | null;
 }>();
 
-const appearance = useAppearanceStore();
 const announcer = useAnnouncer();
 const sqlOpen = ref(false);
 const figureOpen = ref(false);
@@ -57,7 +48,6 @@ const figureOpen = ref(false);
 const exported = shallowRef<Figure[]>([]);
 const stem = computed(() => `${toFileStem(props.file)}-${toFileStem(props.title)}`);
 const isLine = ({ form }: LegendEntry): boolean => form === 'line' || form === 'dashed';
-const isDrawn = computed(() => !props.asTable && Boolean(props.chart));
 
 function openFigure(): void {
   exported.value = props.figures?.() ?? [];
@@ -69,24 +59,6 @@ async function saveRaw(): Promise<void> {
   } catch (cause) {
     announcer.announce(getErrorMessage(cause));
   }
-}
-
-/** Exports the chart in print colours, regardless of the current theme. */
-async function savePicture(form: 'png' | 'svg'): Promise<void> {
-  const { EMBEDDED_FONTS } = await import('./embedded-fonts.ts');
-  const content = await appearance.onPaper(() => {
-    const drawn = props.chart?.drawn();
-    const ruler = document.createElement('canvas').getContext('2d');
-    if (!drawn || !ruler) return null;
-    const { colour } = appearance.tokens;
-    const { title, legend = [], source } = props;
-    const head = { title, legend, ...(source === undefined ? {} : { source }) };
-    const colours = { ground: colour.s0, ink: colour.t1 };
-    if (form === 'png') return renderChartPng(head, drawn, colours);
-    const text = renderChartSvg(head, drawn, colours, createTextMeasurer(ruler), EMBEDDED_FONTS);
-    return new Blob([text], { type: 'image/svg+xml' });
-  });
-  if (content) downloadFile(`${stem.value}.${form}`, content);
 }
 </script>
 
@@ -116,23 +88,15 @@ async function savePicture(form: 'png' | 'svg'): Promise<void> {
         <DropdownMenuTrigger
           class="button button-bare shrink-0 text-t2"
           :aria-label="`Export: ${title}`"
-          title="Export as an image, CSV or SQL"
+          title="Export as a figure, CSV or SQL"
         >
           <Download class="size-4" :stroke-width="1.5" aria-hidden="true" />
         </DropdownMenuTrigger>
         <DropdownMenuPortal>
           <DropdownMenuContent class="menu" align="end" :side-offset="4">
-            <DropdownMenuItem v-if="figures" class="menu-item" @select="openFigure">
+            <DropdownMenuItem class="menu-item" :disabled="!figures" @select="openFigure">
               Figure… <span class="text-t2">PDF, SVG or PNG</span>
             </DropdownMenuItem>
-            <template v-else
-              ><DropdownMenuItem class="menu-item" :disabled="!isDrawn" @select="savePicture('png')">
-                PNG <span class="text-t2">image</span>
-              </DropdownMenuItem>
-              <DropdownMenuItem class="menu-item" :disabled="!isDrawn" @select="savePicture('svg')">
-                SVG <span class="text-t2">vector image</span>
-              </DropdownMenuItem></template
-            >
             <DropdownMenuItem
               class="menu-item"
               :disabled="table.rows.length === 0"

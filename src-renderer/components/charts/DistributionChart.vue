@@ -9,7 +9,7 @@ import type { HistogramBin, CdfCurve } from './curves.ts';
 import {
   computeConfidenceBandEdge,
   cdfToHistogramBins,
-  computeLogBinEdges,
+  computeHistogramEdges,
   computeLogAxisRange,
   downsampleCurve,
 } from './curves.ts';
@@ -38,17 +38,14 @@ const props = defineProps<{
   form: 'cdf' | 'histogram';
   series: readonly DistributionSeries[];
   unit: string;
-  /** The name of the measured quantity, such as `leaderless time`. */
-  quantity: string;
 }>();
 const emit = defineEmits<{ choose: [series: number, value: number] }>();
 
 const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
-const BINS = 48;
 
 function configuration(): ChartConfiguration<'line'> {
-  const { colour, mono, sans, scale, isOnPaper } = look.value;
+  const { colour, mono, scale } = look.value;
   const isFunction = props.form === 'cdf';
   return {
     type: 'line',
@@ -67,7 +64,7 @@ function configuration(): ChartConfiguration<'line'> {
       },
       layout: { padding: { right: 10 * scale, top: 4 * scale } },
       scales: {
-        x: createLogAxis(look.value, props.quantity, props.unit),
+        x: createLogAxis(look.value, props.unit),
         y: {
           type: 'linear',
           min: 0,
@@ -79,12 +76,6 @@ function configuration(): ChartConfiguration<'line'> {
             font: mono,
             ...(isFunction ? { stepSize: 25 } : { maxTicksLimit: 5 }),
             callback: (value) => `${Number(Number(value).toPrecision(3))}%`,
-          },
-          title: {
-            display: isOnPaper,
-            text: isFunction ? 'Cumulative fraction' : 'Fraction of values',
-            color: colour.t3,
-            font: sans,
           },
         },
       },
@@ -144,7 +135,7 @@ function update(chart: Chart<'line'>): void {
   const { scale } = look.value;
   const isFunction = props.form === 'cdf';
   const ends = computeLogAxisRange(props.series.map(({ curve }) => curve));
-  const edges = computeLogBinEdges(ends, BINS);
+  const edges = computeHistogramEdges(props.series.map(({ curve }) => curve));
   const curves: Datasets = props.series.map(({ name, colour, curve, published }) => ({
     label: name,
     data: isFunction
@@ -169,8 +160,7 @@ function update(chart: Chart<'line'>): void {
   if (axis) Object.assign(axis, ends);
 }
 
-const drawn = useChart<'line'>(canvas, configuration, update);
-defineExpose({ drawn });
+useChart<'line'>(canvas, configuration, update);
 </script>
 
 <template>

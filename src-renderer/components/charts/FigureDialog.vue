@@ -7,13 +7,13 @@ import {
   renderFigurePdf,
   renderFigureSvg,
 } from '../../../src-main/api/index.ts';
-import type { Figure, FigureStyle } from '../../../src-main/api/index.ts';
+import type { Figure, FigureKind, FigureStyle } from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { toSvgDataUrl } from '../../drawing/svg-image.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import ChoiceRow from '../ChoiceRow.vue';
 import ModalDialog from '../ModalDialog.vue';
-import { rasterizeSvg } from './rasterize.ts';
+import { convertToPrintPng } from './rasterize.ts';
 
 /** Exports a figure for a paper. The user sets its size, labels and style, and sees a preview. */
 const props = defineProps<{ open: boolean; figures: readonly Figure[]; initial: Figure; stem: string }>();
@@ -22,10 +22,17 @@ const { error, attempt } = useActionWithError();
 
 const FORMATS = ['csv', 'png', 'svg', 'pdf'] as const;
 const LABELS = { title: 'Title', xLabel: 'X axis', yLabel: 'Y axis', note: 'Note' } as const;
-/** 600 dots per inch. A CSS inch has 96 pixels. */
-const PNG_SCALE = 600 / 96;
 
-const KIND_NAMES = { parameter: 'Medians', cdf: 'CDF', boxes: 'Boxes' } as const;
+const KIND_NAMES: Record<FigureKind, string> = {
+  parameter: 'Medians',
+  cdf: 'CDF',
+  histogram: 'Histogram',
+  boxes: 'Boxes',
+  lines: 'Lines',
+  dots: 'Dots',
+  bars: 'Bars',
+  stacks: 'Stacked bars',
+};
 const kind = ref(props.initial.kind);
 watch(
   () => props.initial,
@@ -48,7 +55,7 @@ const fields = computed(() => [
   ...figure.value.series.map(({ name }, at) => seriesField(name, at)),
 ]);
 const edited = computed<Figure>(() => ({
-  kind: figure.value.kind,
+  ...figure.value,
   title: labelField('title').value,
   xLabel: labelField('xLabel').value,
   yLabel: labelField('yLabel').value,
@@ -71,8 +78,7 @@ async function encode(format: (typeof FORMATS)[number]): Promise<Blob> {
   if (format === 'csv') return new Blob([renderFigureCsv(edited.value)], { type: 'text/csv' });
   if (format === 'pdf') return new Blob([renderFigurePdf(drawing.value)], { type: 'application/pdf' });
   const image = new Blob([svg.value], { type: 'image/svg+xml' });
-  if (format === 'svg') return image;
-  return (await rasterizeSvg(image, PNG_SCALE)).canvas.convertToBlob({ type: 'image/png' });
+  return format === 'svg' ? image : convertToPrintPng(image);
 }
 
 function save(format: (typeof FORMATS)[number]): void {
@@ -93,6 +99,7 @@ function save(format: (typeof FORMATS)[number]): void {
     <div class="flex max-h-[66vh] gap-4">
       <div class="grid w-80 shrink-0 content-start gap-2 overflow-y-auto p-0.5">
         <ChoiceRow
+          v-if="figures.length > 1"
           v-model="kind"
           label="Chart"
           :choices="figures.map((one) => ({ value: one.kind, label: KIND_NAMES[one.kind] }))"
@@ -109,7 +116,7 @@ function save(format: (typeof FORMATS)[number]): void {
           v-model="style"
           label="Series"
           :choices="[
-            { value: 'dashes', label: 'Black, dashes' },
+            { value: 'dashes', label: 'Black and white' },
             { value: 'colour', label: 'Colour' },
           ]"
         />

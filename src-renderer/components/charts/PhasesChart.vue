@@ -4,6 +4,7 @@ import { computed, ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { pluralize } from '../../wording/format.ts';
+import type { ElectionPhases } from './chart-figures.ts';
 import { getTooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 
@@ -11,15 +12,10 @@ import { useChart } from './chart.ts';
  * One bar in a stacked bar chart of elections. Its segments are the time to detect the failure, to win the
  * vote and to commit the first entry. Clicking the bar goes to that election.
  */
-export interface PhaseBar {
-  /** The axis label below the bar. */
-  readonly name: string;
+export interface PhaseBar extends ElectionPhases {
   readonly title: string;
   /** The tooltip text that explains how the phases add up, with any caveats. */
   readonly sum: string;
-  readonly detectionMs: number;
-  readonly campaignMs: number;
-  readonly firstCommitMs: number | null;
 }
 const props = defineProps<{ bars: readonly PhaseBar[] }>();
 /** `at` is the index of the clicked bar. */
@@ -103,12 +99,11 @@ function update(chart: Chart<'bar'>): void {
   if (commit) commit.data = props.bars.map((row) => row.firstCommitMs ?? 0);
 }
 
-const drawn = useChart<'bar'>(canvas, configuration, update);
+useChart<'bar'>(canvas, configuration, update);
 const words = computed(
   () =>
     `Bar chart of ${pluralize(props.bars.length, 'election')}, split into phases. The values are available as a table.`,
 );
-defineExpose({ drawn });
 </script>
 
 <template>

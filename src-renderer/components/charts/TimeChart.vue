@@ -23,8 +23,6 @@ const props = defineProps<{
   marks: ChartAnnotations;
   logarithmic?: boolean;
   format: (value: number) => string;
-  /** The title of the y axis, including the unit. */
-  quantity: string;
 }>();
 
 const cursor = useCursorStore();
@@ -40,7 +38,7 @@ const AXIS_PX = 56;
 const LABELLED = new Set([1, 2, 5]);
 
 function configuration(): ChartConfiguration<'line'> {
-  const { colour, mono, sans, scale, isOnPaper } = look.value;
+  const { colour, mono, scale } = look.value;
   const logarithmic = props.logarithmic === true;
   const format = props.format;
   return {
@@ -56,9 +54,7 @@ function configuration(): ChartConfiguration<'line'> {
       createAnnotationsPlugin<'line'>(() => props.marks, look.value, true),
       {
         id: 'plot-place',
-        afterLayout: ({ chartArea, scales, canvas: drawnOn }) => {
-          // Ignore the offscreen copies that are drawn for export.
-          if (drawnOn !== canvas.value) return;
+        afterLayout: ({ chartArea, scales }) => {
           const { left, right, top, bottom } = chartArea;
           const toNs = (scales['x']?.max ?? 0) * 1e9;
           plot.value = { left, width: right - left, top, height: bottom - top, toNs };
@@ -91,7 +87,6 @@ function configuration(): ChartConfiguration<'line'> {
             autoSkip: false,
             callback: (value) => tickLabels.get(Number(value)) ?? '',
           },
-          title: { display: isOnPaper, text: 'Time since start of run', color: colour.t3, font: sans },
           afterBuildTicks: (axis) => {
             const ticks = chooseTicks({ fromNs: 0, toNs: axis.max * 1e9 }, Math.max(axis.width / scale, 100));
             tickLabels.clear();
@@ -104,11 +99,10 @@ function configuration(): ChartConfiguration<'line'> {
         y: {
           type: logarithmic ? 'logarithmic' : 'linear',
           beginAtZero: !logarithmic,
-          title: { display: isOnPaper, text: props.quantity, color: colour.t3, font: sans },
           grid: { color: colour.line },
           border: { display: false },
           afterFit: (axis) => {
-            axis.width = (isOnPaper ? AXIS_PX + 20 : AXIS_PX) * scale;
+            axis.width = AXIS_PX * scale;
           },
           ticks: {
             color: colour.t3,
@@ -162,7 +156,7 @@ function update(chart: Chart<'line'>): void {
   }
 }
 
-const drawn = useChart<'line'>(canvas, configuration, update);
+useChart<'line'>(canvas, configuration, update);
 
 const cursorLine = computed(() => {
   const { left, width, top, height, toNs } = plot.value;
@@ -173,7 +167,6 @@ const cursorLine = computed(() => {
     height: `${height}px`,
   };
 });
-defineExpose({ drawn });
 </script>
 
 <template>

@@ -37,16 +37,16 @@ const drag = shallowRef<{ from: readonly [number, number]; to: readonly [number,
 const DRAG_PX_MIN = 5;
 
 function configuration(): ChartConfiguration<'scatter'> {
-  const { colour, mono, sans, scale, isOnPaper } = look.value;
+  const { colour, mono, sans, scale } = look.value;
   return {
     type: 'scatter',
     data: { datasets: [] },
     plugins: [
       {
         id: 'plot-place',
-        afterLayout: ({ chartArea, scales, canvas: drawnOn }) => {
+        afterLayout: ({ chartArea, scales }) => {
           const { x, y } = scales;
-          if (drawnOn !== canvas.value || !x || !y) return;
+          if (!x || !y) return;
           const { left, top, width, height } = chartArea;
           plot.value = { left, top, width, height, trials: [x.min, x.max], values: [y.min, y.max] };
         },
@@ -75,7 +75,6 @@ function configuration(): ChartConfiguration<'scatter'> {
             autoSkip: false,
             callback: logarithmicTicks.read,
           },
-          title: { display: isOnPaper, text: props.unit, color: colour.t3, font: sans },
         },
       },
       plugins: {
@@ -119,8 +118,7 @@ function update(chart: Chart<'scatter'>): void {
   if (y) Object.assign(y, ends);
 }
 
-const drawn = useChart<'scatter'>(canvas, configuration, update);
-defineExpose({ drawn });
+useChart<'scatter'>(canvas, configuration, update);
 
 const shown = computed(() => {
   if (!plot.value) return null;

@@ -7,10 +7,15 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 export interface ChartStyle {
   readonly colour: Record<ColourName, string>;
   readonly scale: number;
-  /** True if the chart is being exported, in which case every axis gets a full title. */
-  readonly isOnPaper: boolean;
   readonly mono: { family: string; size: number };
   readonly sans: { family: string; size: number };
+}
+
+export interface LegendEntry {
+  readonly name: string;
+  readonly colour: string;
+  /** The style of the swatch. Default: a filled square. */
+  readonly form?: 'line' | 'dashed' | 'band';
 }
 
 export function useChartStyle(): ComputedRef<ChartStyle> {
@@ -20,7 +25,6 @@ export function useChartStyle(): ComputedRef<ChartStyle> {
     return {
       colour: appearance.tokens.colour,
       scale,
-      isOnPaper: appearance.isOnPaper,
       mono: { family: "'JetBrains Mono Variable', ui-monospace, monospace", size: 12 * scale },
       sans: { family: "'Inter Variable', system-ui, sans-serif", size: 12 * scale },
     };

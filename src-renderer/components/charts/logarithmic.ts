@@ -21,16 +21,15 @@ export const logarithmicTicks = {
   },
 } as const;
 
-/** Returns the options of a horizontal logarithmic axis. On paper, its title also names the quantity. */
-export function createLogAxis(look: ChartStyle, quantity: string, unit: string): ScaleOptions<'logarithmic'> {
-  const { colour, mono, sans, isOnPaper } = look;
-  const text = isOnPaper ? `${quantity}${unit === '' ? '' : ` (${unit})`}, log scale` : unit;
+/** Returns the options of a horizontal logarithmic axis. */
+export function createLogAxis(look: ChartStyle, unit: string): ScaleOptions<'logarithmic'> {
+  const { colour, mono, sans } = look;
   return {
     type: 'logarithmic',
     afterBuildTicks: logarithmicTicks.afterBuildTicks,
     grid: { color: colour.line },
     border: { display: false },
     ticks: { color: colour.t3, font: mono, maxRotation: 0, autoSkip: false, callback: logarithmicTicks.read },
-    title: { display: true, text, color: colour.t3, font: sans },
+    title: { display: true, text: unit, color: colour.t3, font: sans },
   };
 }

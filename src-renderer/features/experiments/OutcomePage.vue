@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue';
+import { computed } from 'vue';
 import {
   formatGridPointTitle,
   buildFigure,
@@ -10,11 +10,13 @@ import {
   formatPercent,
   formatPValue,
   formatSystems,
+  withUnit,
 } from '../../../src-main/api/index.ts';
-import type { Figure, FigureKind } from '../../../src-main/api/index.ts';
+import type { ExperimentFigureKind, Figure } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
 import { computeBoxPlot } from '../../components/charts/box-plot.ts';
-import type { LegendEntry } from '../../components/charts/chart-export.ts';
+import { buildHistogramFigure } from '../../components/charts/chart-figures.ts';
+import type { LegendEntry } from '../../components/charts/chart-style.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import { cdfFromValues, findNearestIndex } from '../../components/charts/curves.ts';
@@ -35,12 +37,15 @@ import { buildBoxPlotSql, buildDistributionsSql } from './results-sql.ts';
 import TrialsPanes from './TrialsPanes.vue';
 
 /** The results page of an experiment: its distributions, any published curves, and the individual trials. */
-const props = defineProps<{ form: FigureKind | 'histogram'; asTable: boolean; published: boolean }>();
+const props = defineProps<{
+  form: ExperimentFigureKind | 'histogram';
+  asTable: boolean;
+  published: boolean;
+}>();
 const store = useExperimentResultsStore();
 const colourOf = useGridPointColours();
 const appearance = useAppearanceStore();
 const bridge = useBridge();
-const chart = useTemplateRef('chart');
 const OF = 'the results file of this experiment';
 
 const measured = computed(() => store.outcome?.measures.find(({ id }) => id === store.measure));
@@ -145,23 +150,10 @@ const legend = computed((): LegendEntry[] => {
   const own = series.value.filter(({ published }) => !published);
   const isFunction = props.form === 'cdf';
   return [
-    ...own.map(({ name, colour, point }): LegendEntry => {
-      const trials = store.rowsByPoint.get(point)?.length ?? 0;
-      // Add the sample size to the legend of exported charts only. On screen, it is shown elsewhere.
-      return {
-        name: appearance.isOnPaper ? `${name} (n = ${formatCount(trials)})` : name,
-        colour,
-        form: 'line',
-      };
-    }),
+    ...own.map(({ name, colour }): LegendEntry => ({ name, colour, form: 'line' })),
     ...(isFunction && hasPublished ? [{ name: 'published', colour: t2, form: 'dashed' } as const] : []),
     ...(isFunction && hasBands.value ? [{ name: '95% confidence', colour: t2, form: 'band' } as const] : []),
   ];
-});
-/** The caption at the bottom of exported charts, which says how the data was produced. */
-const source = computed(() => {
-  const { title: name = '', engine = 'simulation', seed = 0, systems } = store.outcome ?? {};
-  return `${name}. ${engine === 'simulation' ? 'Simulated' : `On ${systems ?? 'real processes'}`}, seed ${seed}. Quorum Lab.`;
 });
 /** The export file name. If only a few configurations are visible, it includes their names. */
 const fileOfShown = computed(() => {
@@ -171,7 +163,7 @@ const fileOfShown = computed(() => {
     : file.value;
 });
 
-function buildFigures(kinds: readonly FigureKind[]): Figure[] {
+function buildFigures(kinds: readonly ExperimentFigureKind[]): Figure[] {
   const { outcome: results, trials, measure } = store;
   if (results === null) return [];
   return kinds.map((kind) => {
@@ -187,7 +179,20 @@ const parameterFigure = computed(() => buildFigures(['parameter'])[0]);
 function listFigures(): Figure[] {
   const best = chooseFigureKind(store.points);
   const first = props.form === 'histogram' || (props.form === 'cdf' && best === 'boxes') ? best : props.form;
-  return buildFigures([...new Set<FigureKind>([first, best, 'cdf', 'boxes'])]);
+  const others = buildFigures([...new Set<ExperimentFigureKind>([first, best, 'cdf', 'boxes'])]);
+  const curves = series.value.flatMap(({ name, curve, point, published }) =>
+    published ? [] : [{ name, curve, values: store.rowsByPoint.get(point)?.length ?? 0 }],
+  );
+  const timedOut = shownPoints.value.some(({ censored }) => censored > 0);
+  const histogram = buildHistogramFigure(
+    {
+      title: file.value,
+      quantity: withUnit(title.value, store.unit),
+      caveat: timedOut ? 'Trials that timed out are in no bin.' : undefined,
+    },
+    curves,
+  );
+  return props.form === 'histogram' ? [histogram, ...others] : [...others, histogram];
 }
 
 const boxes = computed(() =>
@@ -323,10 +328,8 @@ function chooseBox(at: number, outlier: number | null): void {
         "
         :sql-of="OF"
         :file="fileOfShown"
-        :figures="form === 'histogram' ? undefined : listFigures"
-        :source="source"
+        :figures="listFigures"
         :raw="() => buildTrialsTable(bridge, store.outcome)"
-        :chart="chart"
       >
         <template v-if="form === 'parameter'"
           ><FigureChart
@@ -336,21 +339,17 @@ function chooseBox(at: number, outlier: number | null): void {
         /></template>
         <BoxChart
           v-else-if="form === 'boxes'"
-          ref="chart"
           :label="`${title}: box plots for ${pluralize(boxes.length, 'configuration')}. The table view lists the values.`"
           :rows="boxes"
           :unit="store.unit"
-          :quantity="title"
           @choose="chooseBox"
         />
         <DistributionChart
           v-else
-          ref="chart"
           :label="`${title}: distributions for ${pluralize(shownPoints.length, 'configuration')}. The table view lists the values.`"
           :form="form"
           :series="series"
           :unit="store.unit"
-          :quantity="title"
           @choose="chooseValue"
         />
       </ChartFrame>

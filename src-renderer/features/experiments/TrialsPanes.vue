@@ -1,6 +1,8 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue';
-import { formatGridPointTitle } from '../../../src-main/api/index.ts';
+import { computed } from 'vue';
+import { formatGridPointTitle, withUnit } from '../../../src-main/api/index.ts';
+import type { Figure } from '../../../src-main/api/index.ts';
+import { buildPhasesFigure } from '../../components/charts/chart-figures.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import PhasesChart from '../../components/charts/PhasesChart.vue';
@@ -16,12 +18,10 @@ import { buildElectionPhasesSql, buildTrialsSql } from './results-sql.ts';
  * Two charts for the selected experiment configuration: a scatter plot with one dot per trial, and the
  * selected trials broken down into election phases.
  */
-defineProps<{ asTable: boolean; sqlOf: string; file: string }>();
+const props = defineProps<{ asTable: boolean; sqlOf: string; file: string }>();
 const store = useExperimentResultsStore();
 const colourOf = useGridPointColours();
 const appearance = useAppearanceStore();
-const dotsChart = useTemplateRef('dotsChart');
-const phasesChart = useTemplateRef('phasesChart');
 /** More bars than this would be too thin to see. */
 const BARS_MAX = 64;
 
@@ -57,6 +57,32 @@ const phases = computed(() => {
   const hasCommit = store.outcome?.measures.some(({ id }) => id === 'firstCommit') ?? false;
   return hasCommit ? [...all, { name: 'first commit', colour: ok }] : all;
 });
+
+function listTrialFigures(): Figure[] {
+  const measure = store.outcome?.measures.find(({ id }) => id === store.measure)?.title ?? store.measure;
+  const pointsOf = (isOpen: boolean) =>
+    dots.value.filter(({ open }) => open === isOpen).map(({ trial, value }) => ({ x: trial, y: value }));
+  const timedOut = { name: 'timed out (lower bound)', points: pointsOf(true) };
+  const series =
+    timedOut.points.length > 0
+      ? [{ name: 'completed', points: pointsOf(false) }, timedOut]
+      : [{ name: '', points: pointsOf(false) }];
+  const labels = {
+    title: `${props.file}, ${title.value}`,
+    xLabel: 'Trial',
+    yLabel: withUnit(measure, store.unit),
+  };
+  return [{ kind: 'dots', ...labels, note: '', series, allowsLogScale: true }];
+}
+function listPhaseFigures(): Figure[] {
+  const isPart = split.value.length < store.rows.length;
+  const caveat = isPart
+    ? `${split.value.length} of ${formatCount(store.rows.length)} trials: the slowest of those selected.`
+    : undefined;
+  return [
+    buildPhasesFigure({ title: `${props.file}, ${title.value}`, caveat }, 'Trial', phases.value, bars.value),
+  ];
+}
 
 /** The ids of the selected metric and of the metrics that break it down, such as the election phases. */
 const parts = computed(() => Object.keys(store.rows[0]?.parts ?? {}));
@@ -103,10 +129,9 @@ const table = computed<ChartTable>(() => {
       :sql="buildTrialsSql(store.measure, store.focus?.point ?? 0)"
       :sql-of="sqlOf"
       :file="`${file} ${name}`"
-      :chart="dotsChart"
+      :figures="listTrialFigures"
     >
       <TrialsChart
-        ref="dotsChart"
         :label="`${dots.length} trials at ${name}. The table view lists them all; use “Longer than” to select by value.`"
         :dots="dots"
         :colour="colour"
@@ -127,9 +152,9 @@ const table = computed<ChartTable>(() => {
       :sql="drawnSql"
       :sql-of="sqlOf"
       :file="`${file} ${name}`"
-      :chart="phasesChart"
+      :figures="listPhaseFigures"
     >
-      <PhasesChart ref="phasesChart" :bars="bars" @choose="open(split[$event]?.trial ?? 1)" />
+      <PhasesChart :bars="bars" @choose="open(split[$event]?.trial ?? 1)" />
     </ChartFrame>
   </div>
 </template>

@@ -1,6 +1,6 @@
 /** Turns SVG images into PNG and GIF files. */
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
-import { EMBEDDED_FONTS } from '../../components/charts/embedded-fonts.ts';
+import { EMBEDDED_FONTS } from './embedded-fonts.ts';
 import { rasterizeSvg } from '../../components/charts/rasterize.ts';
 import { FRAME_MS } from './plan-frames.ts';
 

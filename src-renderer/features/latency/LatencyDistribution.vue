@@ -1,5 +1,8 @@
 <script setup lang="ts">
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, ref } from 'vue';
+import { CONFIDENCE_BANDS_MAX, withUnit } from '../../../src-main/api/index.ts';
+import type { Figure } from '../../../src-main/api/index.ts';
+import { buildCdfFigure, buildHistogramFigure } from '../../components/charts/chart-figures.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import DistributionChart from '../../components/charts/DistributionChart.vue';
@@ -9,6 +12,7 @@ import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import { describeDetectionBound, describeMissingTimestamps } from './caveats.ts';
 import type { LatencyData } from './latency-data.ts';
 import { findPeriodWithClosestDuration, useShowLatencySample } from './latency-samples.ts';
 import { useRunLatencyCurves } from './run-distributions.ts';
@@ -36,14 +40,12 @@ const series = useRunLatencyCurves(
   () => props.data,
   () => subject.value,
 );
-const chart = useTemplateRef('chart');
-/** With more curves than this, the confidence bands would hide each other. */
-const BANDS_MAX = 3;
+const hasBands = computed(() => series.value.length <= CONFIDENCE_BANDS_MAX);
 const drawn = computed(() =>
   series.value.map((one) => ({
     ...one,
     ...(series.value.length > 1 && !one.published ? { label: one.name } : {}),
-    values: series.value.length > BANDS_MAX ? null : one.values,
+    values: hasBands.value ? one.values : null,
   })),
 );
 /** A single curve needs no legend. */
@@ -68,6 +70,22 @@ const table = computed<ChartTable>(() => ({
   })),
 }));
 
+function listFigures(): Figure[] {
+  const includesDetection = ['leaderless', 'election', 'detection'].includes(subject.value);
+  const caption = {
+    title: props.file,
+    quantity: withUnit(getMetricLabel(subject.value, run.words), 'ms'),
+    caveat:
+      describeMissingTimestamps(run.coverage) ??
+      (includesDetection ? describeDetectionBound(run.coverage) : undefined),
+  };
+  const figures = [
+    buildCdfFigure(caption, series.value, hasBands.value),
+    buildHistogramFigure(caption, series.value),
+  ];
+  return form.value === 'cdf' ? figures : figures.reverse();
+}
+
 /** Navigates to the operation or election that took about `ms`, in the run whose curve was clicked. */
 async function choose(at: number, ms: number): Promise<void> {
   const chosen = series.value[at];
@@ -90,7 +108,7 @@ async function choose(at: number, ms: number): Promise<void> {
     :sql="buildDistributionSql(subject)"
     :sql-of="sqlOf"
     :file="`${file} ${subject}`"
-    :chart="chart"
+    :figures="series.length > 0 ? listFigures : undefined"
   >
     <template #controls>
       <select v-model="subject" class="field !min-h-6.5 text-t1" aria-label="Metric">
@@ -111,12 +129,10 @@ async function choose(at: number, ms: number): Promise<void> {
     </template>
     <DistributionChart
       v-if="series.length > 0"
-      ref="chart"
       :label="`Distribution of “${getMetricLabel(subject, run.words)}”: ${pluralize(series.length, 'curve')}. The values are available as a table.`"
       :form="form"
       :series="drawn"
       unit="ms"
-      :quantity="getMetricLabel(subject, run.words)"
       @choose="choose"
     />
     <p v-else-if="data === null" class="text-t2">Reading the trace…</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue';
+import { computed } from 'vue';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
@@ -9,6 +9,7 @@ import {
   SERIES_MAX,
   buildChartData,
   getSeriesColour,
+  toFigure,
   type ChartChoice,
 } from './chart-data.ts';
 import { findNumericColumns, toChartTable, type ResultRows } from './result.ts';
@@ -19,7 +20,6 @@ const props = defineProps<{ result: ResultRows; sql: string; file: string }>();
 const choice = defineModel<ChartChoice>({ required: true });
 
 const appearance = useAppearanceStore();
-const chart = useTemplateRef('chart');
 const numeric = computed(() => findNumericColumns(props.result));
 const kind = computed(() => (numeric.value[choice.value.x] ? choice.value.kind : 'bar'));
 const data = computed(() => buildChartData(props.result, { ...choice.value, kind: kind.value }));
@@ -89,9 +89,9 @@ function choose(field: (typeof FIELDS)[number]['field'], event: Event): void {
       :sql="sql"
       sql-of="the trace"
       :file="file"
-      :chart="chart"
+      :figures="() => [toFigure(data, kind, xTitle, yTitle)]"
     >
-      <SeriesChart ref="chart" :kind="kind" :data="data" :x-title="xTitle" :y-title="yTitle" />
+      <SeriesChart :kind="kind" :data="data" :x-title="xTitle" :y-title="yTitle" />
     </ChartFrame>
   </div>
 </template>

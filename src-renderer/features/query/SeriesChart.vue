@@ -56,7 +56,7 @@ function update(chart: Chart<'bar' | 'line'>): void {
   });
 }
 
-defineExpose({ drawn: useChart<'bar' | 'line'>(canvas, configuration, update) });
+useChart<'bar' | 'line'>(canvas, configuration, update);
 </script>
 
 <template>

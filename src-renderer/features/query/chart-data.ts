@@ -1,4 +1,6 @@
+import type { Figure } from '../../../src-main/api/index.ts';
 import { TERM_COLOUR_COUNT, type DesignTokens } from '../../drawing/tokens.ts';
+import { pluralize } from '../../wording/format.ts';
 import { findNumericColumns, toNumber, type ResultRows } from './result.ts';
 
 /** What a chart shows. The numbers are column positions. */
@@ -74,4 +76,26 @@ export function buildChartData({ columns, rows }: ResultRows, choice: ChartChoic
   }
   for (const { points } of series.values()) points.sort((a, b) => a.x - b.x);
   return { labels, series: [...series.values()], omitted };
+}
+
+/** Converts a chart to a figure for a paper. Its bars are horizontal, which leaves room for long labels. */
+export function toFigure(
+  { labels, series, omitted }: ChartData,
+  kind: ChartChoice['kind'],
+  xTitle: string,
+  yTitle: string,
+): Figure {
+  const isBar = kind === 'bar';
+  return {
+    kind: isBar ? 'bars' : 'lines',
+    title: `${yTitle} by ${xTitle}`,
+    xLabel: isBar ? yTitle : xTitle,
+    yLabel: isBar ? xTitle : yTitle,
+    note: omitted > 0 ? `The figure omits ${pluralize(omitted, 'row')}.` : '',
+    categories: labels,
+    series: series.map(({ name, points }) => ({
+      name: series.length === 1 && name === toLabel(yTitle) ? '' : name,
+      points: points.map(({ x, y }) => (isBar ? { x: y ?? NaN, y: x } : { x, y: y ?? NaN })),
+    })),
+  };
 }

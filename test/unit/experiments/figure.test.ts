@@ -6,9 +6,9 @@ import { renderFigurePdf, renderFigureSvg } from '../../../src-main/experiments/
 import {
   buildFigure,
   chooseFigureKind,
-  renderFigureCsv,
-  type FigureKind,
-} from '../../../src-main/experiments/figure/figure.ts';
+  type ExperimentFigureKind,
+} from '../../../src-main/experiments/figure/experiment-figure.ts';
+import { renderFigureCsv } from '../../../src-main/experiments/figure/figure.ts';
 import type { ParameterValue } from '../../../src-main/experiments/model/results.ts';
 import { summarizeGridPoint } from '../../../src-main/experiments/trials/summary.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';
@@ -17,7 +17,7 @@ type Row = [labels: Record<string, ParameterValue>, values: number[]];
 const ONE_COLUMN = { width: COLUMN_WIDTHS[1], style: 'dashes' } as const;
 
 /** Builds a figure from the values of each grid point. Infinity stands for a trial that timed out at 999. */
-function figureOf(kind: FigureKind, rows: Row[], title = 'A study') {
+function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study') {
   const experiment = { measures: ['election'], quantiles: [50], trials: 5, closedForm: undefined };
   const points = rows.map(([labels, values], point) => {
     const trials = values.map((value) => ({

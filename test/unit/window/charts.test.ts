@@ -5,7 +5,6 @@ import {
   createSelectionFromCorners,
 } from '../../../src-renderer/components/charts/brush.ts';
 import type { PlotBounds } from '../../../src-renderer/components/charts/brush.ts';
-import { renderChartSvg } from '../../../src-renderer/components/charts/chart-export.ts';
 import { findLabelPosition } from '../../../src-renderer/components/charts/curve-labels.ts';
 import { tableToCsv } from '../../../src-renderer/components/charts/chart-table.ts';
 import {
@@ -186,10 +185,10 @@ describe('a click on a chart', () => {
   });
 });
 
-describe('an exported chart', () => {
-  const context = () => new SvgContext(100, 50, (text) => text.length * 6);
+describe('an exported view', () => {
+  const context = () => new SvgContext((text) => text.length * 6);
 
-  it('reproduces paths, clips, dashes and rotated text in SVG', () => {
+  it('reproduces paths, clips, dashes and text in SVG', () => {
     const pen = context();
     pen.save();
     pen.beginPath();
@@ -203,7 +202,6 @@ describe('an exported chart', () => {
     pen.lineTo(10, 0);
     pen.stroke();
     pen.restore();
-    pen.rotate(-Math.PI / 2);
     pen.font = "12px 'A Font'";
     pen.fillText('a < b', 1, 2);
     const [clip, line, text] = pen.markup.split('\n');
@@ -212,7 +210,7 @@ describe('an exported chart', () => {
     expect(line).toContain('stroke="#f00"');
     expect(line).toContain('stroke-dasharray="3 2"');
     expect(line).toContain('clip-path="url(#clip-1)"');
-    expect(text).toContain('matrix(0 -1 1 0 0 0)');
+    expect(text).toContain('x="1" y="2"');
     expect(text).toContain('a &lt; b');
     expect(text).not.toContain('clip-path');
   });
@@ -221,36 +219,9 @@ describe('an exported chart', () => {
     const hostile = 'bell\u0007 esc\u001b[31m \uffff \ud800 😀';
     const pen = context();
     pen.fillText(hostile, 1, 2);
-    const svg = renderChartSvg(
-      { title: hostile, legend: [{ name: hostile, colour: '#000' }], source: hostile },
-      { drawing: { width: 100, height: 50, markup: pen.markup } },
-      { ground: '#fff', ink: '#000' },
-      (text) => text.length * 6,
-    );
-    expect(svg.split('bell\ufffd esc\ufffd[31m \ufffd \ufffd 😀')).toHaveLength(6);
+    const svg = pen.markup;
+    expect(svg).toContain('bell\ufffd esc\ufffd[31m \ufffd \ufffd 😀');
     expect(svg).not.toMatch(/(?!\n)\p{Cc}/u);
-  });
-
-  it('includes its title and legend', () => {
-    const svg = renderChartSvg(
-      {
-        title: 'R&D',
-        legend: [
-          { name: '150–300 ms', colour: '#4f9fe8', form: 'line' },
-          { name: 'published, on a line of its own', colour: '#000', form: 'dashed' },
-        ],
-      },
-      { drawing: { width: 300, height: 200, markup: '<path d="M0 0"/>' } },
-      { ground: '#fff', ink: '#000' },
-      (text) => text.length * 7,
-      '@font-face{}',
-    );
-    expect(svg).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" width="332" height="280"/);
-    expect(svg).toContain('<style>@font-face{}</style>');
-    expect(svg).toContain('<title>R&amp;D</title>');
-    expect(svg).toMatch(/<path d="M57 27h16" stroke="#4f9fe8" stroke-width="2"\/><text[^>]*>150–300 ms</);
-    expect(svg).toMatch(/<path d="M16 49h16" [^>]*stroke-dasharray="4 3"\/><text[^>]*>published/);
-    expect(svg).toContain('<path d="M0 0"/>');
   });
 
   it('exports its data as CSV without rounding', () => {

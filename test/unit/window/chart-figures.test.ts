@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import {
+  drawFigure,
+  renderFigureCsv,
+  renderFigurePdf,
+  renderFigureSvg,
+} from '../../../src-main/api/index.ts';
+import type { Figure } from '../../../src-main/api/index.ts';
+import {
+  buildCdfFigure,
+  buildHistogramFigure,
+  buildPhasesFigure,
+  buildTimeFigure,
+} from '../../../src-renderer/components/charts/chart-figures.ts';
+import { cdfFromValues } from '../../../src-renderer/components/charts/curves.ts';
+import { buildChartData, toFigure } from '../../../src-renderer/features/query/chart-data.ts';
+
+const CAPTION = { title: 'A run', quantity: 'Latency (ms)' };
+const NO_MARKS = { faults: [], elections: [], endNs: 4e9 };
+const draw = (figure: Figure) => drawFigure(figure, { width: 240, style: 'dashes' });
+const rowsOf = (figure: Figure) => renderFigureCsv(figure).trim().split('\r\n');
+const pointsOf = (values: (number | null)[]) => values.map((y, x) => ({ x, y }));
+
+function queryFigure(kind: 'bar' | 'line', rows: (string | number | null)[][]) {
+  const data = buildChartData({ columns: ['node', 'type', 'count'], rows }, { kind, x: 0, y: 2, series: 1 });
+  return toFigure(data, kind, 'node', 'count');
+}
+
+describe('the figure of a chart', () => {
+  it('breaks a line at an unknown value, and leaves that value empty in the CSV', () => {
+    const figure = buildTimeFigure(
+      CAPTION,
+      [{ name: 'p50', points: pointsOf([1, 2, null, 3, 4, 5]) }],
+      NO_MARKS,
+    );
+    const lines = draw(figure).paths.filter(({ width }) => width === 1);
+    expect(lines.map(({ points }) => points.length)).toEqual([2, 3]);
+    expect(rowsOf(figure)[3]).toBe(',2,');
+  });
+
+  it('shades a fault until the end of the run, and names it in characters that a PDF has', () => {
+    const fault = { type: 'loss', targets: ['n1>n2'], parameters: {}, fromNs: 1e9, toNs: null };
+    const figure = buildTimeFigure(CAPTION, [], { ...NO_MARKS, faults: [fault] });
+    expect(figure.shaded).toEqual([{ from: 1, to: 4 }]);
+    expect(figure.note).toMatch(/^Grey: loss.* n1 to n2\.$/);
+    expect(renderFigurePdf(draw(figure))).toMatch(/^%PDF/);
+  });
+
+  it('stacks the phases of an election in different shades, without the unknown ones', () => {
+    const bars = [
+      { name: 'n1 t1', detectionMs: 30, campaignMs: 10, firstCommitMs: 20 },
+      { name: 'n2 t2', detectionMs: 30, campaignMs: 10, firstCommitMs: null },
+    ];
+    const figure = buildPhasesFigure(
+      CAPTION,
+      'Election',
+      [{ name: 'a' }, { name: 'b' }, { name: 'c' }],
+      bars,
+    );
+    expect(rowsOf(figure).slice(-2)).toEqual(['c,n1 t1,20', 'c,n2 t2,']);
+    const [a, , b, , c, ...more] = draw(figure)
+      .paths.filter(({ closed }) => closed)
+      .slice(3);
+    const ends = [a, b, c].map(({ points }) => [points[0][1], points[2][1]]);
+    expect(more).toEqual([]);
+    expect([ends[1][0], ends[2][0]]).toEqual([ends[0][1], ends[1][1]]);
+    expect((ends[0][0] - ends[0][1]) / (ends[1][0] - ends[1][1])).toBeCloseTo(3);
+    expect(new Set([a, b, c].map(({ fill }) => fill)).size).toBe(3);
+  });
+
+  it('has a histogram that adds up to one, without the published curves of the CDF', () => {
+    const curves = [
+      { name: 'this run', curve: cdfFromValues([0, 3, 3, 70]), values: 4 },
+      { name: 'published', curve: cdfFromValues([5, 9]), values: null },
+    ];
+    const { series } = buildHistogramFigure(CAPTION, curves);
+    expect(series.map(({ points }) => points.reduce((sum, { y }) => sum + y, 0))).toEqual([1]);
+    const cdf = buildCdfFigure({ ...CAPTION, caveat: 'Only bounds.' }, curves, true);
+    expect(cdf.note).toBe('Bands: 95% confidence. Sample size: 4. Only bounds.');
+    expect(cdf.series[1]).toEqual({
+      name: 'published',
+      isInterpolated: true,
+      points: [
+        { x: 5, y: 0.5 },
+        { x: 9, y: 1 },
+      ],
+    });
+  });
+
+  it('names the bars of a query in the CSV, safely for a spreadsheet', () => {
+    const figure = queryFigure('bar', [
+      ['n1', 'Vote', 3],
+      ['=n2', 'Vote', null],
+      ['n1', 'Append', -7],
+    ]);
+    expect(rowsOf(figure)).toEqual(['Series,count,node', 'Vote,3,n1', "Vote,,'=n2", 'Append,-7,n1']);
+  });
+
+  it.each([
+    ['no rows', []],
+    ['one row', [[5, 'a', 0]]],
+    [
+      'negative values',
+      [
+        [-5, 'a', -3],
+        [-2, 'b', -9],
+      ],
+    ],
+    [
+      'large values that are close together',
+      [
+        [1.7e18, 'a', 1e15],
+        [1.7e18 + 256, 'a', 1e15 + 1],
+      ],
+    ],
+    ['10,000 rows', Array.from({ length: 10_000 }, (_, at) => [at, 'a', at % 2 === 0 ? at : null])],
+  ])('stays on the page with %s', (_, rows) => {
+    for (const kind of ['bar', 'line'] as const) {
+      const drawing = draw(queryFigure(kind, rows));
+      const outside = drawing.paths
+        .flatMap(({ points }) => points)
+        .filter(([x, y]) => !(x >= 0 && x <= drawing.width && y >= 0 && y <= drawing.height));
+      expect(outside).toEqual([]);
+      expect(renderFigureSvg(drawing)).not.toMatch(/NaN|Infinity/);
+    }
+  });
+});
