@@ -164,7 +164,7 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
 
 function chooseAxes({ kind, series, categories = [], ...figure }: Figure): { xAxis: Axis; yAxis: Axis } {
   const all = series.flatMap(({ points, published = [] }) => [...points, ...published]);
-  const xs = [...all.map(({ x }) => x), ...series.flatMap(({ cutOff }) => cutOff ?? [])];
+  const xs = [...all.map(({ x }) => x), ...series.flatMap(({ reached }) => reached ?? [])];
   const ys = all.flatMap(({ y, low = y, high = y }) => [y, low, high]);
   const fromZero = (values: readonly number[]): Axis => chooseLinearAxis([0, ...values]);
   switch (kind) {

@@ -62,6 +62,7 @@ interface Sample {
   /** Sorted. A trial that timed out is Infinity. */
   readonly values: Float64Array;
   readonly cutOff: number | undefined;
+  readonly reached: number;
 }
 
 const BOX_SHARES = [0, 0.25, 0.5, 0.75, 1];
@@ -74,7 +75,8 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     const open = new Set(own?.open);
     const values = own?.values[measure]?.flatMap((value, at) => (open.has(at) ? Infinity : (value ?? [])));
     const [cutOff] = sortAscending([...open].flatMap((at) => own?.values[measure]?.[at] ?? []));
-    return { point, values: sortAscending(values ?? []), cutOff };
+    const reached = (own?.values[measure] ?? []).reduce<number>((most, one) => Math.max(most, one ?? 0), 0);
+    return { point, values: sortAscending(values ?? []), cutOff, reached };
   });
   const { title = measure, unit = '' } = results.measures.find(({ id }) => id === measure) ?? {};
   const quantity = withUnit(title, unit);
@@ -97,8 +99,8 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   // Published curves exist only for the experiment's first measure.
   const withPublished = source.withPublished && measure === results.measures[0]?.id;
   const hasBands = samples.length <= CONFIDENCE_BANDS_MAX;
-  const series = samples.map(({ point, values, cutOff }) => ({
-    ...(kind === 'boxes' && cutOff !== undefined && { cutOff }),
+  const series = samples.map(({ point, values, cutOff, reached }) => ({
+    ...(kind === 'boxes' && cutOff !== undefined && { cutOff, reached }),
     name: formatGridPointTitle(point),
     points: kind === 'boxes' ? buildBox(values) : buildCdf(values, hasBands),
     published: ((withPublished && point.published?.quantiles) || [])

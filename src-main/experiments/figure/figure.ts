@@ -33,6 +33,8 @@ export interface FigureSeries {
   readonly isInterpolated?: boolean;
   /** For a box: the smallest value at which a trial timed out. Absent if none did. */
   readonly cutOff?: number;
+  /** For a box with `cutOff`: the largest value that any trial reached, which is a lower bound of the maximum. */
+  readonly reached?: number;
 }
 
 export interface Figure {

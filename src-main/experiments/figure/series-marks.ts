@@ -181,9 +181,9 @@ export function drawDots({ points }: FigureSeries, plot: Plot, pen: Pen): PathMa
     .map((at) => drawMarker(at, pen, DOT_SCALE));
 }
 
-/** Draws a box at the height `y`. If trials timed out, an arrow starts where they were cut off. */
+/** Draws a box at the height `y`. If trials timed out, the upper whisker ends in an arrow. */
 export function drawBox(
-  { points, published = [], cutOff = 0 }: FigureSeries,
+  { points, published = [], cutOff = 0, reached = 0 }: FigureSeries,
   plot: Plot,
   pen: Pen,
   y: number,
@@ -199,8 +199,8 @@ export function drawBox(
     );
   if (points.length === 0) return marks;
   const end = Math.max(cutOff, ...points.map(({ x }) => x).filter(Number.isFinite));
-  const [min = 0, lower = 0, median = 0, upper = 0, max = 0] = points.map(({ x }) =>
-    plot.x(Number.isFinite(x) ? x : end),
+  const [min = 0, lower = 0, median = 0, upper = 0, max = 0] = points.map(({ x, y: share }) =>
+    plot.x(Number.isFinite(x) ? x : share === 1 ? reached : end),
   );
   const isKnown = (at: number): boolean => Number.isFinite(points[at]?.x);
   marks.push(drawLine(min, y, max, y, stroke));

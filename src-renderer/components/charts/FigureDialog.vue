@@ -49,7 +49,7 @@ const toField = (place: string, label: string, text: string) => {
   return { key, label, value: edits.get(key) ?? text };
 };
 const labelField = (place: keyof typeof LABELS) => toField(place, LABELS[place], figure.value[place]);
-const seriesField = (name: string, at: number) => toField('series', `Series ${at + 1}`, name);
+const seriesField = (name: string, at: number) => toField(`series ${at}`, `Series ${at + 1}`, name);
 const fields = computed(() => [
   ...(['title', 'xLabel', 'yLabel', 'note'] as const).map(labelField),
   ...figure.value.series.map(({ name }, at) => seriesField(name, at)),

@@ -31,7 +31,8 @@ const toNote = (...sentences: (string | false | undefined)[]): string => sentenc
 
 function describeSampleSizes(curves: readonly SampleCurve[]): string {
   const sizes = curves.flatMap(({ values }) => (values === null ? [] : formatCount(values)));
-  return `Sample size${sizes.length === 1 ? '' : 's'}: ${sizes.join('; ')}.`;
+  if (new Set(sizes).size > 1) return `Sample sizes: ${sizes.join('; ')}.`;
+  return `Sample size: ${sizes[0] ?? 0}${sizes.length > 1 ? ' each' : ''}.`;
 }
 
 /** A single curve has no name, so that its figure has no legend. */

@@ -80,6 +80,17 @@ describe('the figure of an experiment', () => {
     expect(figureOf('boxes', ROWS).series.map(({ cutOff }) => cutOff)).toEqual([undefined, undefined, 999]);
   });
 
+  it('extends the whisker of a box to the longest trial, even if another timed out earlier', () => {
+    const values = [10, 20, 30, 40, 50, 60, 70, 80, 5_000];
+    const rows: Row[] = [
+      [{ name: 'a' }, [...values, Infinity]],
+      [{ name: 'b' }, values],
+    ];
+    const { paths } = drawFigure(figureOf('boxes', rows), ONE_COLUMN);
+    const arrow = paths.find(({ points }) => points.length === 3);
+    expect(arrow.points[0][0]).toBe(paths.at(-1).points[0][0]);
+  });
+
   it('counts trials that timed out in the total of a CDF', () => {
     expect(figureOf('cdf', ROWS).series[2]?.points).toMatchObject([{ x: 7, y: 0.2 }]);
   });
