@@ -48,7 +48,10 @@ export function addTestCommand(program: Command, finish: (code: number) => void)
     command.option(flag, help, defaults[name as keyof TestScenarioFlags]);
   for (const name of IGNORED_FLAGS)
     command.addOption(
-      new Option(`--${name} <ignored>`, 'accepted for compatibility with Maelstrom').hideHelp(),
+      new Option(
+        `--${name} <ignored>`,
+        'accepted for compatibility with Maelstrom; has no effect',
+      ).hideHelp(),
     );
   command
     .option('--course', 'run the stages of the course for implementers, up to the first that fails')

@@ -6,7 +6,8 @@ export const MEASURE_DEFINITIONS = {
   leaderless: 'the time from when a leader could last commit until the next commit by any node',
   election:
     'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`',
-  detection: 'the time from the loss of the leader until the first node becomes a candidate',
+  detection:
+    'the time from the loss of the leader until the first node becomes a candidate or, with PreVote, starts the pre-vote that leads to a candidacy',
   campaign: 'the time from the first candidacy until a leader is elected',
   firstCommit:
     "the time from the new leader's election until its commit index first advances, if there is anything to commit",
