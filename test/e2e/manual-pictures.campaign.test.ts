@@ -24,8 +24,8 @@ const WAIT_MS = 30_000;
  * The window size for screenshots. At this size, the Timeline (with the inspector beside it) is as wide as a
  * Help page.
  */
-const SIZE = { width: 1168, height: 620 };
-const HEIGHT_MAX = 330;
+const SIZE = { width: 1168, height: 760 };
+const HEIGHT_MAX = 400;
 
 let duel: DuelTrace;
 beforeAll(async () => {
