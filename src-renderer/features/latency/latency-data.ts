@@ -9,10 +9,10 @@ import type {
   OperationBucket,
   QueryResult,
 } from '../../../src-main/api/index.ts';
-import { computeAlignedTimeBuckets } from '../../drawing/ticks.ts';
 import { useQueryLoop } from '../../stores/query-loop.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { getErrorMessage } from '../../wording/format.ts';
+import { chooseRunBuckets } from './run-buckets.ts';
 
 /** All the data that the Latency view shows, loaded from the trace in one pass. */
 export interface LatencyData {
@@ -30,9 +30,6 @@ export interface LatencyData {
 }
 
 const LIVE_MS = 600;
-const BUCKETS = 240;
-/** The minimum length of a time bucket. Shorter buckets hold too few operations for a meaningful p99. */
-const BUCKET_NS_MIN = 20_000_000;
 
 export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error: Ref<string | null> } {
   const run = useRunStore();
@@ -59,16 +56,13 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
     const [runId, endNs] = [run.runId, Math.ceil(run.endNs)];
     lastMs = performance.now();
     try {
-      const all = { fromNs: 0, toNs: endNs };
+      const buckets = chooseRunBuckets(endNs);
       const [elections, leaderless, faults, operations, whole, latencies, totals] = await Promise.all([
         run.query('elections', {}),
         run.query('leaderless', {}),
         run.query('faults', {}),
-        run.query(
-          'operationBuckets',
-          computeAlignedTimeBuckets(all, Math.max(endNs / BUCKETS, BUCKET_NS_MIN)),
-        ),
-        run.query('operationBuckets', { ...all, buckets: 1 }),
+        run.query('operationBuckets', buckets.chart),
+        run.query('operationBuckets', buckets.whole),
         run.query('latencies', {}),
         run.words.isLed ? null : run.query('totals', {}),
       ]);

@@ -6,6 +6,7 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
 import { summarizeOperations } from '../../../src-main/trace/model/latency.ts';
 import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
+import { chooseRunBuckets } from '../../../src-renderer/features/latency/run-buckets.ts';
 import { MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
@@ -48,6 +49,19 @@ describe('the aggregates of a busy time range', () => {
       if (p50Ms === null || p99Ms === null) continue;
       expect(Math.abs((bucket.p50Ms ?? 0) / p50Ms - 1)).toBeLessThan(0.023);
       expect(Math.abs((bucket.p99Ms ?? 0) / p99Ms - 1)).toBeLessThan(0.023);
+    }
+  });
+
+  it('count every operation in the totals of the Latency view, wherever the run ends', () => {
+    const { operations } = trace.query('operations', { fromNs: 0, toNs: 9_000 * MS, limit: 50_000 });
+    for (const endNs of [6_210 * MS + 1, 6_790 * MS + 7, 7_420 * MS + 3]) {
+      const { whole } = chooseRunBuckets(endNs);
+      const done = operations.filter(
+        ({ outcome, completedNs }) => outcome === 'ok' && completedNs < whole.toNs,
+      );
+      expect(whole.toNs).toBeGreaterThanOrEqual(endNs);
+      expect(done.length).toBeGreaterThan(4_000);
+      expect(trace.query('operationBuckets', whole).buckets).toMatchObject([{ acknowledged: done.length }]);
     }
   });
 
