@@ -28,8 +28,14 @@ SELECT id, call, op_key, outcome, attempts, node, printf('%.3f', invoked_ns / 1e
 FROM operation WHERE completed_ns IS NOT NULL ORDER BY completed_ns - invoked_ns DESC LIMIT 20;
 
 -- Operations per second:
-SELECT slot AS second, invoked, acknowledged, failed, unknown, round(max_ns / 1e6, 1) AS longest_ms
-FROM operation_density WHERE slot_ns = 1000000000 ORDER BY slot;
+WITH RECURSIVE counts AS (SELECT * FROM operation_density WHERE slot_ns = 1000000000),
+  clock(second, last) AS (SELECT min(slot), max(slot) FROM counts GROUP BY slot_ns
+    UNION ALL SELECT second + 1, last FROM clock WHERE second < last),
+  -- A second without a row had no operations, unless its row may have been discarded.
+  absent(n) AS (SELECT CASE WHEN EXISTS (SELECT 1 FROM event WHERE kind = 'forgotten') THEN NULL ELSE 0 END)
+SELECT second, coalesce(acknowledged, n) AS acknowledged, coalesce(invoked, n) AS invoked,
+  coalesce(failed, n) AS failed, coalesce(unknown, n) AS unknown, round(max_ns / 1e6, 1) AS longest_ms
+FROM clock LEFT JOIN counts ON slot = second, absent ORDER BY second;
 
 -- Disk write times per node:
 SELECT source AS node, count(*) AS writes, round(avg(json_extract(body, '$.tookNs')) / 1e6, 3) AS mean_ms,

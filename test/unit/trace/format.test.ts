@@ -128,6 +128,32 @@ describe('the ten example queries in the manual', () => {
         ).toBe(true);
   });
 
+  it('list a second without operations, so that a chart shows the outage', () => {
+    const [, sql] = queries.find(([title]) => title === 'Operations per second:');
+    const trace = openDatabase(':memory:');
+    trace.exec(`CREATE TABLE event (kind);
+      CREATE TABLE operation_density (slot_ns, slot, invoked, acknowledged, failed, unknown, max_ns)`);
+    const acknowledged = () =>
+      trace
+        .prepare(sql)
+        .all()
+        .map((row) => [row.second, row.acknowledged]);
+    expect(acknowledged()).toEqual([]);
+    trace.exec('INSERT INTO operation_density VALUES (1e9, 2, 5, 5, 0, 0, 1), (1e9, 4, 7, 7, 0, 0, 1)');
+    expect(acknowledged()).toEqual([
+      [2, 5],
+      [3, 0],
+      [4, 7],
+    ]);
+    trace.exec("INSERT INTO event VALUES ('forgotten')");
+    expect(acknowledged()).toEqual([
+      [2, 5],
+      [3, null],
+      [4, 7],
+    ]);
+    trace.close();
+  });
+
   it('agree with the tables and with each other', () => {
     const rows = queries.map(([, sql]) => long.prepare(sql).all() as Record<string, number | string>[]);
     const [run, elections, lanes, messages, , slowest, seconds, writes, , chain] = rows;
