@@ -151,7 +151,7 @@ export class ExerciseService {
   /** Throws if the student has not found the run's planted bug yet. */
   async assertFound(runId: RunId): Promise<void> {
     const attempt = await this.attempt(runId);
-    if (attempt !== null && attempt.graded.drawn !== null && !attempt.graded.solved)
+    if (attempt?.asksForEvent === true && !attempt.graded.solved)
       throw new Error('This would reveal the bug. Find it first.');
   }
 

@@ -95,6 +95,8 @@ describe('runSql', () => {
     const { runId } = (await lab.call('startExercise', { name: 'planted-bug' })) as { runId: string };
     const run = () => lab.call('runSql', { runId, sql: 'SELECT * FROM run' }).catch(getErrorMessage);
     expect(await run()).toBe('This would reveal the bug. Find it first.');
+    const readAttempt = async () => (await lab.call('exerciseAttempt', { runId })).attempt;
+    await expect.poll(async () => (await readAttempt()).graded.beganNs, { timeout: 60_000 }).not.toBeNull();
     await lab.call('stopRun', { runId });
     expect(await run()).toBe('This would reveal the bug. Find it first.');
   });
