@@ -287,7 +287,7 @@ function withFlags(written: Experiment, flags: ExperimentFlags): Experiment {
     ...(quantiles === undefined ? {} : { quantiles: readQuantiles(quantiles) }),
   };
   const flaw = validateTrialCount(getMaxTrialCount(asked), asked);
-  if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} (--quantiles 50,90).`);
+  if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} with --quantiles.`);
   return asked;
 }
 

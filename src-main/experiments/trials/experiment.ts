@@ -91,7 +91,7 @@ export function validateTrialCount(
   const asked = quantiles.find((quantile) => getMinSampleSize(quantile / 100) > trials);
   if (asked === undefined) return undefined;
   const needed = getMinSampleSize(asked / 100);
-  return `${trials} trials are too few for the quantile p${asked}, which needs at least ${needed}; run more trials or choose other quantiles`;
+  return `${trials === 1 ? '1 trial is' : `${trials} trials are`} too few for the quantile p${asked}, which needs at least ${needed}; run more trials or choose other quantiles`;
 }
 
 export function getMaxTrialCount({ trials }: Pick<Experiment, 'trials'>): number {
