@@ -73,6 +73,7 @@ export type { RuleDescription } from '../checks/model/rule-book.ts';
 export { describeStaleness } from '../checks/model/staleness.ts';
 export { formatEffectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
+export * from '../experiments/figure/crop-figure.ts';
 export * from '../experiments/figure/draw-figure.ts';
 export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';

@@ -184,7 +184,11 @@ function listLatencyFigures(): Figure[] {
 function listThroughputFigures(): Figure[] {
   const caveat = missingTimestamps.value ?? `Averaged over ${formatDuration(series.value.intervalNs)}.`;
   const caption = { title: file.value, quantity: 'Operations per second', caveat };
-  return [buildTimeFigure(caption, throughputLines.value, marks.value)];
+  const points = series.value.intervals.map(({ fromNs, toNs, perSecond }) => ({
+    x: (fromNs + toNs) / 2e9,
+    y: perSecond,
+  }));
+  return [buildTimeFigure(caption, [{ name: '', points }], marks.value)];
 }
 
 function latencyTick(ms: number): string {

@@ -9,8 +9,8 @@ export interface Axis {
 
 /** An axis is logarithmic if its largest value is more than this many times its smallest. */
 const LINEAR_RATIO_MAX = 30;
-const TICKS_MAX = 8;
-const tidy = (value: number): number => Number(value.toPrecision(12));
+const TICKS_MAX = 10;
+const tidy = (value: number): number => Number(value.toPrecision(14));
 
 /** Returns 1, 2 and 5 times each power of ten, starting in the decade of `from`. */
 function roundValues(from: number, decades: number): number[] {
@@ -25,7 +25,7 @@ function createAxis(min: number, max: number, ticks: readonly number[], isLogari
     isLogarithmic,
     ticks: ticks.map((value) => ({
       value,
-      label: value.toLocaleString('en-US', { maximumSignificantDigits: 12 }),
+      label: value.toLocaleString('en-US', { maximumSignificantDigits: 14 }),
     })),
     fractionOf: (value) =>
       (scale(Math.min(max, Math.max(min, value))) - scale(min)) / (scale(max) - scale(min)),
@@ -63,8 +63,8 @@ export function chooseLogAxis(values: readonly number[]): Axis {
 /** Returns a linear axis with round ends that contains all finite values. */
 export function chooseLinearAxis(values: readonly number[]): Axis {
   const { min, max } = findRange(values);
-  // Ticks have 12 significant digits, so they cannot be arbitrarily close to each other.
-  const least = Math.max(max - min || Math.abs(max) || 1, Math.abs(max) * 1e-9) / 6;
+  // Ticks have 14 significant digits, so they cannot be arbitrarily close to each other.
+  const least = Math.max(max - min || Math.abs(max) || 1, Math.abs(max) * 1e-12) / 6;
   const step = roundValues(least, 2).find((value) => value >= least) ?? least;
   const first = Math.floor(min / step);
   const last = Math.max(first + 1, Math.ceil(tidy(max / step)));

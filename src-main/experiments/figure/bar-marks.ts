@@ -7,7 +7,7 @@ import type { Pen, Plot } from './series-marks.ts';
 /** The distance between the bars of one row. */
 export const BAR_PITCH = 6;
 /** The fraction of white in the fill of a bar. The three shades differ in greyscale. */
-const TINTS = [0.25, 0.62, 0.92];
+const TINTS = [0.42, 0.72, 0.96];
 const STACK_WIDTH_MAX = 18;
 
 function drawBar(x1: number, y1: number, x2: number, y2: number, { index, stroke }: Pen): PathMark {

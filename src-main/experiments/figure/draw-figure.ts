@@ -151,6 +151,9 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
   rowNames.forEach((lines, at) => {
     const y = top + ((at + (kind === 'boxes' ? 0.42 : 0.5)) * (bottom - top)) / rowNames.length;
     write(lines, left - 4, y + 2.6 - ((lines.length - 1) * LINE) / 2, SIZE.small, 'end');
+    const edge = top + (at * (bottom - top)) / rowNames.length;
+    if (kind === 'bars' && series.length > 1 && at > 0)
+      sheet.paths.push(drawLine(left, edge, right, edge, palette.faint, 0.3));
     const box = kind === 'boxes' ? series[at] : undefined;
     const row = (bars[at] ?? []).map(({ index, value }) => ({ value, pen: penOf(index) }));
     sheet.paths.push(
@@ -230,15 +233,17 @@ function drawLegend(
   width: number,
 ): number {
   const indent = SWATCH_WIDTH + 3;
-  const names = series.map(({ name }) => wrapText(name, SIZE.small, width - indent));
+  const named = series.flatMap(({ name }, index) => (name === '' ? [] : [{ name, pen: penOf(index) }]));
+  const names = named.map(({ name }) => wrapText(name, SIZE.small, width - indent));
   const cell = indent + Math.max(0, ...names.flat().map((line) => measureFigureText(line, SIZE.small))) + 8;
-  const columns = Math.max(1, Math.min(series.length, Math.floor((width + 8) / cell)));
+  const columns = Math.max(1, Math.min(named.length, Math.floor((width + 8) / cell)));
   const left = MARGIN + (width + 8 - columns * cell) / 2;
   let [y, end] = [top, top];
-  names.forEach((lines, at) => {
+  named.forEach(({ pen }, at) => {
+    const lines = names[at] ?? [];
     if (at % columns === 0) y = end;
     const x = left + (at % columns) * cell;
-    const [middle, pen] = [y + 3.4, penOf(at)];
+    const middle = y + 3.4;
     if (kind === 'bars' || kind === 'stacks')
       sheet.paths.push(...drawBarSwatch(x, middle, pen, kind === 'bars' && series.length > 1));
     else if (kind === 'dots') sheet.paths.push(drawMarker([x + SWATCH_WIDTH - 4, middle], pen));

@@ -59,7 +59,7 @@ export function withUnit(label: string, unit: string): string {
   return unit === '' || unit === 'count' ? label : `${label} (${unit})`;
 }
 
-/** Returns the plotted values, one row per point. A value that is unknown is left empty. */
+/** Returns the plotted values, one row per point. An unknown value is left empty, and a single unnamed series has no name column. */
 export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] }: Figure): string {
   const hasBounds = series.some(({ points }) => points.some(({ low }) => low !== undefined));
   const toCell = (value = NaN): number | null => (Number.isFinite(value) ? value : null);
@@ -76,5 +76,6 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
   ]);
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
   const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds];
-  return addBomIfNeeded([header, ...rows].map(formatCsvRow).join(''));
+  const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
+  return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));
 }

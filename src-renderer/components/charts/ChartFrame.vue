@@ -7,7 +7,7 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef } from 'vue';
 import { toFileStem } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -49,6 +49,13 @@ const exported = shallowRef<Figure[]>([]);
 const stem = computed(() => `${toFileStem(props.file)}-${toFileStem(props.title)}`);
 const isLine = ({ form }: LegendEntry): boolean => form === 'line' || form === 'dashed';
 
+const menuButton = useTemplateRef<{ $el: HTMLElement }>('menuButton');
+/** A dialog would return the focus to the menu item that opened it, which no longer exists. */
+function focusMenuButton(event: Event): void {
+  event.preventDefault();
+  menuButton.value?.$el.focus();
+}
+
 function openFigure(): void {
   exported.value = props.figures?.() ?? [];
   figureOpen.value = true;
@@ -86,6 +93,7 @@ async function saveRaw(): Promise<void> {
       </div>
       <DropdownMenuRoot>
         <DropdownMenuTrigger
+          ref="menuButton"
           class="button button-bare shrink-0 text-t2"
           :aria-label="`Export: ${title}`"
           title="Export as a figure, CSV or SQL"
@@ -123,7 +131,15 @@ async function saveRaw(): Promise<void> {
       :initial="exported[0]"
       :stem="`${stem}-figure`"
       @close="figureOpen = false"
+      @close-auto-focus="focusMenuButton"
     />
-    <ChartSql :open="sqlOpen" :title="title" :sql="sql" :of="sqlOf" @close="sqlOpen = false" />
+    <ChartSql
+      :open="sqlOpen"
+      :title="title"
+      :sql="sql"
+      :of="sqlOf"
+      @close="sqlOpen = false"
+      @close-auto-focus="focusMenuButton"
+    />
   </section>
 </template>

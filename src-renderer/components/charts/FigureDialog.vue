@@ -2,6 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue';
 import {
   COLUMN_WIDTHS,
+  cropFigure,
   drawFigure,
   renderFigureCsv,
   renderFigurePdf,
@@ -20,6 +21,8 @@ const props = defineProps<{ open: boolean; figures: readonly Figure[]; initial: 
 const emit = defineEmits<{ close: [] }>();
 const { error, attempt } = useActionWithError();
 
+/** The height of the text on a typical page: 9 inches, in points. */
+const PAGE_HEIGHT = 648;
 const FORMATS = ['csv', 'png', 'svg', 'pdf'] as const;
 const LABELS = { title: 'Title', xLabel: 'X axis', yLabel: 'Y axis', note: 'Note' } as const;
 
@@ -38,7 +41,16 @@ watch(
   () => props.initial,
   (initial) => (kind.value = initial.kind),
 );
-const figure = computed(() => props.figures.find((one) => one.kind === kind.value) ?? props.initial);
+const whole = computed(() => props.figures.find((one) => one.kind === kind.value) ?? props.initial);
+const canCrop = computed(() => whole.value.kind === 'lines' || whole.value.kind === 'dots');
+/** The ends of the x axis. An empty field sets no limit. */
+const range = reactive<Record<'from' | 'to', number | ''>>({ from: '', to: '' });
+const figure = computed(() => {
+  const { from, to } = range;
+  return canCrop.value
+    ? cropFigure(whole.value, from === '' ? -Infinity : from, to === '' ? Infinity : to)
+    : whole.value;
+});
 const columns = ref<1 | 2>(1);
 const style = ref<FigureStyle>('dashes');
 const isGrey = ref(false);
@@ -52,7 +64,9 @@ const labelField = (place: keyof typeof LABELS) => toField(place, LABELS[place],
 const seriesField = (name: string, at: number) => toField(`series ${at}`, `Series ${at + 1}`, name);
 const fields = computed(() => [
   ...(['title', 'xLabel', 'yLabel', 'note'] as const).map(labelField),
-  ...figure.value.series.map(({ name }, at) => seriesField(name, at)),
+  ...figure.value.series.flatMap(({ name }, at, all) =>
+    name === '' && all.length === 1 ? [] : [seriesField(name, at)],
+  ),
 ]);
 const edited = computed<Figure>(() => ({
   ...figure.value,
@@ -70,12 +84,28 @@ const size = computed(() =>
   [drawing.value.width, drawing.value.height].map((points) => (points / 72).toFixed(2)).join(' × '),
 );
 
+/** A label that was cleared keeps its default in the CSV, which needs names for its columns and series. */
+function renderData(): string {
+  const { xLabel, yLabel, series } = edited.value;
+  return renderFigureCsv({
+    ...edited.value,
+    xLabel: xLabel || figure.value.xLabel,
+    yLabel: yLabel || figure.value.yLabel,
+    series: series.map((one, at) => ({ ...one, name: one.name || (figure.value.series[at]?.name ?? '') })),
+  });
+}
+
+function reset(): void {
+  edits.clear();
+  Object.assign(range, { from: '', to: '' });
+}
+
 function edit(key: string, event: Event): void {
   edits.set(key, (event.target as HTMLInputElement).value);
 }
 
 async function encode(format: (typeof FORMATS)[number]): Promise<Blob> {
-  if (format === 'csv') return new Blob([renderFigureCsv(edited.value)], { type: 'text/csv' });
+  if (format === 'csv') return new Blob([renderData()], { type: 'text/csv' });
   if (format === 'pdf') return new Blob([renderFigurePdf(drawing.value)], { type: 'application/pdf' });
   const image = new Blob([svg.value], { type: 'image/svg+xml' });
   return format === 'svg' ? image : convertToPrintPng(image);
@@ -94,7 +124,11 @@ function save(format: (typeof FORMATS)[number]): void {
     @close="emit('close')"
   >
     <template #description
-      >The figure is {{ size }} inches. Insert it in your paper without scaling.</template
+      >The figure is {{ size }} inches{{
+        drawing.height > PAGE_HEIGHT
+          ? ', which is too tall for a page. Plot fewer rows.'
+          : '. Insert it in your paper without scaling.'
+      }}</template
     >
     <div class="flex max-h-[66vh] gap-4">
       <div class="grid w-80 shrink-0 content-start gap-2 overflow-y-auto p-0.5">
@@ -114,7 +148,7 @@ function save(format: (typeof FORMATS)[number]): void {
         />
         <ChoiceRow
           v-model="style"
-          label="Series"
+          label="Style"
           :choices="[
             { value: 'dashes', label: 'Black and white' },
             { value: 'colour', label: 'Colour' },
@@ -123,9 +157,41 @@ function save(format: (typeof FORMATS)[number]): void {
         <label class="flex cursor-pointer items-center gap-1.5 text-t2">
           <input v-model="isGrey" type="checkbox" /> Preview in greyscale
         </label>
+        <div
+          v-if="canCrop"
+          class="flex items-center gap-2 text-t2"
+          role="group"
+          aria-label="Range of the X axis"
+        >
+          <span class="w-16 shrink-0">X range</span>
+          <input
+            v-model.number="range.from"
+            type="number"
+            step="any"
+            class="field w-0 flex-1"
+            aria-label="From"
+            placeholder="start"
+          />
+          to
+          <input
+            v-model.number="range.to"
+            type="number"
+            step="any"
+            class="field w-0 flex-1"
+            aria-label="To"
+            placeholder="end"
+          />
+        </div>
         <label v-for="{ key, label, value } in fields" :key="key" class="flex items-center gap-2">
           <span class="w-16 shrink-0 text-t2">{{ label }}</span>
-          <input class="field min-w-0 flex-1" maxlength="500" :value="value" @input="edit(key, $event)" />
+          <component
+            :is="label === LABELS.note ? 'textarea' : 'input'"
+            class="field min-w-0 flex-1"
+            :rows="label === LABELS.note ? 3 : undefined"
+            maxlength="500"
+            :value="value"
+            @input="edit(key, $event)"
+          />
         </label>
       </div>
       <div
@@ -144,7 +210,15 @@ function save(format: (typeof FORMATS)[number]): void {
     </div>
     <p v-if="error" class="mt-2 text-fault" role="alert">{{ error }}</p>
     <div class="mt-3 flex justify-end gap-2">
-      <button type="button" class="button mr-auto" @click="emit('close')">Close</button>
+      <button type="button" class="button" @click="emit('close')">Close</button>
+      <button
+        type="button"
+        class="button mr-auto"
+        title="Restore the default labels and range"
+        @click="reset"
+      >
+        Reset
+      </button>
       <button
         v-for="format in FORMATS"
         :key="format"

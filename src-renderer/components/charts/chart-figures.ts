@@ -91,7 +91,8 @@ export function buildTimeFigure(
     xLabel: 'Time since the start of the run (s)',
     yLabel: quantity,
     note: toNote(
-      faults.length > 0 && `Grey: ${faults.length > NAMED_FAULTS_MAX ? 'faults' : titles.join('; ')}.`,
+      faults.length > 0 &&
+        `Grey: a fault is active${faults.length > NAMED_FAULTS_MAX ? '' : ` (${titles.join('; ')})`}.`,
       elections.length > 0 && 'Dotted lines: a leader is elected.',
       caveat,
     ),

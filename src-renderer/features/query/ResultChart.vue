@@ -10,13 +10,14 @@ import {
   buildChartData,
   getSeriesColour,
   toFigure,
+  toShownLabel,
   type ChartChoice,
 } from './chart-data.ts';
 import { findNumericColumns, toChartTable, type ResultRows } from './result.ts';
 import SeriesChart from './SeriesChart.vue';
 
 /** A chart of a query's rows, with the controls that choose its columns. `file` names its exports. */
-const props = defineProps<{ result: ResultRows; sql: string; file: string }>();
+const props = defineProps<{ result: ResultRows & { isTruncated: boolean }; sql: string; file: string }>();
 const choice = defineModel<ChartChoice>({ required: true });
 
 const appearance = useAppearanceStore();
@@ -30,7 +31,7 @@ const legend = computed(() =>
   choice.value.series === null
     ? []
     : data.value.series.map(({ name }, at) => ({
-        name,
+        name: toShownLabel(name),
         colour: getSeriesColour(appearance.tokens, at),
       })),
 );
@@ -89,7 +90,7 @@ function choose(field: (typeof FIELDS)[number]['field'], event: Event): void {
       :sql="sql"
       sql-of="the trace"
       :file="file"
-      :figures="() => [toFigure(data, kind, xTitle, yTitle)]"
+      :figures="() => [toFigure(data, { kind, xTitle, yTitle, isTruncated: result.isTruncated })]"
     >
       <SeriesChart :kind="kind" :data="data" :x-title="xTitle" :y-title="yTitle" />
     </ChartFrame>

@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import { getTooltipStyle, useChartStyle } from '../../components/charts/chart-style.ts';
 import { useChart } from '../../components/charts/chart.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { getSeriesColour, type ChartData } from './chart-data.ts';
+import { getSeriesColour, toShownLabel, type ChartData } from './chart-data.ts';
 
 /** Draws series as grouped bars or as lines. */
 const props = defineProps<{ kind: 'bar' | 'line'; data: ChartData; xTitle: string; yTitle: string }>();
@@ -39,10 +39,10 @@ function configuration(): ChartConfiguration<'bar' | 'line'> {
 function update(chart: Chart<'bar' | 'line'>): void {
   const { scale } = look.value;
   const { labels, series } = props.data;
-  chart.data.labels = [...labels];
+  chart.data.labels = labels.map(toShownLabel);
   chart.data.datasets = series.map(({ name, points }, at) => {
     const ink = getSeriesColour(appearance.tokens, at);
-    const common = { label: name, backgroundColor: ink, borderColor: ink };
+    const common = { label: toShownLabel(name), backgroundColor: ink, borderColor: ink };
     if (props.kind === 'line') {
       const data = points.map(({ x, y }) => ({ x, y: y ?? NaN }));
       return { ...common, data, borderWidth: 1.5 * scale, pointRadius: points.length > 200 ? 0 : 2 * scale };

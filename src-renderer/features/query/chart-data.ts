@@ -23,7 +23,9 @@ export interface ChartData {
 /** Each series needs a colour of its own: the colours of curves, and two greys. */
 export const SERIES_MAX = TERM_COLOUR_COUNT + 2;
 export const BAR_GROUPS_MAX = 200;
-const LABEL_LENGTH_MAX = 40;
+/** The longest label in a figure, which wraps its labels, and on screen. */
+const LABEL_LENGTH_MAX = 200;
+const SHOWN_LABEL_LENGTH_MAX = 40;
 
 export function getSeriesColour(tokens: DesignTokens, at: number): string {
   if (at < TERM_COLOUR_COUNT) return tokens.curve(at + 1);
@@ -40,8 +42,12 @@ export function suggestChart(result: ResultRows): ChartChoice | null {
   return { kind: numeric[x] && x !== y ? 'line' : 'bar', x, y, series: y > 1 ? 1 : null };
 }
 
-function toLabel(text: string): string {
-  return text.length > LABEL_LENGTH_MAX ? `${text.slice(0, LABEL_LENGTH_MAX)}…` : text;
+function toLabel(text: string, max = LABEL_LENGTH_MAX): string {
+  return text.length > max ? `${text.slice(0, max)}…` : text;
+}
+
+export function toShownLabel(label: string): string {
+  return toLabel(label, SHOWN_LABEL_LENGTH_MAX);
 }
 
 /** Extracts the series of a chart. Rows are never aggregated: each row is one bar or one point. */
@@ -81,17 +87,24 @@ export function buildChartData({ columns, rows }: ResultRows, choice: ChartChoic
 /** Converts a chart to a figure for a paper. Its bars are horizontal, which leaves room for long labels. */
 export function toFigure(
   { labels, series, omitted }: ChartData,
-  kind: ChartChoice['kind'],
-  xTitle: string,
-  yTitle: string,
+  {
+    kind,
+    xTitle,
+    yTitle,
+    isTruncated,
+  }: { kind: ChartChoice['kind']; xTitle: string; yTitle: string; isTruncated: boolean },
 ): Figure {
+  const notes = [
+    ...(isTruncated ? ['The query reached the row limit, so its later rows are missing.'] : []),
+    ...(omitted > 0 ? [`The figure omits ${pluralize(omitted, 'row')} that the chart cannot show.`] : []),
+  ];
   const isBar = kind === 'bar';
   return {
     kind: isBar ? 'bars' : 'lines',
     title: `${yTitle} by ${xTitle}`,
     xLabel: isBar ? yTitle : xTitle,
     yLabel: isBar ? xTitle : yTitle,
-    note: omitted > 0 ? `The figure omits ${pluralize(omitted, 'row')}.` : '',
+    note: notes.join(' '),
     categories: labels,
     series: series.map(({ name, points }) => ({
       name: series.length === 1 && name === toLabel(yTitle) ? '' : name,

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator } from 'playwright';
+import { expect } from 'vitest';
 import { saveDownload } from './downloads.ts';
 import type { LabWindow } from './launch.ts';
 
@@ -14,5 +15,6 @@ export async function exportFigure(window: LabWindow, menu: Locator) {
   await saveDownload(window, () => dialog.getByRole('button', { name: 'Save SVG' }).press('Enter'), file);
   await dialog.getByRole('button', { name: 'Close' }).press('Enter');
   await dialog.waitFor({ state: 'detached' });
+  await expect.poll(() => menu.evaluate((button) => button === document.activeElement)).toBe(true);
   return readFileSync(file, 'utf8');
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  cropFigure,
   drawFigure,
   renderFigureCsv,
   renderFigurePdf,
@@ -21,9 +22,9 @@ const draw = (figure: Figure) => drawFigure(figure, { width: 240, style: 'dashes
 const rowsOf = (figure: Figure) => renderFigureCsv(figure).trim().split('\r\n');
 const pointsOf = (values: (number | null)[]) => values.map((y, x) => ({ x, y }));
 
-function queryFigure(kind: 'bar' | 'line', rows: (string | number | null)[][]) {
+function queryFigure(kind: 'bar' | 'line', rows: (string | number | null)[][], isTruncated = false) {
   const data = buildChartData({ columns: ['node', 'type', 'count'], rows }, { kind, x: 0, y: 2, series: 1 });
-  return toFigure(data, kind, 'node', 'count');
+  return toFigure(data, { kind, xTitle: 'node', yTitle: 'count', isTruncated });
 }
 
 describe('the figure of a chart', () => {
@@ -35,14 +36,14 @@ describe('the figure of a chart', () => {
     );
     const lines = draw(figure).paths.filter(({ width }) => width === 1);
     expect(lines.map(({ points }) => points.length)).toEqual([2, 3]);
-    expect(rowsOf(figure)[3]).toBe(',2,');
+    expect(rowsOf(figure)[3]).toBe('2,');
   });
 
   it('shades a fault until the end of the run, and names it in characters that a PDF has', () => {
     const fault = { type: 'loss', targets: ['n1>n2'], parameters: {}, fromNs: 1e9, toNs: null };
     const figure = buildTimeFigure(CAPTION, [], { ...NO_MARKS, faults: [fault] });
     expect(figure.shaded).toEqual([{ from: 1, to: 4 }]);
-    expect(figure.note).toMatch(/^Grey: loss.* n1 to n2\.$/);
+    expect(figure.note).toMatch(/^Grey: a fault is active \(loss.* n1 to n2\)\.$/);
     expect(renderFigurePdf(draw(figure))).toMatch(/^%PDF/);
   });
 
@@ -94,6 +95,30 @@ describe('the figure of a chart', () => {
       ['n1', 'Append', -7],
     ]);
     expect(rowsOf(figure)).toEqual(['Series,count,node', 'Vote,3,n1', "Vote,,'=n2", 'Append,-7,n1']);
+  });
+
+  it('keeps long labels, and says if the query has more rows', () => {
+    const label = `${'a long label '.repeat(9)}one`;
+    const figure = queryFigure('bar', [[label, 'Vote', 3]], true);
+    expect(rowsOf(figure)[1]).toBe(`Vote,3,${label}`);
+    expect(figure.note).toMatch(/row limit/);
+  });
+
+  it('can be limited to a range of the x axis', () => {
+    const lines = [{ name: '', points: pointsOf([5, 6, 7, 8, 9]) }];
+    const shaded = [
+      { from: 0, to: 0.5 },
+      { from: 0.5, to: 2 },
+    ];
+    const figure = cropFigure({ ...buildTimeFigure(CAPTION, lines, NO_MARKS), shaded, marked: [2, 4] }, 1, 3);
+    expect(rowsOf(figure).slice(1)).toEqual(['1,6', '2,7', '3,8']);
+    expect(figure).toMatchObject({ shaded: [{ from: 1, to: 2 }], marked: [2] });
+  });
+
+  it('separates timestamps that differ in their last digit', () => {
+    const rows = [1, 2, 5].map((last) => [1_700_000_000_000 + last, 'a', last]);
+    const { points } = draw(queryFigure('line', rows)).paths.at(-1);
+    expect(points[2][0] - points[0][0]).toBeGreaterThan(100);
   });
 
   it.each([
