@@ -100,9 +100,10 @@ function readSpools(folder: string): Map<string, unknown> {
       if (end > bytes.length || crc32(body) !== bytes.readUInt32LE(at + 4)) break;
       at = end;
       if (first) continue;
-      const [from = '', ...lines] = body.toString('utf8').trimEnd().split('\n');
-      for (const [offset, line] of lines.entries())
-        events.set(`${owner}/${Number(from) + offset}`, JSON.parse(line.split('\t').slice(3).join('\t')));
+      const [from = '', array = ''] = body.toString('utf8').split('\n');
+      const [, ...payloads] = (JSON.parse(array) as unknown[]).filter((item) => item !== '');
+      for (const [offset, payload] of payloads.entries())
+        events.set(`${owner}/${Number(from) + offset}`, payload);
     }
   }
   return events;
