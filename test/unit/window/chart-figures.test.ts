@@ -97,6 +97,14 @@ describe('the figure of a chart', () => {
     expect(rowsOf(figure)).toEqual(['Series,count,node', 'Vote,3,n1', "Vote,,'=n2", 'Append,-7,n1']);
   });
 
+  it('replaces characters that XML forbids in its title, labels and legend', () => {
+    const text = 'bell\u0007\u001b\uffff\ud800😀';
+    const figure = { ...queryFigure('bar', [[text, text, 3]]), title: text, note: text };
+    const svg = renderFigureSvg(draw(figure));
+    expect(svg.split('bell\ufffd\ufffd\ufffd\ufffd😀')).toHaveLength(6);
+    expect(svg).not.toMatch(/(?!\n)\p{Cc}/u);
+  });
+
   it('keeps long labels, and says if the query has more rows', () => {
     const label = `${'a long label '.repeat(9)}one`;
     const figure = queryFigure('bar', [[label, 'Vote', 3]], true);
