@@ -12,7 +12,6 @@ interface Pen {
   lineWidth: number;
   lineCap: string;
   lineJoin: string;
-  lineDashOffset: number;
   globalAlpha: number;
   font: string;
   textAlign: string;
@@ -28,7 +27,6 @@ const FIRST: Pen = {
   lineWidth: 1,
   lineCap: 'butt',
   lineJoin: 'miter',
-  lineDashOffset: 0,
   globalAlpha: 1,
   font: '10px sans-serif',
   textAlign: 'start',
@@ -50,7 +48,6 @@ export class SvgContext {
   lineWidth = FIRST.lineWidth;
   lineCap = FIRST.lineCap;
   lineJoin = FIRST.lineJoin;
-  lineDashOffset = FIRST.lineDashOffset;
   globalAlpha = FIRST.globalAlpha;
   font = FIRST.font;
   textAlign = FIRST.textAlign;
@@ -75,10 +72,10 @@ export class SvgContext {
   }
 
   save(): void {
-    const { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin, lineDashOffset } = this;
+    const { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin } = this;
     const { globalAlpha, font, textAlign, textBaseline } = this;
     this.#saved.push({
-      ...{ fillStyle, strokeStyle, lineWidth, lineCap, lineJoin, lineDashOffset },
+      ...{ fillStyle, strokeStyle, lineWidth, lineCap, lineJoin },
       ...{ globalAlpha, font, textAlign, textBaseline },
       ...{ dash: this.#dash, offset: this.#offset, clip: this.#clip },
     });
@@ -149,10 +146,7 @@ export class SvgContext {
     this.#draw(this.#path, `fill="${escapeMarkup(this.fillStyle)}"`);
   }
   stroke(): void {
-    const dash =
-      this.#dash.length === 0
-        ? ''
-        : ` stroke-dasharray="${this.#dash.map(short).join(' ')}" stroke-dashoffset="${short(this.lineDashOffset)}"`;
+    const dash = this.#dash.length === 0 ? '' : ` stroke-dasharray="${this.#dash.map(short).join(' ')}"`;
     const ends = `stroke-linecap="${this.lineCap}" stroke-linejoin="${this.lineJoin}"`;
     this.#draw(
       this.#path,

@@ -40,7 +40,11 @@ function findRange(values: readonly number[]): { min: number; max: number; isWid
 
 /** Returns a logarithmic axis if the values span a wide range, and otherwise a linear axis that includes zero. */
 export function chooseValueAxis(values: readonly number[]): Axis {
-  return findRange(values).isWide ? chooseLogAxis(values) : chooseLinearAxis([0, ...values]);
+  return findRange(values).isWide ? chooseLogAxis(values) : chooseAxisFromZero(values);
+}
+
+export function chooseAxisFromZero(values: readonly number[]): Axis {
+  return chooseLinearAxis([0, ...values]);
 }
 
 /** Returns a logarithmic axis with round ends. The values must be positive. */

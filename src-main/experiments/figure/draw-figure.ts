@@ -1,5 +1,6 @@
 /** Lays out a figure: its title, legend, axes, series and note. */
 import {
+  chooseAxisFromZero,
   chooseLinearAxis,
   chooseLogAxis,
   chooseParameterAxis,
@@ -169,26 +170,25 @@ function chooseAxes({ kind, series, categories = [], ...figure }: Figure): { xAx
   const all = series.flatMap(({ points, published = [] }) => [...points, ...published]);
   const xs = [...all.map(({ x }) => x), ...series.flatMap(({ reached }) => reached ?? [])];
   const ys = all.flatMap(({ y, low = y, high = y }) => [y, low, high]);
-  const fromZero = (values: readonly number[]): Axis => chooseLinearAxis([0, ...values]);
   switch (kind) {
     case 'parameter':
       return { xAxis: chooseParameterAxis(xs), yAxis: chooseValueAxis(ys) };
     case 'cdf':
     case 'boxes':
-      return { xAxis: chooseValueAxis(xs), yAxis: fromZero([1]) };
+      return { xAxis: chooseValueAxis(xs), yAxis: chooseAxisFromZero([1]) };
     case 'histogram':
-      return { xAxis: chooseLogAxis(xs), yAxis: fromZero(ys) };
+      return { xAxis: chooseLogAxis(xs), yAxis: chooseAxisFromZero(ys) };
     case 'bars':
-      return { xAxis: fromZero(xs), yAxis: fromZero([1]) };
+      return { xAxis: chooseAxisFromZero(xs), yAxis: chooseAxisFromZero([1]) };
     case 'stacks':
       return {
         xAxis: createCategoryAxis(categories),
-        yAxis: fromZero(stackSeries(series).map(({ to }) => to)),
+        yAxis: chooseAxisFromZero(stackSeries(series).map(({ to }) => to)),
       };
     case 'lines':
     case 'dots': {
       const annotated = [...(figure.marked ?? []), ...(figure.shaded ?? []).map(({ from }) => from)];
-      const yAxis = figure.allowsLogScale ? chooseValueAxis(ys) : fromZero(ys);
+      const yAxis = figure.allowsLogScale ? chooseValueAxis(ys) : chooseAxisFromZero(ys);
       return { xAxis: chooseLinearAxis([...xs, ...annotated]), yAxis };
     }
   }
@@ -233,14 +233,15 @@ function drawLegend(
   width: number,
 ): number {
   const indent = SWATCH_WIDTH + 3;
-  const named = series.flatMap(({ name }, index) => (name === '' ? [] : [{ name, pen: penOf(index) }]));
-  const names = named.map(({ name }) => wrapText(name, SIZE.small, width - indent));
-  const cell = indent + Math.max(0, ...names.flat().map((line) => measureFigureText(line, SIZE.small))) + 8;
-  const columns = Math.max(1, Math.min(named.length, Math.floor((width + 8) / cell)));
+  const entries = series.flatMap(({ name }, index) =>
+    name === '' ? [] : [{ lines: wrapText(name, SIZE.small, width - indent), pen: penOf(index) }],
+  );
+  const widths = entries.flatMap(({ lines }) => lines.map((line) => measureFigureText(line, SIZE.small)));
+  const cell = indent + Math.max(0, ...widths) + 8;
+  const columns = Math.max(1, Math.min(entries.length, Math.floor((width + 8) / cell)));
   const left = MARGIN + (width + 8 - columns * cell) / 2;
   let [y, end] = [top, top];
-  named.forEach(({ pen }, at) => {
-    const lines = names[at] ?? [];
+  entries.forEach(({ lines, pen }, at) => {
     if (at % columns === 0) y = end;
     const x = left + (at % columns) * cell;
     const middle = y + 3.4;

@@ -132,7 +132,12 @@ export function drawCdfBackground(
   return marks;
 }
 
-/** Draws a CDF. Each of the `count` series has its markers at other heights, so that they do not overlap. */
+/** Returns three fractions at which to mark a curve. They differ among `count` series, so markers do not overlap. */
+function listMarkerShares({ index }: Pen, count: number): number[] {
+  return [0, 1, 2].map((third) => (third + (index + 0.5) / count) / 3);
+}
+
+/** Draws a CDF with three markers. `count` is the number of series. */
 export function drawCdf(
   { points, isInterpolated }: FigureSeries,
   plot: Plot,
@@ -140,8 +145,7 @@ export function drawCdf(
   count: number,
 ): PathMark[] {
   if (points.length === 0) return [];
-  const markers = [0, 1, 2].flatMap((third) => {
-    const share = (third + (pen.index + 0.5) / count) / 3;
+  const markers = listMarkerShares(pen, count).flatMap((share) => {
     const point = points.find(({ y }) => y >= share);
     return point ? [drawMarker([plot.x(point.x), plot.y(isInterpolated ? point.y : share)], pen)] : [];
   });
@@ -166,8 +170,8 @@ export function drawHistogram({ points }: FigureSeries, plot: Plot, pen: Pen, co
 export function drawLines({ points }: FigureSeries, plot: Plot, pen: Pen, count: number): PathMark[] {
   const runs = splitAtUnknown(points, plot);
   const known = runs.flat();
-  const markers = (count > 1 ? [0, 1, 2] : []).flatMap((third) => {
-    const at = known[Math.floor((known.length * (third + (pen.index + 0.5) / count)) / 3)];
+  const markers = (count > 1 ? listMarkerShares(pen, count) : []).flatMap((share) => {
+    const at = known[Math.floor(known.length * share)];
     return at ? [drawMarker(at, pen)] : [];
   });
   const draw = (run: Position[]): PathMark =>

@@ -9,9 +9,10 @@ import type { HistogramBin, CdfCurve } from './curves.ts';
 import {
   computeConfidenceBandEdge,
   cdfToHistogramBins,
-  computeHistogramEdges,
+  computeLogBinEdges,
   computeLogAxisRange,
   downsampleCurve,
+  HISTOGRAM_BINS,
 } from './curves.ts';
 import { createLogAxis } from './logarithmic.ts';
 
@@ -135,7 +136,7 @@ function update(chart: Chart<'line'>): void {
   const { scale } = look.value;
   const isFunction = props.form === 'cdf';
   const ends = computeLogAxisRange(props.series.map(({ curve }) => curve));
-  const edges = computeHistogramEdges(props.series.map(({ curve }) => curve));
+  const edges = computeLogBinEdges(ends, HISTOGRAM_BINS);
   const curves: Datasets = props.series.map(({ name, colour, curve, published }) => ({
     label: name,
     data: isFunction

@@ -1,11 +1,11 @@
 /** Converts the data of the charts on screen to figures for the export dialog. */
-import { buildCdfPoints, withUnit } from '../../../src-main/api/index.ts';
+import { buildCdfPoints } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
 import { isInstantFault } from '../../drawing/spans.ts';
 import { formatFaultTitle } from '../../wording/faults.ts';
 import { formatCount } from '../../wording/format.ts';
 import type { ChartAnnotations } from './annotations.ts';
-import { cdfToHistogramBins, computeHistogramEdges } from './curves.ts';
+import { cdfToHistogramBins, computeLogAxisRange, computeLogBinEdges, HISTOGRAM_BINS } from './curves.ts';
 import type { CdfCurve } from './curves.ts';
 import type { TimeSeriesPoint } from './operation-series.ts';
 
@@ -61,7 +61,7 @@ export function buildHistogramFigure(
   curves: readonly SampleCurve[],
 ): Figure {
   const measured = curves.filter(({ values }) => values !== null);
-  const edges = computeHistogramEdges(measured.map(({ curve }) => curve));
+  const edges = computeLogBinEdges(computeLogAxisRange(measured.map(({ curve }) => curve)), HISTOGRAM_BINS);
   return {
     kind: 'histogram',
     title,
@@ -128,7 +128,7 @@ export function buildPhasesFigure(
     kind: 'stacks',
     title,
     xLabel,
-    yLabel: withUnit('Duration', 'ms'),
+    yLabel: 'Duration (ms)',
     note: toNote(caveat),
     categories: bars.map(({ name }) => name),
     series: phases.map(({ name }, phase) => ({

@@ -63,12 +63,7 @@ export function computeLogBinEdges({ min, max }: { min: number; max: number }, b
   return Array.from({ length: bins + 1 }, (_, at) => min * (max / min) ** (at / bins));
 }
 
-const HISTOGRAM_BINS = 48;
-
-/** Returns the edges of the bins that the histograms of these curves share. */
-export function computeHistogramEdges(curves: readonly CdfCurve[]): number[] {
-  return computeLogBinEdges(computeLogAxisRange(curves), HISTOGRAM_BINS);
-}
+export const HISTOGRAM_BINS = 48;
 
 export interface HistogramBin {
   /** The lower edge, exclusive. */

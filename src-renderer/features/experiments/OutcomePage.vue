@@ -48,9 +48,8 @@ const appearance = useAppearanceStore();
 const bridge = useBridge();
 const OF = 'the results file of this experiment';
 
-const measured = computed(() => store.outcome?.measures.find(({ id }) => id === store.measure));
 const isFirst = computed(() => store.measure === store.outcome?.measures[0]?.id);
-const title = computed(() => measured.value?.title ?? store.measure);
+const title = computed(() => store.measureTitle);
 const file = computed(() => store.outcome?.title ?? 'experiment');
 
 const figures = computed(() => {

@@ -59,7 +59,6 @@ const phases = computed(() => {
 });
 
 function listTrialFigures(): Figure[] {
-  const measure = store.outcome?.measures.find(({ id }) => id === store.measure)?.title ?? store.measure;
   const pointsOf = (isOpen: boolean) =>
     dots.value.filter(({ open }) => open === isOpen).map(({ trial, value }) => ({ x: trial, y: value }));
   const timedOut = { name: 'timed out (lower bound)', points: pointsOf(true) };
@@ -70,7 +69,7 @@ function listTrialFigures(): Figure[] {
   const labels = {
     title: `${props.file}, ${title.value}`,
     xLabel: 'Trial',
-    yLabel: withUnit(measure, store.unit),
+    yLabel: withUnit(store.measureTitle, store.unit),
   };
   return [{ kind: 'dots', ...labels, note: '', series, allowsLogScale: true }];
 }

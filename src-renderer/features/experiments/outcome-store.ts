@@ -58,9 +58,11 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     get: () => wantedReference.value ?? outcome.value?.reference ?? null,
     set: (next: number | null) => (wantedReference.value = next),
   });
+  const measured = computed(() => outcome.value?.measures.find(({ id }) => id === measure.value));
+  const measureTitle = computed(() => measured.value?.title ?? measure.value);
   /** The unit of the selected measure. Empty for a count. */
   const unit = computed(() => {
-    const found = outcome.value?.measures.find(({ id }) => id === measure.value)?.unit ?? 'ms';
+    const found = measured.value?.unit ?? 'ms';
     return found === 'count' ? '' : found;
   });
   const points = computed(() => outcome.value?.points ?? []);
@@ -217,6 +219,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     error,
     measure,
     reference,
+    measureTitle,
     unit,
     points,
     shown,
