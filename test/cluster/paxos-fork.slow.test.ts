@@ -62,7 +62,23 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     busyNs = busy;
     cluster.setWorkload({ ...workload, clients: 0 });
     // The load process handles requests in order, so the workload change takes effect before this write.
-    const last = await run.write('lamp', 'on');
+    let last = await run.write('lamp', 'on');
+    if (!isLed) {
+      // A retry can still wait in one proposer's queue after another node has acknowledged the operation. A
+      // proposer serves its queue in order, so once the clients are idle, a write through it empties the queue.
+      await run.recorded();
+      const idle = await live.until(({ state: { operations } }) => {
+        const { invoked, acknowledged, failed, unknown } = operations;
+        return invoked === acknowledged + failed + unknown ? true : undefined;
+      }, 30_000);
+      if (idle === undefined) throw new Error('The clients did not become idle');
+      for (const { id } of cluster.nodes.filter(({ alive }) => alive)) {
+        const cause = cluster.recordOperator({ kind: 'put', key: 'lamp', value: 'on' }, 'test');
+        const result = await cluster.call({ call: 'put', key: 'lamp', value: 'on', only: true }, cause, id);
+        expect(result).toMatchObject({ outcome: 'ok', node: id });
+        last = result.index;
+      }
+    }
     const calm = await live.until(({ atNs, state: { nodes, operations } }) => {
       const { invoked, acknowledged, failed, unknown } = operations;
       const up = nodes.filter(({ status }) => status === 'running');
