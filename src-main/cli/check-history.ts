@@ -44,7 +44,7 @@ async function checkHistory(
   const msMax = parseIntegerFlag('--seconds', seconds, 1, 86_400) * 1_000;
   const asked = readModelFlags({ model, initial });
   const { calls, file, ...judged } = await checkFile(named, format, msMax, asked);
-  const { verdict, keys, ms, reason, explanation } = judged;
+  const { verdict, keys, ms, reason, explanation, explanations, violatedKeys } = judged;
   if (json)
     printJson({
       file,
@@ -55,6 +55,8 @@ async function checkHistory(
       ms,
       reason: reason ?? null,
       explanation,
+      violatedKeys,
+      explanations,
     });
   else {
     const by = judged.model === null ? '' : `, using the ${judged.model} model`;
@@ -63,6 +65,10 @@ async function checkHistory(
     );
     if (reason !== undefined) printProgress(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);
+    if (violatedKeys > 1)
+      print(
+        `${violatedKeys} keys are not linearizable. This one failed first; --json explains the first ${explanations.length}.`,
+      );
   }
   return verdict === 'linearizable' ? 0 : 1;
 }

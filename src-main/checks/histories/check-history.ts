@@ -13,7 +13,11 @@ import { convertCallsToModelOperations, type ModelOptions, type ModelWithOperati
 export interface HistoryCheckResult extends LinearizabilityResult {
   /** The name of the model used, or null if no model fits the history. */
   readonly model: string | null;
-  /** The explanation for the first object found to be non-linearizable. */
+  /** The number of keys found to be non-linearizable within the limits. Each counts as one violation. */
+  readonly violatedKeys: number;
+  /** One explanation per violated key, earliest failure first, for at most `EXPLANATIONS_MAX` keys. */
+  readonly explanations: readonly ViolationExplanation[];
+  /** The first of `explanations`. */
   readonly explanation: ViolationExplanation | null;
 }
 
@@ -26,6 +30,8 @@ interface HistoryCheckOptions {
 
 /** The time limit for retrying a non-linearizable history with another model or initial value. */
 const RETRY_MS_MAX = 5_000;
+const EXPLANATIONS_MAX = 16;
+const NO_VIOLATIONS = { violated: [], violatedKeys: 0, explanations: [], explanation: null } as const;
 
 /**
  * Checks the calls of a history for linearizability.
@@ -51,36 +57,52 @@ export async function checkHistoryLinearizability(
     return noModelResult(error);
   }
   const judged = await checkOperationsAgainstModel(history.model, history.operations, judging);
-  if (judged.verdict !== 'not-linearizable' || judged.explanation === null) return judged;
+  if (judged.verdict !== 'not-linearizable') return judged;
   const doubt = await unorderedQueueReason(history, judging.limits);
-  if (doubt !== undefined) return { ...judged, verdict: 'unknown', reason: doubt, explanation: null };
-  const { explanation, telling } = judged;
-  const operations = telling?.operations ?? [];
-  const stuck = operations.find(({ id }) => id === explanation.stuckAt);
-  const failed = stuck && findObservedFailedWrite(stuck, operations, calls, asked);
-  // Check whether a missing initial value explains the violation, unless a failed write already explains it.
-  // A failed compare-and-set does not count as an explanation, because such failures are common.
-  const mayLackInitial = failed === undefined || failed.call === 'cas';
-  const initial = mayLackInitial ? await missingInitial(history, operations, judging.limits) : undefined;
-  if (initial !== undefined) return { ...judged, explanation: withInitial(explanation, initial) };
-  return failed === undefined
-    ? judged
-    : { ...judged, explanation: addFailedWriteHint(explanation, failed, judging.moment) };
+  if (doubt !== undefined) return { ...judged, ...NO_VIOLATIONS, verdict: 'unknown', reason: doubt };
+  const cases = judged.explanations.map((explanation) => {
+    const operations = judged.violated.find(({ key = null }) => key === explanation.key)?.operations ?? [];
+    const stuck = operations.find(({ id }) => id === explanation.stuckAt);
+    return {
+      explanation,
+      operations,
+      failed: stuck && findObservedFailedWrite(stuck, operations, calls, asked),
+    };
+  });
+  // Check whether a missing initial value explains the violations, unless a failed write already explains
+  // them. A failed compare-and-set does not count as an explanation, because such failures are common.
+  const unexplained = cases.find(({ failed }) => failed === undefined || failed.call === 'cas');
+  const initial = unexplained && (await missingInitial(history, unexplained.operations, judging.limits));
+  const explanations = cases.map(({ explanation, failed }) => {
+    if (initial !== undefined) return withInitial(explanation, initial);
+    return failed === undefined ? explanation : addFailedWriteHint(explanation, failed, judging.moment);
+  });
+  return { ...judged, explanations, explanation: explanations[0] ?? null };
 }
 
-/** Checks operations against a known model. */
+/** Checks operations against a known model. After the time limit, only the first violation is explained. */
 export async function checkOperationsAgainstModel(
   model: ConsistencyModel,
   operations: readonly Operation[],
   { limits, moment, tell }: HistoryCheckOptions,
 ): Promise<HistoryCheckResult> {
+  const untilMs = Date.now() + limits.msMax;
   const { model: of, judgement } = await checkAgainstModel(model, operations, limits, tell);
-  const { verdict, telling } = judgement;
-  const explanation =
-    verdict === 'not-linearizable' && telling !== undefined
-      ? explainViolation(of, telling.operations, telling.result, telling.key, moment)
-      : null;
-  return { ...judgement, operations: operations.length, model: model.name, explanation };
+  const explanations: ViolationExplanation[] = [];
+  for (const object of judgement.violated.slice(0, EXPLANATIONS_MAX)) {
+    explanations.push(explainViolation(of, object.operations, object.result, object.key, moment));
+    if (Date.now() > untilMs) break;
+  }
+  // Shrinking may find a contradiction that ends before the response at which the search got stuck.
+  explanations.sort((a, b) => a.failsAt - b.failsAt);
+  return {
+    ...judgement,
+    operations: operations.length,
+    model: model.name,
+    violatedKeys: judgement.violated.length,
+    explanations,
+    explanation: explanations[0] ?? null,
+  };
 }
 
 function noModelResult({ call, message }: UnsupportedCallError): HistoryCheckResult {
@@ -90,9 +112,8 @@ function noModelResult({ call, message }: UnsupportedCallError): HistoryCheckRes
     keys: 0,
     operations: 0,
     ms: 0,
-    telling: undefined,
     reason: `${call.id} ${message}`,
-    explanation: null,
+    ...NO_VIOLATIONS,
   };
 }
 
@@ -139,11 +160,11 @@ async function unorderedQueueReason(
  */
 async function missingInitial(
   { model, operations }: ModelWithOperations,
-  telling: readonly Operation[],
+  ofViolatedKey: readonly Operation[],
   limits: SearchLimits,
 ): Promise<Value | undefined> {
   if (model.startingWith === undefined || model.initialValue !== undefined) return undefined;
-  const initial = firstUnexplained(telling);
+  const initial = firstUnexplained(ofViolatedKey);
   const begun = initial === undefined ? undefined : findModel(model.name, initial);
   if (begun === undefined) return undefined;
   const { judgement } = await checkAgainstModel(begun, operations, retryLimits(limits));

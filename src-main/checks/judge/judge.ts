@@ -6,7 +6,8 @@ import { availableParallelism } from 'node:os';
 import { runWorkerPool } from '../../runtime/worker-pool.ts';
 import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
-import { findLinearization, type SearchResult, type SearchVerdict } from '../model/linearizability/search.ts';
+import type { SearchVerdict } from '../model/linearizability/search.ts';
+import { searchKey, type KeySearchLimits, type KeySearchResult } from './search-key.ts';
 import type { SearchTask } from './search-messages.ts';
 
 export interface SearchLimits {
@@ -36,26 +37,36 @@ export const DEFAULT_SEARCH_LIMITS: SearchLimits = {
  */
 const INLINE_SEARCH_MS = 100;
 
-export interface CheckedObject {
+/**
+ * The effort (see {@link KeySearchResult}) that the keys share once one of them is found to be
+ * non-linearizable, and the minimum share of a key. The total is a few seconds of work.
+ */
+const EFFORT_AFTER_VIOLATION = 2_000;
+const EFFORT_PER_KEY_MIN = 20;
+const UNLIMITED_EFFORT = 2 ** 31 - 1;
+
+interface KeyHistory {
   /** Undefined if the history has only one object. */
   readonly key: string | undefined;
   readonly operations: readonly Operation[];
-  readonly result: SearchResult;
 }
+
+export type CheckedObject = KeyHistory & KeySearchResult;
 
 export interface LinearizabilityResult {
   readonly verdict: SearchVerdict;
   readonly keys: number;
   readonly operations: number;
   readonly ms: number;
-  /** The object that decides the verdict: the first non-linearizable one, or else the first unknown one. */
-  readonly telling: CheckedObject | undefined;
+  /** The objects that were found to be non-linearizable within the limits, earliest failure first. */
+  readonly violated: readonly CheckedObject[];
   /** The reason why the verdict is unknown. */
   readonly reason: string | undefined;
 }
 
 /**
- * Checks the operations for linearizability. Returns as soon as one object is found to be non-linearizable.
+ * Checks the operations for linearizability. Once one object is found to be non-linearizable, the verdict is
+ * certain, so the others get only a limited number of search steps.
  *
  * @param onProgress Receives the number of objects checked so far and the total.
  */
@@ -66,56 +77,66 @@ export async function checkLinearizability(
   onProgress: (judged: number, of: number) => void = () => undefined,
 ): Promise<LinearizabilityResult> {
   const startedMs = Date.now();
-  const objects = [...groupByKey(operations)].sort((a, b) => a.operations.length - b.operations.length);
-  const untilMs = startedMs + limits.msMax;
-  const atOnce = searchInline(model, objects, limits, Math.min(untilMs, startedMs + INLINE_SEARCH_MS));
-  const isDecided = atOnce.some(({ result }) => result.verdict === 'not-linearizable');
-  const left = isDecided ? [] : objects.slice(atOnce.length);
-  const judged = [
-    ...atOnce,
-    ...(left.length === 0
-      ? []
-      : await searchInWorkers(model, left, limits, untilMs, (count) =>
-          onProgress(atOnce.length + count, objects.length),
-        )),
-  ];
-  const bad = judged.find(({ result }) => result.verdict === 'not-linearizable');
-  const unknown = judged.find(({ result }) => result.verdict === 'unknown');
-  const telling = bad ?? unknown;
+  const objects = groupByKey(operations).sort((a, b) => a.operations.length - b.operations.length);
+  const effortMax = new Int32Array(new SharedArrayBuffer(4)).fill(UNLIMITED_EFFORT);
+  const share = Math.max(EFFORT_PER_KEY_MIN, Math.ceil(EFFORT_AFTER_VIOLATION / objects.length));
+  const byKey = new Map<string | undefined, CheckedObject>();
+  const record = (object: CheckedObject): void => {
+    byKey.set(object.key, object);
+    if (object.result.verdict === 'not-linearizable')
+      Atomics.store(effortMax, 0, Math.min(Atomics.load(effortMax, 0), Math.max(share, 2 * object.effort)));
+  };
+  const shared = { untilMs: startedMs + limits.msMax, cacheBytesMax: limits.cacheBytesMax, effortMax };
+  const inlineUntilMs = Math.min(shared.untilMs, startedMs + INLINE_SEARCH_MS);
+  searchInline(model, objects, { ...shared, untilMs: inlineUntilMs }, record);
+  await searchInWorkers(model, objects.slice(byKey.size), shared, limits.threads, (object) => {
+    record(object);
+    onProgress(byKey.size, objects.length);
+  });
+  const judged = objects.flatMap(({ key }) => byKey.get(key) ?? []);
+  // Whether a search can exceed the final limit depends on when it ran. Ignoring such a result makes the
+  // list the same for any speed and any number of threads.
+  const violated = judged
+    .filter(
+      ({ result, effort }) => result.verdict === 'not-linearizable' && effort <= Atomics.load(effortMax, 0),
+    )
+    .sort((a, b) => getFailureTime(a) - getFailureTime(b));
+  const unknown = violated.length > 0 ? undefined : judged.find(({ result }) => result.verdict === 'unknown');
   return {
-    verdict: telling?.result.verdict ?? 'linearizable',
+    verdict: (violated[0] ?? unknown)?.result.verdict ?? 'linearizable',
     keys: objects.length,
     operations: operations.length,
     ms: Date.now() - startedMs,
-    telling,
-    reason: bad === undefined && unknown !== undefined ? reasonOf(unknown, limits) : undefined,
+    violated,
+    reason: unknown && reasonOf(unknown, limits),
   };
 }
 
-/** Checks objects on the calling thread, smallest first, until the deadline. */
+/** Returns the time of the response that ruled out every order. Sorts last if the search did not name one. */
+function getFailureTime({ operations, result: { stuckAt } }: CheckedObject): number {
+  return (stuckAt === undefined ? undefined : operations[stuckAt]?.completed) ?? Number.MAX_VALUE;
+}
+
+/** Checks objects on the calling thread, smallest first, until the deadline or until one is undecided. */
 function searchInline(
   model: ConsistencyModel,
-  objects: readonly Omit<CheckedObject, 'result'>[],
-  { cacheBytesMax }: SearchLimits,
-  untilMs: number,
-): CheckedObject[] {
-  const judged: CheckedObject[] = [];
-  const isOver = (): boolean => Date.now() > untilMs;
+  objects: readonly KeyHistory[],
+  limits: KeySearchLimits,
+  onResult: (object: CheckedObject) => void,
+): void {
   for (const object of objects) {
-    if (isOver()) break;
-    const result = findLinearization(model, object.operations, { isOver, cacheBytesMax });
-    if (result.verdict === 'unknown') break;
-    judged.push({ ...object, result });
-    if (result.verdict === 'not-linearizable') break;
+    if (Date.now() > limits.untilMs) return;
+    const found = searchKey(model, object.operations, limits);
+    if (found.result.verdict === 'unknown') return;
+    onResult({ ...object, ...found });
   }
-  return judged;
 }
 
 /**
  * Groups operations by key. Linearizability is a local property, so each key can be checked independently
  * (Herlihy and Wing §3.3).
  */
-function groupByKey(operations: readonly Operation[]): Omit<CheckedObject, 'result'>[] {
+function groupByKey(operations: readonly Operation[]): KeyHistory[] {
   const objects = new Map<string | undefined, Operation[]>();
   for (const operation of operations) {
     const of = objects.get(operation.key);
@@ -125,32 +146,22 @@ function groupByKey(operations: readonly Operation[]): Omit<CheckedObject, 'resu
   return [...objects].map(([key, of]) => ({ key, operations: of }));
 }
 
-/** Checks objects on worker threads, largest first, until one is found to be non-linearizable. */
-async function searchInWorkers(
+/** Checks objects on worker threads, largest first. */
+function searchInWorkers(
   model: ConsistencyModel,
-  objects: readonly Omit<CheckedObject, 'result'>[],
-  { cacheBytesMax, threads }: SearchLimits,
-  untilMs: number,
-  onProgress: (judged: number) => void,
-): Promise<CheckedObject[]> {
-  const judged: CheckedObject[] = [];
-  const decided = new AbortController();
+  objects: readonly KeyHistory[],
+  limits: KeySearchLimits,
+  threads: number,
+  onResult: (object: CheckedObject) => void,
+): Promise<void> {
   const initial = model.initialValue === undefined ? {} : { initial: model.initialValue };
-  await runWorkerPool<SearchTask, SearchResult>({
+  return runWorkerPool<SearchTask, KeySearchResult>({
     name: 'search',
     entry: { folder: import.meta.dirname, bundled: 'judge-worker' },
     threads,
-    tasks: objects
-      .map((object) => ({ ...object, model: model.name, ...initial, untilMs, cacheBytesMax }))
-      .reverse(),
-    onResult: (result, { key, operations }) => {
-      judged.push({ key, operations, result });
-      onProgress(judged.length);
-      if (result.verdict === 'not-linearizable') decided.abort();
-    },
-    signal: decided.signal,
+    tasks: objects.map((object) => ({ ...object, model: model.name, ...initial, limits })).reverse(),
+    onResult: (found, { key, operations }) => onResult({ key, operations, ...found }),
   });
-  return judged;
 }
 
 function reasonOf({ key, result }: CheckedObject, { msMax, cacheBytesMax }: SearchLimits): string {

@@ -1,5 +1,6 @@
-/** The task that the linearizability checker sends to a worker thread, which replies with a `SearchResult`. */
+/** The task that the linearizability checker sends to a worker thread, which replies with a `KeySearchResult`. */
 import type { Operation, Value } from '../model/linearizability/operation.ts';
+import type { KeySearchLimits } from './search-key.ts';
 
 export interface SearchTask {
   readonly key: string | undefined;
@@ -7,7 +8,5 @@ export interface SearchTask {
   /** The initial value of the object, if the user specified one. */
   readonly initial?: Value;
   readonly operations: readonly Operation[];
-  /** The deadline of the search, as a `Date.now()` value. */
-  readonly untilMs: number;
-  readonly cacheBytesMax: number;
+  readonly limits: KeySearchLimits;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { checkOperationsAgainstModel } from '../../../src-main/checks/histories/check-history.ts';
 import { checkLinearizability } from '../../../src-main/checks/judge/judge.ts';
 import { findModel } from '../../../src-main/checks/model/linearizability/models/index.ts';
 import type { ConsistencyModel } from '../../../src-main/checks/model/linearizability/model.ts';
@@ -35,9 +36,36 @@ describe('the linearizability checker', () => {
     expect(full.reason).toBe('checking the history needs more than the memory limit of 4 MiB');
   });
 
-  it('checks each key separately, so that one violation decides the verdict', async () => {
-    const taken = { id: 'taken', process: 'p', key: 'a', call: 'dequeue', invoked: 0, completed: 1 };
-    const wrong = await checkLinearizability(queue, [...intractable, { ...taken, result: 7 }], limits);
-    expect(wrong).toMatchObject({ verdict: 'not-linearizable', keys: 2, telling: { key: 'a' } });
+  it('does not spend its time limit on an undecidable key once another key is violated', async () => {
+    const endless = { msMax: 3_600_000, cacheBytesMax: 2 ** 33, threads: 1 };
+    const others = Array.from({ length: 50 }, (_, at) => ({ ...wrongDequeue(`k${at}`, 0), result: null }));
+    const history = [...intractable, ...others, wrongDequeue('a', 0)];
+    const wrong = await checkLinearizability(queue, history, endless);
+    expect(wrong).toMatchObject({ verdict: 'not-linearizable', keys: 52, violated: [{ key: 'a' }] });
+  });
+
+  it('counts every violated key, and explains the 16 that failed first', async () => {
+    // The earlier a key fails, the more operations it has.
+    const history = Array.from({ length: 20 }, (_, at) => at).flatMap((at) => [
+      wrongDequeue(`k${at}`, 10 * at),
+      ...Array.from({ length: 20 - at }, (_, later) => wrongDequeue(`k${at}`, 1_000 + 10 * later)),
+    ]);
+    const result = await checkOperationsAgainstModel(queue, history.toReversed(), { limits, moment: String });
+    expect(result).toMatchObject({ violatedKeys: 20, explanation: { key: 'k0', failsAt: 1 } });
+    expect(result.explanations.map(({ key }) => key)).toEqual(
+      Array.from({ length: 16 }, (_, at) => `k${at}`),
+    );
   });
 });
+
+function wrongDequeue(key: string, invoked: number): Operation {
+  return {
+    id: `${key}/${invoked}`,
+    process: key,
+    key,
+    call: 'dequeue',
+    result: 7,
+    invoked,
+    completed: invoked + 1,
+  };
+}

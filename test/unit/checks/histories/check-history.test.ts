@@ -44,6 +44,8 @@ describe('quorum-lab check-history', () => {
       ms: expect.any(Number) as number,
       reason: null,
       explanation: null,
+      violatedKeys: 0,
+      explanations: [],
     });
   });
 
