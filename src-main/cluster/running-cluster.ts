@@ -36,6 +36,8 @@ export interface ControllableCluster {
   readonly systemAbilities?: Abilities;
   /** The operating system of the cluster's processes. Absent in the simulation. */
   readonly platform?: string;
+  /** The schedule version that selects how the simulation behaves. Absent on real processes. */
+  readonly simulationVersion?: number;
   /** All nodes that have not been removed. */
   readonly nodes: readonly QueryableNodeState[];
   node(id: NodeId): QueryableNodeState;

@@ -7,6 +7,7 @@ import type { CheckProgress } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
 import { readAckTimesAndElectionTerms } from '../node/audit/run-activity.ts';
+import type { ScheduleVersion } from '../simulation/schedule/schedule.ts';
 import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
@@ -37,6 +38,8 @@ export type SimulatedRunOptions = Pick<
    * given time onwards.
    */
   readonly forks?: readonly SimulatedForkCommand[];
+  /** Set to replay a run that an earlier version of the simulation recorded. */
+  readonly version?: ScheduleVersion;
   readonly onProgress?: (progress: TraceFinalizationProgress) => void;
 };
 

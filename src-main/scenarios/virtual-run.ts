@@ -4,7 +4,7 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
-import type { SimulatedEnvironment, ForkOrigin } from '../simulation/schedule/schedule.ts';
+import type { SimulatedEnvironment, ForkOrigin, ScheduleVersion } from '../simulation/schedule/schedule.ts';
 import { formatEventId, type TraceEvent } from '../trace/model/events.ts';
 import { isNotable, NOTABLE_EVENT_KINDS } from '../trace/model/notable.ts';
 import {
@@ -32,6 +32,8 @@ export interface VirtualTimeScenarioPlan {
   readonly bug?: PlantedBug;
   /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
   readonly environment?: SimulatedEnvironment;
+  /** Set to replay a run that an earlier version of the simulation recorded. */
+  readonly version?: ScheduleVersion;
   readonly signal?: AbortSignal;
   /**
    * The amount of virtual time after which the run is stopped. For a soak test, this is how long the steps
@@ -97,7 +99,7 @@ export class VirtualTimeScenarioRun {
   constructor(plan: VirtualTimeScenarioPlan, onEvent: (event: TraceEvent) => void) {
     this.#plan = plan;
     this.#onEvent = onEvent;
-    const { nodes, protocol = 'raft', options, seed, environment } = plan;
+    const { nodes, protocol = 'raft', options, seed, environment, version } = plan;
     const bug = SIMULATED_BUGS.find((known) => known === plan.bug);
     this.#seen = { atNs: 0, state: createInitialClusterState(nodes), notable: [] };
     this.cluster = new SimulatedCluster(
@@ -107,6 +109,7 @@ export class VirtualTimeScenarioRun {
           protocol,
           options,
           seed,
+          version,
           operationTimeoutMs: getOperationTimeoutMs(options, plan.scenario),
         },
         ...(bug === undefined ? {} : { bug }),

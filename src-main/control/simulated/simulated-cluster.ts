@@ -27,6 +27,7 @@ import {
   SCHEDULE_VERSION,
   type SimulatedEnvironment,
   type Schedule,
+  type ScheduleVersion,
 } from '../../simulation/schedule/schedule.ts';
 import type {
   EventId,
@@ -57,6 +58,8 @@ export interface SimulatedClusterConfig {
    */
   readonly environment?: SimulatedEnvironment;
   readonly operationTimeoutMs: number;
+  /** Selects how the simulation behaves. Defaults to the current version. */
+  readonly version?: ScheduleVersion | undefined;
 }
 
 export interface SimulatedClusterCallbacks {
@@ -72,6 +75,7 @@ const MS = 1e6;
 export class SimulatedCluster implements ControllableCluster {
   readonly clock: ControlClock;
   readonly protocol: ProtocolId;
+  readonly simulationVersion: ScheduleVersion;
   readonly #simulation: Simulation;
   readonly #load: SimulatedLoadGenerator;
   readonly #stepping: SimulatedStepMode;
@@ -79,8 +83,10 @@ export class SimulatedCluster implements ControllableCluster {
   readonly #removed = new Map<NodeId, SimNode>();
 
   constructor(plan: SimulatedClusterConfig, events: SimulatedClusterCallbacks) {
+    const schedule = scheduleOf(plan);
+    this.simulationVersion = schedule.version;
     this.#simulation = new Simulation(
-      scheduleOf(plan),
+      schedule,
       toJournalListener((event) => events.event(event)),
       (node, error) => events.failed(node, error),
     );
@@ -109,7 +115,8 @@ export class SimulatedCluster implements ControllableCluster {
   }
 
   start(simulated: SimulatedScenarioSettings): void {
-    this.#simulation.start(simulated);
+    const version = this.simulationVersion;
+    this.#simulation.start(version < 3 ? simulated : { ...simulated, version });
   }
 
   /** Schedules `task` for the given time in the run. */
@@ -352,10 +359,11 @@ function scheduleOf({
   seed,
   bug,
   environment = QUICK,
+  version = SCHEDULE_VERSION,
 }: SimulatedClusterConfig): Schedule {
   return {
     format: SCHEDULE_FORMAT,
-    version: SCHEDULE_VERSION,
+    version,
     seed,
     protocol,
     bug: bug ?? null,

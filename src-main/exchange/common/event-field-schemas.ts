@@ -248,7 +248,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
   },
   'run-started': {
     nodes: listOf(sourceField),
-    simulated: optional(recordOf({ forMs: optional(numberField) })),
+    simulated: optional(recordOf({ forMs: optional(numberField), version: optional(countField) })),
   },
   revealed: {
     first: countField,

@@ -6,6 +6,11 @@ import { z } from 'zod';
 import { getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
 import { assertSamePrefix, ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
+import {
+  SCHEDULE_VERSION,
+  SCHEDULE_VERSIONS,
+  type ScheduleVersion,
+} from '../../simulation/schedule/schedule.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { optionsSchema } from '../options-schema.ts';
@@ -25,6 +30,7 @@ export async function forkScenario(request: ForkScenarioRequest): Promise<ForkSc
     scenario: replacePlantedBug(readStoredScenario(traceFile, header.scenario ?? ''), bug ?? 'none'),
     options: getProtocol(header.protocol).options.resolve(recorded),
     ...{ header, folder: path.dirname(file), traceFile: file },
+    version: readSimulationVersion(traceFile),
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),
   };
@@ -61,6 +67,26 @@ const forkForm = z.strictObject({
   scenario: z.string().optional(),
   forMs: z.number().optional(),
 });
+
+/**
+ * Returns the version of the simulation that recorded the trace. For an unknown version it returns the current
+ * one, whose replay then differs from the trace.
+ */
+function readSimulationVersion(traceFile: string): ScheduleVersion {
+  const trace = new TraceConnection(traceFile, { anyVersion: true });
+  try {
+    const recorded: unknown = trace
+      .statement(
+        `SELECT coalesce(body ->> '$.simulated.version', 2) FROM event INDEXED BY event_by_kind
+        WHERE kind = 'run-started' ORDER BY at_ns LIMIT 1`,
+      )
+      .pluck()
+      .get();
+    return SCHEDULE_VERSIONS.find((known) => known === recorded) ?? SCHEDULE_VERSION;
+  } finally {
+    trace.close();
+  }
+}
 
 /** Returns the earlier forks recorded in the trace up to `atNs`. Throws if one cannot be parsed. */
 function forksBefore(traceFile: string, atNs: Nanoseconds): SimulatedForkCommand[] {

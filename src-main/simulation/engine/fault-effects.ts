@@ -5,6 +5,7 @@
 import { getQuantileForZScore } from '../../node/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
+import type { ScheduleVersion } from '../schedule/schedule.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
@@ -21,7 +22,7 @@ const WIDEST_Z = 2;
 export function applyNodeFault(
   fault: NodeFault,
   node: SimNode,
-  timeline: VirtualTimeline,
+  { timeline, version }: { readonly timeline: VirtualTimeline; readonly version: ScheduleVersion },
   cause: EventId | undefined,
 ): UndoFault | undefined {
   switch (fault.type) {
@@ -44,6 +45,8 @@ export function applyNodeFault(
       node.holdApply();
       return () => node.releaseApply();
     case 'slow-disk': {
+      // Since version 3, the node samples the delay of each write itself.
+      if (version >= 3) return undefined;
       const time = {
         min: getQuantileForZScore(fault.write, -WIDEST_Z) * 1e6,
         max: getQuantileForZScore(fault.write, WIDEST_Z) * 1e6,

@@ -8,6 +8,7 @@ import {
 } from '../../consensus/protocols.ts';
 import type { ConfigurationEntry, ReplicaStatus, InspectableReplica } from '../../consensus/status.ts';
 import { CRASH_POINT_MATCHERS } from '../../node/faults/crash-points.ts';
+import { getQuantileForZScore, sampleStandardNormal } from '../../node/faults/distribution.ts';
 import { InboundFaultFilters } from '../../node/faults/inbound-filters.ts';
 import { ClockWithFaults } from '../../node/faults/faulty-time.ts';
 import { InjectedDiskFaults } from '../../node/disk/disk-faults.ts';
@@ -18,13 +19,13 @@ import type { HeldMessageAction, HeldMessageSelector } from '../../node/node-mes
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { EventId, EventPayload, ExitReason, Nanoseconds } from '../../trace/model/events.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
-import type { SimulatedEnvironment } from '../schedule/schedule.ts';
+import type { ScheduleVersion, SimulatedEnvironment } from '../schedule/schedule.ts';
 import type { LegacyCrashPoint } from '../version-1/actions.ts';
 import { LegacyAwareCrashPoints } from '../version-1/points.ts';
 import type { EventJournal, ProcessEventJournal } from './journal.ts';
 import { SimulatedProcessLifecycle } from './lifetime.ts';
 import type { SimulatedLinks } from './links.ts';
-import type { RandomStreams } from './streams.ts';
+import type { RandomStream, RandomStreams } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
 import type { ConnectionTarget, NodeStartStopObserver } from './virtual-client-connection.ts';
 import { MachineClock, VirtualClock } from './virtual-clock.ts';
@@ -40,6 +41,7 @@ export interface SimNodeEnvironment {
   readonly streams: RandomStreams;
   readonly links: SimulatedLinks;
   readonly environment: SimulatedEnvironment;
+  readonly version: ScheduleVersion;
   readonly protocol: ProtocolId;
   /** Returns the current protocol options, which a node receives when it starts. */
   readonly options: () => ProtocolOptions;
@@ -184,6 +186,7 @@ export class SimNode implements ConnectionTarget {
     const writeTime = (): WriteLatencyRange =>
       this.#writeTimes[this.#writeTimes.length - 1] ?? environment.writeNs;
     const writes = streams.of(`disk ${this.id}`, of);
+    const delays = streams.of(`slow disk ${this.id}`, of);
     const failpoints = this.#points;
     const loses = (): SimulatedPowerLoss | undefined => this.#powerLoss();
     const writer = new VirtualDiskWriter(
@@ -192,6 +195,7 @@ export class SimNode implements ConnectionTarget {
       lifetime,
       writes,
       writeTime,
+      () => this.#sampleWriteDelay(delays),
       failpoints,
       loses,
     );
@@ -350,6 +354,13 @@ export class SimNode implements ConnectionTarget {
   operator(command: OperatorInput, cause: EventId): void {
     const life = this.#life;
     life?.lifetime.run(() => life.host.operator(command, cause));
+  }
+
+  /** Returns the time by which a `slow-disk` fault delays the next write, or 0 if there is no such fault. */
+  #sampleWriteDelay(random: RandomStream): Nanoseconds {
+    const fault = this.#faults.find((active) => active.fault.type === 'slow-disk')?.fault;
+    if (fault?.type !== 'slow-disk' || this.#world.version < 3) return 0;
+    return getQuantileForZScore(fault.write, sampleStandardNormal(random)) * 1e6;
   }
 
   /** Called on each disk transaction commit. Returns the power loss to simulate, if one is due. */

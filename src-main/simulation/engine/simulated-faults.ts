@@ -28,6 +28,7 @@ import {
   checkFaultPrecondition,
 } from '../../trace/model/faults/preconditions.ts';
 import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
+import type { ScheduleVersion } from '../schedule/schedule.ts';
 import { applyNodeFault, toMessageLevelFault, type UndoFault } from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
@@ -40,6 +41,7 @@ export interface SimulatedFaultsContext {
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly newId: () => FaultId;
+  readonly version: ScheduleVersion;
 }
 
 interface Acting extends InjectedFault {
@@ -194,7 +196,7 @@ export class SimulatedFaults {
     this.#acting.set(id, acting);
     acting.effect = isLinkFault(fault)
       ? this.#disturb(id, fault)
-      : applyNodeFault(fault, this.#node(fault.node), this.#world.timeline, cause);
+      : applyNodeFault(fault, this.#node(fault.node), this.#world, cause);
     if (forNs !== undefined && !countsDown) this.#endAfter(forNs, id);
     return acting;
   }

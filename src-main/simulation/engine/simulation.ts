@@ -77,6 +77,7 @@ export class Simulation {
       streams: this.streams,
       links: this.links,
       environment,
+      version: schedule.version,
       options: () => this.#options,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       protocol: schedule.protocol,
@@ -93,6 +94,7 @@ export class Simulation {
       nodes: this.nodes,
       record: this.record,
       newId: this.#newFaultId,
+      version: schedule.version,
     };
     const mayLose = (node: SimNode): boolean => canQuorumSurviveDiskLoss(this.nodes, node, this.votersNeeded);
     this.book = new SimulatedFaults(faultWorld);

@@ -31,6 +31,7 @@ export class VirtualDiskWriter implements Disk {
   readonly #lifetime: SimulatedProcessLifecycle;
   readonly #random: RandomStream;
   readonly #time: () => WriteLatencyRange;
+  readonly #delayNs: () => Nanoseconds;
   readonly #failpoints: Failpoints;
   readonly #loses: () => SimulatedPowerLoss | undefined;
   #inFlight: readonly PersistRequest[] | undefined;
@@ -41,6 +42,7 @@ export class VirtualDiskWriter implements Disk {
     lifetime: SimulatedProcessLifecycle,
     random: RandomStream,
     time: () => WriteLatencyRange,
+    delayNs: () => Nanoseconds,
     failpoints: Failpoints,
     loses: () => SimulatedPowerLoss | undefined,
   ) {
@@ -49,11 +51,19 @@ export class VirtualDiskWriter implements Disk {
     this.#lifetime = lifetime;
     this.#random = random;
     this.#time = time;
+    this.#delayNs = delayNs;
     this.#failpoints = failpoints;
     this.#loses = loses;
   }
 
+  /** A delayed write starts only after its delay, so it is lost if the process dies in the meantime. */
   write(batch: readonly PersistRequest[], done: () => void): void {
+    const delayNs = this.#delayNs();
+    if (delayNs === 0) this.#begin(batch, done);
+    else this.#timeline.after(delayNs, () => this.#lifetime.run(() => this.#begin(batch, done)));
+  }
+
+  #begin(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-begin', batch });
     const { min, max } = this.#time();
     const takes = min + this.#random() * (max - min);

@@ -5,7 +5,13 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { createLegacyFaultSchemas } from '../version-1/schemas.ts';
 import { SIMULATED_BUGS } from './bias.ts';
 import { plannedFaultSchema } from './planned-fault.ts';
-import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type ScheduleAction, type Schedule } from './schedule.ts';
+import {
+  SCHEDULE_FORMAT,
+  SCHEDULE_VERSION,
+  SCHEDULE_VERSIONS,
+  type ScheduleAction,
+  type Schedule,
+} from './schedule.ts';
 
 const ns = z.number().nonnegative();
 const share = z.number().min(0).max(1);
@@ -68,7 +74,7 @@ const stable = z.strictObject({
 
 const schedule = z.strictObject({
   format: z.literal(SCHEDULE_FORMAT),
-  version: z.literal([1, SCHEDULE_VERSION], `only schedule versions 1 and ${SCHEDULE_VERSION} are supported`),
+  version: z.literal(SCHEDULE_VERSIONS, `only schedule versions 1 to ${SCHEDULE_VERSION} are supported`),
   seed: z.int().nonnegative(),
   protocol: z.enum(Object.keys(PROTOCOLS) as ProtocolId[]),
   bug: z.enum(SIMULATED_BUGS).nullable(),

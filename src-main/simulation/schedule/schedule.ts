@@ -11,10 +11,13 @@ import type { LegacyFault } from '../version-1/actions.ts';
 
 export const SCHEDULE_FORMAT = 'quorum-lab-schedule';
 /**
- * The current schedule format. Version 1 described faults differently (see `version-1/`), and such files
- * still replay as before.
+ * The versions of the schedule format. A version also selects how the simulation behaves, so that a stored
+ * schedule or simulated trace replays exactly. `simulation/README.md` lists the differences.
  */
-export const SCHEDULE_VERSION = 2;
+export const SCHEDULE_VERSIONS = [1, 2, 3] as const;
+export type ScheduleVersion = (typeof SCHEDULE_VERSIONS)[number];
+/** The version of new schedules and of newly simulated scenarios. */
+export const SCHEDULE_VERSION: ScheduleVersion = 3;
 
 /**
  * A node name, or a reference that is resolved when the action runs. `@0` is the leader, or the first node if
@@ -164,11 +167,7 @@ export interface LivenessCheckPhase {
 
 export interface Schedule {
   readonly format: typeof SCHEDULE_FORMAT;
-  /**
-   * The version of the schedule format. Version 1 schedules run with `LegacyClient`, which reproduces that
-   * version's retry logic.
-   */
-  readonly version: 1 | typeof SCHEDULE_VERSION;
+  readonly version: ScheduleVersion;
   readonly seed: number;
   readonly protocol: ProtocolId;
   readonly bug: string | null;

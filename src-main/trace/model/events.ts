@@ -371,6 +371,8 @@ type OperationEvent =
 export interface SimulatedScenarioSettings {
   /** The run's time limit, or the duration of a soak test. */
   readonly forMs?: number;
+  /** The schedule version, which selects how the simulation behaves. If absent, it is 2. */
+  readonly version?: number;
 }
 
 type RunEvent =

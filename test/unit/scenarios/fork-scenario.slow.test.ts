@@ -119,7 +119,7 @@ describe('the trace of a simulated scenario', () => {
     const started = trace
       .prepare("SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started'")
       .pluck();
-    expect(started.get()).toBe('{}');
+    expect(started.get()).toBe('{"version":3}');
     trace.close();
   }, 60_000);
 });

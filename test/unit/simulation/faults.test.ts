@@ -233,6 +233,19 @@ describe('machine faults', () => {
     for (const { tookNs } of took) expect(tookNs).toBeGreaterThanOrEqual(40 * MS);
   });
 
+  it('a slow disk samples the distribution of its delay', () => {
+    const write = { kind: 'pareto', minMs: 2, shape: 1.2 } as const;
+    const slow = ['n1', 'n2', 'n3'].map((node) => createFaultAction(0, { type: 'slow-disk', node, write }));
+    const tookMs = eventsOf(runWithTrace(plainSchedule({ actions: slow })), 'persist-completed')
+      .map(({ tookNs }) => tookNs / MS)
+      .sort((a, b) => a - b);
+    expect(tookMs.length).toBeGreaterThan(100);
+    // The median of the distribution is 3.6 ms, and a write takes up to 1 ms by itself.
+    expect(tookMs[tookMs.length >> 1]).toBeGreaterThan(3);
+    expect(tookMs[tookMs.length >> 1]).toBeLessThan(5.5);
+    expect(tookMs.at(-1)).toBeGreaterThan(25);
+  });
+
   it('a fast clock fires timers early, and a frozen clock fires none', () => {
     const beats = (fault: Fault): number => {
       const run = runWithTrace(plainSchedule({ actions: [createFaultAction(AT, fault, FOR)], clients: [] }));
