@@ -1,0 +1,91 @@
+/** Generates a scenario with random faults from a seed. */
+import { stringify } from 'yaml';
+import { PROTOCOLS, type ProtocolId } from '../../src-main/consensus/protocols.ts';
+import { listSimulatedBugs } from '../../src-main/simulation/schedule/bias.ts';
+import { Random } from './random.ts';
+
+const PROTOCOL_IDS = Object.keys(PROTOCOLS) as ProtocolId[];
+
+/**
+ * Returns the text of a scenario for the lab's own nodes. Consecutive seeds cycle through the protocols, and every
+ * odd seed plants a bug. A seed that ends in 5 starts with more stale reads than a check keeps as findings, if its
+ * protocol has a leader.
+ */
+export function generateScenario(seed: number): string {
+  const random = new Random(seed);
+  const protocol = PROTOCOL_IDS[seed % PROTOCOL_IDS.length] as ProtocolId;
+  const hasLeader = protocol !== 'basic-paxos';
+  const readsStale = hasLeader && seed % 10 === 5;
+  const bug = readsStale
+    ? 'stale-read'
+    : seed % 2 === 1
+      ? random.pick(listSimulatedBugs(protocol))
+      : undefined;
+  const options = {
+    snapshotEveryEntries: random.pick([40, 10_000]),
+    snapshotKeepEntries: random.pick([0, 10]),
+    ...(hasLeader && { reads: readsStale ? 'read-index' : random.pick(['log', 'read-index']) }),
+    ...(hasLeader && { checkQuorum: !readsStale && random.pick([true, false]) }),
+    ...(protocol === 'raft' && { preVote: !readsStale && random.pick([true, false]) }),
+  };
+  return writeScenario(random, {
+    bug,
+    cluster: { nodes: random.pick([3, 5]), profile: 'raft-paper', protocol, options },
+    steps: [
+      ...(readsStale ? generateStaleReads(random) : []),
+      // A duplicated message is rare among the nemesis's faults, and is easily counted twice.
+      { duplicate: { on: 'all', share: '20%' }, for: `${random.integer(200, 400)}ms` },
+      generateNemesis(random),
+    ],
+  });
+}
+
+/** Returns the text of a scenario for etcd. Its leader is killed once, so that there is a second election. */
+export function generateEtcdScenario(seed: number): string {
+  const random = new Random(seed);
+  return writeScenario(random, {
+    cluster: { nodes: 3, profile: 'etcd', system: 'etcd' },
+    steps: [{ kill: 'leader' }, { wait: 'leader elected' }, { restart: 'killed' }, generateNemesis(random)],
+  });
+}
+
+function generateStaleReads(random: Random): object[] {
+  const read = { get: { key: 'colour', read: 'read-index', node: 'n1' } };
+  return [
+    { campaign: 'n1' },
+    { wait: 'n1 is leader' },
+    { put: { key: 'colour', value: 'red', node: 'n1' } },
+    { partition: { isolate: 'n1' } },
+    { campaign: 'n2' },
+    { wait: 'n2 is leader' },
+    { put: { key: 'colour', value: 'blue', node: 'n2' } },
+    { repeat: { times: random.integer(20, 30), steps: [read] } },
+    { heal: 'all' },
+  ];
+}
+
+function generateNemesis(random: Random): object {
+  const [every, lasting] = [
+    { min: '150ms', max: '600ms' },
+    { min: '200ms', max: '1200ms' },
+  ];
+  return { nemesis: { for: `${random.integer(3_000, 4_500)}ms`, every, lasting, stable: 'healed' } };
+}
+
+function writeScenario(random: Random, parts: { bug?: string; cluster: object; steps: object[] }): string {
+  const workload = {
+    clients: random.integer(2, 4),
+    perSecond: random.integer(30, 70),
+    keys: random.integer(2, 5),
+    valueBytes: 8,
+    readRatio: 0.4,
+  };
+  return stringify({
+    format: 'quorum-lab/scenario',
+    version: 1,
+    title: 'Generated run',
+    workload,
+    ...parts,
+    steps: [...parts.steps, { after: `${random.integer(300, 700)}ms`, end: 'run' }],
+  });
+}
