@@ -27,7 +27,8 @@ export async function carryConsul(wire: Wire, cluster: CarriedCluster): Promise<
   });
 }
 
-function createConfig(
+/** Returns the contents of a server's configuration file. */
+export function createConfig(
   server: HashicorpServer & Place,
   servers: readonly HashicorpServer[],
   multiplier: number,
@@ -54,8 +55,9 @@ function createConfig(
     retry_interval: '200ms',
     performance: { raft_multiplier: multiplier },
     autopilot: { cleanup_dead_servers: false },
-    // All clients come from one address, and each request in flight needs its own connection.
-    limits: { http_max_conns_per_client: 100_000 },
+    // All clients come from one address, and each request in flight needs its own connection. Zero means no
+    // limit. With a limit above that on open files, Consul 1.8 and later refuse to start.
+    limits: { http_max_conns_per_client: 0 },
     connect: { enabled: false },
     disable_update_check: true,
     disable_anonymous_signature: true,

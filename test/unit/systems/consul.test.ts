@@ -8,6 +8,7 @@ import {
 } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { createConfig } from '../../../src-main/systems/consul/carrier.ts';
 import { consul } from '../../../src-main/systems/consul/consul.ts';
 
 const parse = (steps, options = '{}') =>
@@ -24,6 +25,11 @@ describe('a run of Consul', () => {
     expect(() => assertPlatformSupportsScenario(parse(`${steps}, { end: run }`), undefined, consul)).toThrow(
       'TCP never duplicates',
     );
+  });
+
+  it('does not limit the connections, because Consul compares a limit with that on open files', () => {
+    const server = { id: 'n1', host: '127.0.0.2', port: 1, rpcPort: 2, gossipPort: 3, folder: 'n1' };
+    expect(createConfig(server, [server], 1, '1.20.0').limits).toEqual({ http_max_conns_per_client: 0 });
   });
 
   it('reports the timers and the PreVote that its version really has', () => {
