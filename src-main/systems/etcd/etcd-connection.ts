@@ -8,19 +8,23 @@ import { LOOPBACK } from '../wire/listening.ts';
 import { ProtobufMessage } from './protobuf.ts';
 import {
   encodeRange,
-  encodeTransaction,
+  encodeWrite,
   readRangeResponse,
   readTransactionResponse,
+  type KvRequest,
 } from './transactions.ts';
 
 const RECONNECT_MS = 50;
 /** A gRPC message starts with a compression flag and its length. */
 const PREFIX_BYTES = 5;
 /**
- * The gRPC status codes after which a write has certainly not taken effect: invalid argument, resource
- * exhausted (too many requests, or no space) and failed precondition.
+ * The gRPC status codes with which etcd rejects a write without performing it: invalid argument and failed
+ * precondition. Resource exhausted is not among them, because a member that exceeds its quota while it applies
+ * a write performs the write, and still answers "database space exceeded".
  */
-const CERTAIN_FAILURES: ReadonlySet<string> = new Set(['3', '8', '9']);
+const REJECTION_CODES: ReadonlySet<string> = new Set(['3', '9']);
+/** The error of a member that is too far behind to propose a write. Its status code depends on the version. */
+const TOO_MANY_REQUESTS = 'etcdserver: too many requests';
 
 /** The clients' gRPC connection to one etcd member. */
 export class EtcdConnection implements ClientConnection {
@@ -74,10 +78,12 @@ export class EtcdConnection implements ClientConnection {
     const isRead = command.op === 'get';
     // etcd serves every linearizable read with ReadIndex.
     const read = !isRead ? 'log' : requested === 'stale' ? 'stale' : 'read-index';
-    const body = isRead ? encodeRange(command.key, read === 'stale') : encodeTransaction(operation, command);
+    const { method, body }: KvRequest = isRead
+      ? { method: 'Range', body: encodeRange(command.key, read === 'stale') }
+      : encodeWrite(operation, command);
     const stream = session.request({
       ':method': 'POST',
-      ':path': `/etcdserverpb.KV/${isRead ? 'Range' : 'Txn'}`,
+      ':path': `/etcdserverpb.KV/${method}`,
       'content-type': 'application/grpc',
       te: 'trailers',
     });
@@ -102,8 +108,11 @@ function readAnswer(command: KeyValueCommand, status: IncomingHttpHeaders, body:
   const code = String(status['grpc-status']);
   if (code !== '0') {
     const reason = String(status['grpc-message'] ?? 'the connection was lost');
-    return { outcome: command.op === 'get' || CERTAIN_FAILURES.has(code) ? 'refused' : 'uncertain', reason };
+    if (command.op === 'get') return { outcome: 'refused', reason };
+    const isRejected = REJECTION_CODES.has(code) || reason === TOO_MANY_REQUESTS;
+    return { outcome: isRejected ? 'fail' : 'uncertain', reason };
   }
+  if (command.op === 'put') return { outcome: 'ok', value: command.value };
   const response = new ProtobufMessage(body.subarray(PREFIX_BYTES));
   if (command.op === 'get') return { outcome: 'ok', value: readRangeResponse(response) };
   const { succeeded, value } = readTransactionResponse(response, command);

@@ -3,7 +3,7 @@ import type { LogIndex, Message, NodeId, Term } from '../../consensus/replica.ts
 import { fromEtcdMessage } from '../../exchange/etcd/etcd-mapping.ts';
 import { createInternalEntry, type EntryContents, type ObservedEntry } from '../observer/observed-message.ts';
 import { encodeProtobuf, ProtobufMessage, type ProtobufField } from './protobuf.ts';
-import { decodeTransaction } from './transactions.ts';
+import { decodeWrite } from './transactions.ts';
 
 /** The message types, by their number. */
 const TYPES = [
@@ -52,7 +52,6 @@ const MESSAGE = {
 const SNAPSHOT_METADATA = 2;
 const METADATA_INDEX = 2;
 const ENTRY = { type: 1, term: 2, index: 3, data: 4 } as const;
-const REQUEST_TXN = 6;
 /** The fields of `InternalRaftRequest` that etcd uses by itself. */
 const REQUEST_NAMES: Readonly<Record<number, string>> = {
   7: 'compaction',
@@ -144,7 +143,7 @@ function readContents(entry: ProtobufMessage): EntryContents {
   if (entry.number(ENTRY.type) !== 0) return createInternalEntry(index, 'membership change');
   if ((entry.repeated(ENTRY.data)[0]?.length ?? 0) === 0) return { data: '' };
   const request = entry.message(ENTRY.data);
-  const write = request.has(REQUEST_TXN) ? decodeTransaction(request.message(REQUEST_TXN)) : undefined;
+  const write = decodeWrite(request);
   if (write !== undefined) return { id: write.id, data: JSON.stringify(write.command) };
   return createInternalEntry(index, nameRequest(request));
 }

@@ -16,6 +16,21 @@ const RANGE_RESPONSE_KVS = 2;
 const KEY_VALUE_VALUE = 5;
 /** Starts the key that names an operation, which is only compared and never written. */
 const MARKER = '\0';
+/** Matches a value of the workload, which is the id of its operation padded with dots. */
+const WORKLOAD_VALUE = /^(c\d+\/\d+)\.*$/;
+/** The fields of `InternalRaftRequest`, which is the contents of a log entry. */
+const REQUEST = { put: 4, txn: 6, header: 100 } as const;
+
+/** A call of etcd's KV service. */
+export interface KvRequest {
+  readonly method: 'Range' | 'Put' | 'Txn';
+  readonly body: Buffer;
+}
+
+interface NamedWrite {
+  readonly id: OperationId;
+  readonly command: WriteCommand;
+}
 
 const isAbsent = (key: string): ProtobufField => [
   TXN.compare,
@@ -26,7 +41,28 @@ export function encodeRange(key: string, isStale: boolean): Buffer {
   return encodeProtobuf([KEY, key], [RANGE_SERIALIZABLE, Number(isStale)]);
 }
 
-export function encodeTransaction(id: OperationId, command: WriteCommand): Buffer {
+/**
+ * Encodes a write so that its log entry names its operation. A put whose value already does so is sent as a
+ * plain `Put`, which costs etcd about half as much as a transaction.
+ */
+export function encodeWrite(id: OperationId, command: WriteCommand): KvRequest {
+  return command.op === 'put' && WORKLOAD_VALUE.exec(command.value)?.[1] === id
+    ? { method: 'Put', body: encodeProtobuf([KEY, command.key], [PUT_VALUE, command.value]) }
+    : { method: 'Txn', body: encodeTransaction(id, command) };
+}
+
+/** Reads the result of {@link encodeWrite} from a log entry. Returns undefined for any other request. */
+export function decodeWrite(request: ProtobufMessage): NamedWrite | undefined {
+  // A request of the v2 API has no header, and uses the same field numbers for other purposes.
+  if (!request.has(REQUEST.header)) return undefined;
+  if (request.has(REQUEST.txn)) return decodeTransaction(request.message(REQUEST.txn));
+  const put = request.message(REQUEST.put);
+  const value = put.text(PUT_VALUE);
+  const id = WORKLOAD_VALUE.exec(value)?.[1];
+  return id === undefined ? undefined : { id, command: { op: 'put', key: put.text(KEY), value } };
+}
+
+function encodeTransaction(id: OperationId, command: WriteCommand): Buffer {
   const { key } = command;
   const marker = isAbsent(MARKER + id);
   if (command.op === 'delete')
@@ -50,10 +86,7 @@ export function encodeTransaction(id: OperationId, command: WriteCommand): Buffe
   ]);
 }
 
-/** The inverse of {@link encodeTransaction}. Returns undefined for a transaction of another client. */
-export function decodeTransaction(
-  txn: ProtobufMessage,
-): { id: OperationId; command: WriteCommand } | undefined {
+function decodeTransaction(txn: ProtobufMessage): NamedWrite | undefined {
   const marker = txn.message(TXN.compare).text(COMPARE.key);
   if (!marker.startsWith(MARKER)) return undefined;
   const id = marker.slice(MARKER.length);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { encodeFrame, PeerFrameReader } from '../../../src-main/systems/etcd/peer-frames.ts';
 import { encodeProtobuf, ProtobufMessage } from '../../../src-main/systems/etcd/protobuf.ts';
 import { toMessage } from '../../../src-main/systems/etcd/raft-message.ts';
-import { decodeTransaction, encodeTransaction } from '../../../src-main/systems/etcd/transactions.ts';
+import { decodeWrite, encodeWrite } from '../../../src-main/systems/etcd/transactions.ts';
 import streams from './etcd-streams.json' with { type: 'json' };
 
 function readFrames({ kind, from, to, base64 }, chunkBytes = Infinity) {
@@ -77,21 +77,32 @@ describe('the streams of etcd', () => {
   });
 });
 
-describe('a transaction', () => {
+describe('a write', () => {
+  /** Decodes a request as it appears in a log entry, where a header precedes it. */
+  const readFromLog = ({ method, body }) =>
+    decodeWrite(new ProtobufMessage(encodeProtobuf([100, ''], [method === 'Put' ? 4 : 6, body])));
+
   it.each([
-    { op: 'put', key: 'ключ', value: '' },
-    { op: 'delete', key: 'k' },
-    { op: 'cas', key: 'k', value: 'v'.repeat(70_000) },
-    { op: 'cas', key: 'k', value: 'v', expected: '' },
-  ])('is read back from the log as the same $op', (command) => {
-    expect(decodeTransaction(new ProtobufMessage(encodeTransaction('c3/17', command)))).toEqual({
-      id: 'c3/17',
-      command,
-    });
+    ['Put', { op: 'put', key: 'k', value: 'c3/17' }],
+    ['Put', { op: 'put', key: 'k', value: 'c3/17.....' }],
+    // These values name another operation, or none.
+    ['Txn', { op: 'put', key: 'k', value: 'c3/171....' }],
+    ['Txn', { op: 'put', key: 'k', value: 'c3/17.5' }],
+    ['Txn', { op: 'put', key: 'ключ', value: '' }],
+    ['Txn', { op: 'delete', key: 'k' }],
+    ['Txn', { op: 'cas', key: 'k', value: 'c3/17' }],
+    ['Txn', { op: 'cas', key: 'k', value: 'v'.repeat(70_000) }],
+    ['Txn', { op: 'cas', key: 'k', value: 'v', expected: '' }],
+  ])('is sent as a %s, and read back from the log as the same operation (%#)', (method, command) => {
+    const request = encodeWrite('c3/17', command);
+    expect(request.method).toBe(method);
+    expect(readFromLog(request)).toEqual({ id: 'c3/17', command });
   });
 
-  it('of another client names no operation', () => {
-    const foreign = encodeProtobuf([1, encodeProtobuf([3, 'key'])]);
-    expect(decodeTransaction(new ProtobufMessage(foreign))).toBeUndefined();
+  it.each([
+    { method: 'Txn', body: encodeProtobuf([1, encodeProtobuf([3, 'key'])]) },
+    { method: 'Put', body: encodeProtobuf([1, 'key'], [2, 'value']) },
+  ])('of another client names no operation, if it is a $method', (request) => {
+    expect(readFromLog(request)).toBeUndefined();
   });
 });
