@@ -26,11 +26,17 @@ export function generateScenario(seed: number): string {
     snapshotKeepEntries: random.pick([0, 10]),
     ...(hasLeader && { reads: readsStale ? 'read-index' : random.pick(['log', 'read-index']) }),
     ...(hasLeader && { checkQuorum: !readsStale && random.pick([true, false]) }),
-    ...(protocol === 'raft' && { preVote: !readsStale && random.pick([true, false]) }),
+    ...(protocol === 'raft' && { preVote: random.pick([true, false]) }),
   };
   return writeScenario(random, {
     bug,
-    cluster: { nodes: random.pick([3, 5]), profile: 'raft-paper', protocol, options },
+    cluster: {
+      nodes: random.pick([3, 5]),
+      profile: 'raft-paper',
+      protocol,
+      options,
+      awaitLeader: !readsStale,
+    },
     steps: [
       ...(readsStale ? generateStaleReads(random) : []),
       // A duplicated message is rare among the nemesis's faults, and is easily counted twice.
@@ -56,9 +62,8 @@ function generateStaleReads(random: Random): object[] {
     { wait: 'n1 is leader' },
     { put: { key: 'colour', value: 'red', node: 'n1' } },
     { partition: { isolate: 'n1' } },
-    { campaign: 'n2' },
-    { wait: 'n2 is leader' },
-    { put: { key: 'colour', value: 'blue', node: 'n2' } },
+    { wait: 'leader elected' },
+    { put: { key: 'colour', value: 'blue', node: 'leader' } },
     { repeat: { times: random.integer(20, 30), steps: [read] } },
     { heal: 'all' },
   ];
