@@ -59,7 +59,10 @@ export async function checkHistoryLinearizability(
   const judged = await checkOperationsAgainstModel(history.model, history.operations, judging);
   if (judged.verdict !== 'not-linearizable') return judged;
   const doubt = await unorderedQueueReason(history, judging.limits);
-  if (doubt !== undefined) return { ...judged, ...NO_VIOLATIONS, verdict: 'unknown', reason: doubt };
+  if (doubt !== undefined) {
+    const undecidedKeys = judged.undecidedKeys + judged.violatedKeys;
+    return { ...judged, ...NO_VIOLATIONS, verdict: 'unknown', reason: doubt, undecidedKeys };
+  }
   const cases = judged.explanations.map((explanation) => {
     const operations = judged.violated.find(({ key = null }) => key === explanation.key)?.operations ?? [];
     const stuck = operations.find(({ id }) => id === explanation.stuckAt);
@@ -110,6 +113,7 @@ function noModelResult({ call, message }: UnsupportedCallError): HistoryCheckRes
     verdict: 'unknown',
     model: null,
     keys: 0,
+    undecidedKeys: 0,
     operations: 0,
     ms: 0,
     reason: `${call.id} ${message}`,

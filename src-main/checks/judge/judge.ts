@@ -60,6 +60,8 @@ export interface LinearizabilityResult {
   readonly ms: number;
   /** The objects that were found to be non-linearizable within the limits, earliest failure first. */
   readonly violated: readonly CheckedObject[];
+  /** The number of objects that the search did not decide within the limits. */
+  readonly undecidedKeys: number;
   /** The reason why the verdict is unknown. */
   readonly reason: string | undefined;
 }
@@ -96,10 +98,11 @@ export async function checkLinearizability(
   const judged = objects.flatMap(({ key }) => byKey.get(key) ?? []);
   // Whether a search can exceed the final limit depends on when it ran. Ignoring such a result makes the
   // list the same for any speed and any number of threads.
-  const violated = judged
-    .filter(
-      ({ result, effort }) => result.verdict === 'not-linearizable' && effort <= Atomics.load(effortMax, 0),
-    )
+  const decided = judged.filter(
+    ({ result, effort }) => result.verdict !== 'unknown' && effort <= Atomics.load(effortMax, 0),
+  );
+  const violated = decided
+    .filter(({ result }) => result.verdict === 'not-linearizable')
     .sort((a, b) => getFailureTime(a) - getFailureTime(b));
   const unknown = violated.length > 0 ? undefined : judged.find(({ result }) => result.verdict === 'unknown');
   return {
@@ -108,6 +111,7 @@ export async function checkLinearizability(
     operations: operations.length,
     ms: Date.now() - startedMs,
     violated,
+    undecidedKeys: objects.length - decided.length,
     reason: unknown && reasonOf(unknown, limits),
   };
 }

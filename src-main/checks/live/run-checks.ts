@@ -11,10 +11,8 @@ import type { EventRef } from '../model/finding.ts';
 import { LINEARIZABILITY_CHECK_ID } from '../model/rule-book.ts';
 import { explainCoverageGap } from '../model/rule-needs.ts';
 import type { ProtocolSettings } from '../model/rule.ts';
-import {
-  IncrementalHistoryChecker,
-  type HistoryFinding,
-} from '../model/linearizability/incremental-history-checker.ts';
+import type { HistoryFinding } from '../model/linearizability/history-segment.ts';
+import { IncrementalHistoryChecker } from '../model/linearizability/incremental-history-checker.ts';
 import { ForkInheritedStateTracker } from './inherited-state.ts';
 import type { CheckedEventFilter } from './spooled-events.ts';
 

@@ -41,7 +41,12 @@ describe('the linearizability checker', () => {
     const others = Array.from({ length: 50 }, (_, at) => ({ ...wrongDequeue(`k${at}`, 0), result: null }));
     const history = [...intractable, ...others, wrongDequeue('a', 0)];
     const wrong = await checkLinearizability(queue, history, endless);
-    expect(wrong).toMatchObject({ verdict: 'not-linearizable', keys: 52, violated: [{ key: 'a' }] });
+    expect(wrong).toMatchObject({
+      verdict: 'not-linearizable',
+      keys: 52,
+      undecidedKeys: 1,
+      violated: [{ key: 'a' }],
+    });
   });
 
   it('counts every violated key, and explains the 16 that failed first', async () => {

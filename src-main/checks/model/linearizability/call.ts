@@ -15,6 +15,8 @@ export interface ClientCall {
    * undefined if that was not recorded.
    */
   readonly at: number | undefined;
+  /** The recorded operation, if it was a read and `operation` is a write of the value that it returned. */
+  readonly read?: Operation;
 }
 
 const CALLS = { get: 'read', put: 'write', delete: 'delete', cas: 'cas' } as const;
@@ -73,4 +75,10 @@ export function getWrittenValue({ call, value, result }: Operation): Value | und
   return call === 'write' || call === 'delete' || (call === 'cas' && result !== false)
     ? (value ?? null)
     : undefined;
+}
+
+/** Returns the value that the operation proves the key to have held, or undefined if it proves none. */
+export function getObservedValue({ call, expected, result }: Operation): Value | undefined {
+  if (call === 'read') return result;
+  return call === 'cas' && result === true ? (expected ?? null) : undefined;
 }

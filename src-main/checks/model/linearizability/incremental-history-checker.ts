@@ -4,7 +4,7 @@
  *
  * Each key's history is checked in segments, so memory use does not grow with the length of the run. A
  * segment ends with an operation that overlapped no other on that key: all earlier operations have returned,
- * and all later ones see its result.
+ * and all later ones see its result. A key that is not linearizable is reported once.
  */
 import type { OperationId } from '../../../consensus/replica.ts';
 import { CAS_MISMATCH_ERROR } from '../../../trace/model/events.ts';
@@ -17,14 +17,19 @@ import {
   getWrittenValue,
   type ClientCall,
 } from './call.ts';
-import type { Operation, Value } from './operation.ts';
+import type { Operation } from './operation.ts';
 import type { SearchBudget } from './search.ts';
-import { verifyAppliedOrder, searchHistorySegment, type HistorySegment } from './history-segment.ts';
-
-export interface HistoryFinding {
-  readonly text: string;
-  readonly calls: readonly ClientCall[];
-}
+import {
+  describeSegmentViolation,
+  findObservedOpenWrites,
+  listSegmentCalls,
+  searchHistorySegment,
+  startAtCertainWrite,
+  toPlainWrite,
+  verifyAppliedOrder,
+  type HistoryFinding,
+  type HistorySegment,
+} from './history-segment.ts';
 
 interface InFlightCall {
   readonly event: EventOf<'invoke'>;
@@ -35,9 +40,18 @@ interface InFlightCall {
 interface KeyState {
   readonly name: string;
   before: ClientCall | undefined;
+  /** The latest writes of earlier segments. */
   former: readonly ClientCall[];
   calls: ClientCall[];
+  /** Writes with an unknown outcome, which may still take effect. */
   open: ClientCall[];
+  /**
+   * The earlier segments that are linearizable only with some of the open writes. They are searched again
+   * with each further such segment, because a write can take effect only once.
+   */
+  dependent: readonly ClientCall[];
+  /** The latest time at which a call of an earlier segment returned. */
+  earlierUntil: number;
   readonly inFlight: Set<InFlightCall>;
   /**
    * The number of calls at which the key's current history segment is ended early. The order in which the
@@ -59,6 +73,7 @@ interface KeyState {
    * concurrent with any other on this key.
    */
   isLost: boolean;
+  isViolated: boolean;
 }
 
 export interface HistoryCheckLimits {
@@ -85,6 +100,7 @@ const UNEXPLAINED = 'the applied order does not explain the results, but another
 export class IncrementalHistoryChecker {
   /** The number of operations checked. */
   checked = 0;
+  /** The number of keys found to be non-linearizable. */
   violations = 0;
   /** The reason why some operations could not be checked. Only the first reason is kept. */
   doubt: string | undefined;
@@ -144,6 +160,10 @@ export class IncrementalHistoryChecker {
     const wasApplied = event.index !== undefined || event.error === CAS_MISMATCH_ERROR;
     if (event.outcome === 'fail' && !(wasApplied && inFlight.event.call === 'cas')) return;
     const call = createCompletedCall(inFlight.event, event);
+    if (key.isViolated) {
+      this.checked++;
+      return;
+    }
     key.calls.push(call);
     if (alone && getValueAfterOperation(call.operation) !== undefined) this.#close(key, call);
     else if (key.calls.length >= key.cutAt) this.#cut(key);
@@ -160,7 +180,7 @@ export class IncrementalHistoryChecker {
   /** Checks the remaining segments after the last call. */
   finish(): void {
     this.#abandon(this.#incarnation);
-    for (const key of this.#keys.values()) this.#judge(key, key.calls);
+    for (const key of this.#keys.values()) this.#checkSegment(key);
   }
 
   /** Treats all in-flight operations as having an unknown outcome, because the client process has ended. */
@@ -174,7 +194,7 @@ export class IncrementalHistoryChecker {
   }
 
   #leaveOpen({ event, key }: InFlightCall): void {
-    if (event.call === 'get') return;
+    if (event.call === 'get' || key.isViolated) return;
     key.open.push(createPendingCall(event));
     if (key.open.length <= this.#limits.openMax) return;
     key.open.shift();
@@ -187,15 +207,10 @@ export class IncrementalHistoryChecker {
    * other on this key.
    */
   #close(key: KeyState, last: ClientCall): void {
-    const { before } = key;
-    const left = writerOf(last, key);
-    const outcome = this.#judge(key, key.calls);
-    if (before !== undefined && before.operation.id !== left?.operation.id)
-      key.former = [...key.former.slice(1 - FORMER_MAX), before];
-    key.before = left;
-    this.#restart(key, []);
-    // After a violation, the result of a read does not reveal the current value.
-    key.isLost = outcome === 'flawed' && last.operation.call === 'read';
+    this.#checkSegment(key);
+    this.#discard(key, key.calls, [], FORMER_MAX);
+    key.before = toPlainWrite(last);
+    key.isLost = false;
     key.isAssumed = key.hasForgotten;
   }
 
@@ -207,14 +222,16 @@ export class IncrementalHistoryChecker {
     const end = firstFreePlace(key);
     const calls = key.calls.filter(({ at = Infinity }) => at <= end);
     const later = key.calls.filter(({ at = Infinity }) => at > end);
+    const isOverfull = later.length > this.#limits.callsMax;
     if (calls.length > 0) {
-      if (this.#judge(key, calls) !== 'in order') this.#lose(key, UNEXPLAINED);
+      this.#checkAppliedOrder(key, calls);
       key.before = lastWriterOf(calls, key.before);
       key.isAssumed = true;
     }
-    this.#restart(key, later);
-    if (later.length <= this.#limits.callsMax) return;
-    this.#restart(key, []);
+    this.#discard(key, calls, key.isViolated ? [] : later, this.#limits.callsAtOnce);
+    if (!isOverfull) return;
+    this.#searchAll(key);
+    this.#discard(key, later, [], FORMER_MAX);
     this.#lose(key, 'too many operations overlap with one that is still in flight');
   }
 
@@ -224,36 +241,69 @@ export class IncrementalHistoryChecker {
     key.isLost = true;
   }
 
-  #restart(key: KeyState, calls: ClientCall[]): void {
-    key.calls = calls;
-    key.cutAt = calls.length + this.#limits.callsAtOnce;
+  /** Starts the key's next segment with the `remaining` calls. */
+  #discard(key: KeyState, calls: readonly ClientCall[], remaining: ClientCall[], formerMax: number): void {
+    const writes = calls.filter(({ operation }) => getWrittenValue(operation) !== undefined);
+    key.former = [...key.former, ...writes].slice(-formerMax);
+    for (const { operation } of calls)
+      key.earlierUntil = Math.max(key.earlierUntil, operation.completed ?? 0);
+    key.calls = remaining;
+    key.cutAt = remaining.length + this.#limits.callsAtOnce;
   }
 
-  /**
-   * Checks a segment. Returns `in order` if the order in which the calls were applied explains the results,
-   * and `flawed` if no order does.
-   */
-  #judge(key: KeyState, calls: readonly ClientCall[]): 'in order' | 'flawed' | 'unclear' {
-    const { name, before, former, open } = key;
-    if (key.isLost || calls.length === 0) return 'unclear';
+  /** Checks the key's current segment while no call is in flight. */
+  #checkSegment(key: KeyState): void {
+    const { before, calls, dependent } = key;
+    if (calls.length === 0) return;
+    if (key.isAssumed || key.isLost) {
+      this.#checkAppliedOrder(key, calls);
+      return;
+    }
     this.checked += calls.length;
-    const window: HistorySegment = { key: name, before, former, calls, open };
-    const seen = verifyAppliedOrder(window);
-    if (seen !== undefined) {
-      if (seen.length > 0) key.open = open.filter((call) => !seen.includes(call));
-      return 'in order';
+    const seen = findSeenWrites(key, calls);
+    const segment = { before, calls: [...seen, ...calls] };
+    const isSelfContained =
+      verifyAppliedOrder(segment) ||
+      searchHistorySegment(segment, this.#limits.budget()).verdict === 'linearizable';
+    if (!isSelfContained || (seen.length > 0 && dependent.length > 0)) this.#searchAll(key);
+    settleWrites(key, seen);
+    if (isSelfContained || key.isViolated || key.isLost) return;
+    key.dependent = listSegmentCalls({ before, calls: [...dependent, ...segment.calls] });
+    if (key.dependent.length <= this.#limits.callsMax) return;
+    key.dependent = [];
+    this.#lose(key, 'too many operations depend on writes with an unknown outcome');
+  }
+
+  /** Checks calls that only the applied order can prove to be linearizable. A search can still refute them. */
+  #checkAppliedOrder(key: KeyState, calls: readonly ClientCall[]): void {
+    if (!key.isLost) {
+      this.checked += calls.length;
+      const seen = findSeenWrites(key, calls);
+      if (verifyAppliedOrder({ before: key.before, calls: [...seen, ...calls] })) {
+        settleWrites(key, seen);
+        return;
+      }
     }
-    if (key.isAssumed) {
-      this.#lose(key, UNEXPLAINED);
-      return 'unclear';
-    }
-    const { verdict, flaw } = searchHistorySegment(window, this.#limits.budget());
-    if (verdict === 'unknown')
-      this.#lose(key, `the search for an order of ${calls.length} operations exceeded its limits`);
-    if (flaw === undefined) return 'unclear';
+    this.#searchAll(key);
+    if (!key.isViolated) this.#lose(key, UNEXPLAINED);
+  }
+
+  /** Searches all that is known of the key's history, and reports the key if no order explains it. */
+  #searchAll(key: KeyState): void {
+    if (key.hasForgotten || key.isViolated) return;
+    const calls = [...key.open, ...listInFlightWrites(key), ...key.calls];
+    const segment: HistorySegment | undefined =
+      key.isAssumed || key.isLost
+        ? startAtCertainWrite(calls, key.earlierUntil)
+        : { before: key.before, calls: [...key.dependent, ...calls] };
+    if (segment === undefined) return;
+    const result = searchHistorySegment(segment, this.#limits.budget());
+    if (result.verdict === 'unknown')
+      this.#lose(key, `the search for an order of ${key.calls.length} operations exceeded its limits`);
+    if (result.verdict !== 'not-linearizable') return;
+    key.isViolated = true;
     this.violations++;
-    this.#found(flaw);
-    return 'flawed';
+    this.#found(describeSegmentViolation(key.name, segment, result, key.former, this.#limits.budget()));
   }
 
   #key(name: string): KeyState {
@@ -265,11 +315,14 @@ export class IncrementalHistoryChecker {
         former: [],
         calls: [],
         open: [],
+        dependent: [],
+        earlierUntil: -Infinity,
         inFlight: new Set(),
         cutAt: this.#limits.callsAtOnce,
         isAssumed: false,
         hasForgotten: false,
         isLost: false,
+        isViolated: false,
       };
       this.#keys.set(name, key);
     }
@@ -292,19 +345,23 @@ function firstFreePlace({ calls, inFlight }: KeyState): number {
   return end;
 }
 
-/**
- * Returns the write that produced the key's value at the end of a history segment. `last` is the segment's
- * last operation.
- */
-function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCall | undefined {
-  const left = getValueAfterOperation(last.operation);
-  const wrote = [last, ...calls, ...open, ...(before === undefined ? [] : [before])].find(
-    ({ operation }) => getWrittenValue(operation) === left,
-  );
-  if (wrote === undefined) return undefined;
-  // The write had taken effect by the time the last operation returned.
-  const { completed } = last.operation;
-  return { ...wrote, at: -1, operation: { ...asWrite(wrote.operation, left ?? null), completed } };
+/** Returns the open writes that the calls prove to have taken effect. */
+function findSeenWrites(key: KeyState, calls: readonly ClientCall[]): readonly ClientCall[] {
+  if (key.open.length === 0) return [];
+  const others = [...(key.isAssumed ? key.former : []), ...key.calls, ...listInFlightWrites(key)];
+  return findObservedOpenWrites({ before: key.before, calls }, key.open, others);
+}
+
+/** Moves open writes that have taken effect to the key's earlier writes. */
+function settleWrites(key: KeyState, seen: readonly ClientCall[]): void {
+  if (seen.length === 0) return;
+  const ids = new Set(seen.map(({ operation }) => operation.id));
+  key.open = key.open.filter(({ operation }) => !ids.has(operation.id));
+  key.former = [...key.former, ...seen];
+}
+
+function listInFlightWrites({ inFlight }: KeyState): ClientCall[] {
+  return [...inFlight].flatMap(({ event }) => (event.call === 'get' ? [] : [createPendingCall(event)]));
 }
 
 /**
@@ -316,13 +373,6 @@ function lastWriterOf(calls: readonly ClientCall[], before: ClientCall | undefin
   const last = order.findLast(({ operation }) => getWrittenValue(operation) !== undefined) ?? before;
   if (last === undefined) return undefined;
   const invoked = Math.max(...calls.map(({ operation }) => operation.invoked));
-  const operation = asWrite(last.operation, getWrittenValue(last.operation) ?? null);
-  return { ...last, at: -1, operation: { ...operation, invoked, completed: invoked } };
-}
-
-/**
- * Converts an operation to a plain write. A successful compare-and-set no longer needs its expected value.
- */
-function asWrite({ expected: _compared, ...operation }: Operation, value: Value): Operation {
-  return { ...operation, call: value === null ? 'delete' : 'write', value, result: null };
+  const write = toPlainWrite(last);
+  return { ...write, operation: { ...write.operation, invoked, completed: invoked } };
 }

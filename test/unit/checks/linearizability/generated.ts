@@ -15,6 +15,8 @@ export interface HistoryShape {
   readonly values: number;
   /** The fraction of operations that never return. */
   readonly open: number;
+  /** The fraction of operations that are deletions. */
+  readonly deletes?: number;
 }
 
 /** Returns a seeded generator that is uniform on [0, 1) (mulberry32). */
@@ -50,14 +52,15 @@ export function linearizableHistoryWithTimes(shape: HistoryShape, random: () => 
     const takesEffect = invoked + random() * 5;
     const completed = takesEffect + random() * 5;
     freeAt[client] = completed + random();
-    const call = ['read', 'write', 'cas'][Math.floor(random() * 3)] ?? 'read';
+    const isDeletion = shape.deletes !== undefined && random() < shape.deletes;
+    const call = isDeletion ? 'delete' : (['read', 'write', 'cas'][Math.floor(random() * 3)] ?? 'read');
     const drawn = (): number => Math.floor(random() * shape.values);
     const operation: Operation = {
       id: `o${number}`,
       process: String(client),
       call,
       key: `k${Math.floor(random() * shape.keys)}`,
-      ...(call === 'read' ? {} : { value: drawn() }),
+      ...(call === 'read' || isDeletion ? {} : { value: drawn() }),
       ...(call === 'cas' ? { expected: drawn() } : {}),
       result: null,
       invoked,
@@ -75,7 +78,7 @@ function run(drafts: TimedOperation[]): void {
     const { call, key = '', value = null, expected, completed } = draft.operation;
     const before = values.get(key) ?? null;
     const isEqual = before === expected;
-    if (call === 'write' || (call === 'cas' && isEqual)) values.set(key, value);
+    if (call === 'write' || call === 'delete' || (call === 'cas' && isEqual)) values.set(key, value);
     const result = call === 'read' ? before : call === 'cas' ? isEqual : null;
     draft.operation = { ...draft.operation, result: completed === null ? undefined : result };
   }
