@@ -85,8 +85,9 @@ function findServerLogs(files: readonly InputFile[], progress: ImportJob['progre
   const sizes = candidates.map(({ file }) => statSync(file, { throwIfNoEntry: false })?.size ?? 0);
   const total = sizes.reduce((sum, size) => sum + size, 0);
   let done = 0;
-  return candidates.filter(({ file }, at) => {
-    const isLog = containsServerLog(file, (bytes) => progress(done + bytes, total));
+  // An archive that could not be read may hold a log, so the import reports it.
+  return candidates.filter(({ file, problem }, at) => {
+    const isLog = problem !== undefined || containsServerLog(file, (bytes) => progress(done + bytes, total));
     done += sizes[at] ?? 0;
     return isLog;
   });
@@ -106,7 +107,11 @@ function findHistories(own: HistoryWithFiles, rest: readonly FoundFile[]): Histo
   const bundled = files.filter(({ isNamed }) => !isNamed);
   for (const argument of new Set(bundled.map((input) => input.argument))) {
     const bundle = bundled.filter((input) => input.argument === argument);
-    const newest = listRunHistories(bundle).findLast((input) => isHistory(probe(input)));
+    const newest = listRunHistories(bundle).findLast(
+      (input) => input.problem !== undefined || isHistory(probe(input)),
+    );
+    // An older run must not take the place of one whose history is damaged.
+    if (newest?.problem !== undefined) throw new ExchangeError(newest.problem);
     if (newest !== undefined)
       histories.push({ inputs: [newest], beside: listRunFiles(getFolder(newest), bundle) });
   }

@@ -13,7 +13,13 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { InputFile } from './input-files.ts';
 import { ExchangeError } from './output-file.ts';
 
-export type ArchiveKind = 'gzip' | 'zip' | 'tar';
+/** The kinds that are recognised only so that a message can name them. */
+const UNSUPPORTED_KINDS = ['xz', 'zstd', 'bzip2'] as const;
+
+export type ArchiveKind = 'gzip' | 'zip' | 'tar' | (typeof UNSUPPORTED_KINDS)[number];
+
+/** An archive is damaged, encrypted, or of an unsupported kind. */
+export class UnreadableArchiveError extends ExchangeError {}
 
 /** The limit on the bytes that one import extracts. */
 const BYTES_MAX = 8 * 2 ** 30;
@@ -27,6 +33,10 @@ const SIGNATURES: readonly (readonly [kind: ArchiveKind, offset: number, bytes: 
   ['gzip', 0, '\u001f\u008b'],
   ['zip', 0, 'PK\u0003\u0004'],
   ['tar', 257, 'ustar'],
+  ['xz', 0, '\u00fd7zXZ\u0000'],
+  ['zstd', 0, '(\u00b5/\u00fd'],
+  // The signature of the first block, which follows `BZh` and the block size.
+  ['bzip2', 4, '1AY&SY'],
 ];
 const HEAD_BYTES = 512;
 
@@ -72,17 +82,21 @@ export class ArchiveExtractor {
    * Extracts one level of an archive.
    *
    * @param isOriginal False for an archive that was itself extracted. It is deleted afterwards.
-   * @throws ExchangeError if the archive is damaged or too large.
+   * @throws UnreadableArchiveError if the archive cannot be read, and ExchangeError if it exceeds a limit.
    */
   async extract(archive: InputFile, kind: ArchiveKind, isOriginal: boolean): Promise<InputFile[]> {
     const { size } = statSync(archive.file);
     if (isOriginal) this.#packedBytes += size;
     try {
+      if (UNSUPPORTED_KINDS.some((one) => one === kind))
+        throw new UnreadableArchiveError(
+          `${archive.label} is compressed with ${kind}, which the lab cannot read. Extract it yourself, and import the extracted files.`,
+        );
       if (kind === 'zip') return await this.#unzip(archive);
       return kind === 'tar' ? await this.#untar(archive, size) : [await this.#gunzip(archive, size)];
     } catch (error) {
       if (error instanceof ExchangeError) throw error;
-      throw new ExchangeError(
+      throw new UnreadableArchiveError(
         `Cannot extract ${archive.label}: ${getErrorMessage(error)}. Extract it yourself, or copy the original file again.`,
         { cause: error },
       );
@@ -145,7 +159,7 @@ export class ArchiveExtractor {
     };
     const onReadEntry = (entry: ReadEntry): void => {
       this.#countEntries(archive.label, 1);
-      if (!['File', 'OldFile', 'ContiguousFile'].includes(entry.type) || entry.size === 0) {
+      if (!['File', 'OldFile', 'ContiguousFile', 'SparseFile'].includes(entry.type) || entry.size === 0) {
         entry.resume();
         return;
       }
@@ -158,10 +172,15 @@ export class ArchiveExtractor {
     };
     // The parser calls its listeners synchronously, so an error in one of them is thrown by `write`.
     // It must not decompress anything, because those bytes would not count towards the limits.
-    const parser = new TarParser({ strict: true, zstd: false, onReadEntry }).on(
-      'error',
-      (error) => (failure ??= error),
-    );
+    const parser = new TarParser({ strict: true, zstd: false, onReadEntry });
+    parser.on('error', (error) => (failure ??= error));
+    // The parser ignores sparse files, such as a log that was truncated while its server had it open. Their
+    // contents are the file without its holes, which hold no lines.
+    parser.on('ignoredEntry', (entry: ReadEntry) => {
+      if (entry.type !== 'SparseFile') return;
+      entry.ignore = false;
+      onReadEntry(entry);
+    });
     try {
       const packed = createReadStream(archive.file, { highWaterMark: 2 ** 20 });
       for await (const chunk of packed as AsyncIterable<Buffer>) {

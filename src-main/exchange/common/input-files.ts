@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, statSync, type Stats } from 'node:fs';
 import path from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { formatInteger } from '../../text/amounts.ts';
-import { ArchiveExtractor, detectArchiveKind } from './archives.ts';
+import { ArchiveExtractor, detectArchiveKind, UnreadableArchiveError } from './archives.ts';
 import type { ImportedFile } from '../exchange-messages.ts';
 import { ExchangeError } from './output-file.ts';
 
@@ -15,6 +15,8 @@ export interface InputFile {
   /** True if the user specified this file itself, rather than a folder or an archive that contains it. */
   readonly isNamed: boolean;
   readonly modifiedMs: number;
+  /** For an archive inside a folder or another archive, the reason why it could not be extracted. */
+  readonly problem?: string;
 }
 
 export interface FoundFile extends InputFile {
@@ -31,7 +33,8 @@ const NESTING_MAX = 5;
  * Returns all plain files. Archives are extracted into `scratchFolder`, which the caller must remove.
  *
  * @param progress Receives the bytes extracted so far, and the bytes expected.
- * @throws ExchangeError if an archive is damaged or a limit is exceeded.
+ * @throws ExchangeError if a limit is exceeded, or if an archive cannot be read that the user named or that is
+ *   the only input.
  */
 export async function findInputFiles(
   given: readonly ImportedFile[],
@@ -46,6 +49,9 @@ export async function findInputFiles(
     await finder.addPath(file, name ?? path.relative(parent, file).replaceAll(path.sep, '/'), true);
     for (const input of finder.found.slice(found.length)) found.push({ ...input, argument });
   }
+  const problem = found[0]?.problem;
+  if (problem !== undefined && found.every((input) => input.problem !== undefined))
+    throw new ExchangeError(problem);
   return found;
 }
 
@@ -97,8 +103,12 @@ class InputFinder {
       throw new ExchangeError(
         `${input.label} is inside more than the limit of ${NESTING_MAX} nested archives. Extract it, and import the extracted files.`,
       );
-    for (const inner of await this.#extractor.extract(input, kind, nesting === 0))
-      await this.#addFile(inner, nesting + 1);
+    const extracted = await this.#extractor.extract(input, kind, nesting === 0).catch((error: unknown) => {
+      if (input.isNamed || !(error instanceof UnreadableArchiveError)) throw error;
+      this.found.push({ ...input, problem: error.message });
+      return [];
+    });
+    for (const inner of extracted) await this.#addFile(inner, nesting + 1);
   }
 
   #count(label: string, entries: number): void {

@@ -17,7 +17,8 @@ export function summarizeFiles(
   const files: FileSummary[] = [];
   const skipped: SkippedFile[] = [];
   // Files that look like logs come first, because they matter more than the other contents of a bundle.
-  const mayMatter = ({ input, logs }: FileReading): number => Number(input.isNamed || logs.length > 0);
+  const mayMatter = ({ input, logs }: FileReading): number =>
+    Number(input.isNamed || input.problem !== undefined || logs.length > 0);
   for (const reading of readings.toSorted((a, b) => mayMatter(b) - mayMatter(a))) {
     const { label } = reading.input;
     const logs = used.filter(({ file }) => file === label);

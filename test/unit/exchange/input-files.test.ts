@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { ENTRIES_MAX, findInputFiles } from '../../../src-main/exchange/common/input-files.ts';
 import { ExchangeFolder } from './exchange-helpers.ts';
+import { etcdLog } from './server-logs/written-logs.ts';
 import { buildTar, buildZip } from './written-archives.ts';
 
 const folder = new ExchangeFolder();
@@ -38,6 +39,7 @@ describe('finding the input files', () => {
   it.each([
     ['ZIP', buildZip(LOGS)],
     ['tar', buildTar(LOGS)],
+    ['sparse tar', buildTar(LOGS, {}, 'SparseFile')],
     ['compressed tar', gzipSync(buildTar(LOGS))],
   ])('recognises a %s archive by its contents', async (_kind, bundle) => {
     expect((await find({ bundle })).texts).toEqual({
@@ -90,6 +92,9 @@ describe('finding the input files', () => {
       () => buildTar({ a: 'x'.repeat(5_000) }).subarray(0, 2_000),
       'Cannot extract bundle',
     ],
+    ['uses xz', () => Buffer.from('fd377a585a000004', 'hex'), 'bundle is compressed with xz'],
+    ['uses zstd', () => Buffer.from('28b52ffd2403', 'hex'), 'bundle is compressed with zstd'],
+    ['uses bzip2', () => Buffer.from('BZh91AY&SY'), 'bundle is compressed with bzip2'],
     [
       'is nested too deeply',
       () => Array.from({ length: 6 }).reduce<Buffer>((inner) => gzipSync(inner), Buffer.from('x')),
@@ -102,6 +107,33 @@ describe('finding the input files', () => {
     ],
   ])('rejects an archive that %s', async (_what, build, message) => {
     await expect(find({ bundle: build() })).rejects.toThrow(message);
+  });
+});
+
+describe('a damaged archive among other files', () => {
+  const cut = gzipSync(etcdLog({ name: 'ada' })).subarray(0, 100);
+  const importBundle = (entries) => {
+    const file = folder.file('zip');
+    writeFileSync(file, buildZip(entries));
+    return folder.imported(file);
+  };
+
+  it('is listed as skipped', async () => {
+    const { summary } = await importBundle({ 'ada.log': etcdLog({ name: 'ada' }), 'ada.log.2.gz': cut });
+    expect(summary).toMatchObject({
+      fileCount: 1,
+      skipped: [{ reason: expect.stringMatching(/^Cannot extract .*ada\.log\.2\.gz/) }],
+    });
+  });
+
+  it.each([
+    ['no other file is a log', { 'notes.txt': 'a shopping list', 'ada.log.gz': cut }],
+    [
+      'it is the newest history',
+      { '1/history.edn': '{:process 0 :type :invoke :f :read :value nil}', '2/history.edn.gz': cut },
+    ],
+  ])('is the error if %s', async (_what, entries) => {
+    await expect(importBundle(entries)).rejects.toThrow('Cannot extract');
   });
 });
 

@@ -34,7 +34,7 @@ export function buildZip(entries: ArchiveEntries, declaredSize?: number): Buffer
 }
 
 /** @param links Symbolic links, from their path to their target. They precede the files. */
-export function buildTar(entries: ArchiveEntries, links: Record<string, string> = {}): Buffer {
+export function buildTar(entries: ArchiveEntries, links: Record<string, string> = {}, type = 'File'): Buffer {
   const header = (fields: ConstructorParameters<typeof Header>[0] & object): Buffer => {
     const block = Buffer.alloc(512);
     new Header({ mode: 0o644, mtime: new Date(Date.UTC(2026, 4, 2)), ...fields }).encode(block);
@@ -46,7 +46,7 @@ export function buildTar(entries: ArchiveEntries, links: Record<string, string> 
     ),
     ...Object.entries(entries).flatMap(([path, content]) => {
       const bytes = Buffer.from(content);
-      return [header({ path, type: 'File', size: bytes.length }), bytes, Buffer.alloc(-bytes.length & 511)];
+      return [header({ path, type, size: bytes.length }), bytes, Buffer.alloc(-bytes.length & 511)];
     }),
     Buffer.alloc(1024),
   ]);

@@ -16,6 +16,12 @@ export interface TextLineFormat {
   parse(groups: readonly (string | undefined)[], rest: string): StampedLine | undefined;
 }
 
+/**
+ * The length of text in which quoted values are searched. A regular expression runs out of stack on a value of
+ * several megabytes, and no line with facts is nearly this long.
+ */
+export const QUOTED_LENGTH_MAX = 1_000_000;
+
 const NO_FIELDS: LogFields = {};
 const ISO = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?`;
 const GO_TIME = String.raw`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(?:\.\d+)?`;
@@ -25,6 +31,10 @@ const PART = /^(?:[\w./-]+\.go:\d+: )?(?:([a-z][\w/.-]{0,60}): )?(?:raft: )?/;
 const PAIR = /(?:^|\s)([\w-]+)=("(?:[^"\\]|\\.)*"|\S*)/g;
 /** Matches the message or one field in TiKV's format: `["a message"]` or `["last term"=6]`. */
 const BRACKETED = /\[("(?:[^"\\]|\\.)*"|[^[\]="]*)(?:=("(?:[^"\\]|\\.)*"|[^[\]]*))?\] ?/gy;
+/** Matches what follows the time in TiKV's format: the level, an optional logger, and the place in the source. */
+const BRACKETED_HEAD = String.raw`\[[A-Z]+\] (?:\[\w+\] )?\[(\S+:\d+|<unknown>)\] `;
+/** Matches the start of a line of TiKV that has `enable-timestamp = false`. */
+export const UNTIMED_TIKV_START = new RegExp(String.raw`${BRACKETED_HEAD}(?=\[)`);
 /** Matches a tab, as it is written or as rsyslog escapes it. */
 const TAB = /\t|#011/;
 
@@ -36,7 +46,7 @@ export const TEXT_LINE_FORMATS: readonly TextLineFormat[] = [
   },
   {
     // hclog: `2020-05-01T10:00:00.123Z [INFO]  agent.server.raft: …`.
-    start: new RegExp(String.raw`(${ISO}) \[[A-Z]+ ?\] +`),
+    start: new RegExp(String.raw`(${ISO}) (?!${UNTIMED_TIKV_START.source})\[[A-Z]+ ?\] +`),
     parse: ([time], rest) => stamped(time, parseBareLine(rest)),
   },
   {
@@ -59,10 +69,12 @@ export const TEXT_LINE_FORMATS: readonly TextLineFormat[] = [
   },
   {
     // TiKV and its placement driver: `[2020/05/01 10:00:00.123 +08:00] [INFO] [raft.rs:1] ["…"] [term=7]`.
-    start: new RegExp(
-      String.raw`\[(${GO_TIME} [+-]\d\d:\d\d)\] \[[A-Z]+\] (?:\[\w+\] )?\[(\S+:\d+|<unknown>)\] `,
-    ),
+    start: new RegExp(String.raw`\[(${GO_TIME} [+-]\d\d:\d\d)\] ${BRACKETED_HEAD}`),
     parse: ([time, part = ''], rest) => stamped(time, parseBracketedLine(rest, part)),
+  },
+  {
+    start: UNTIMED_TIKV_START,
+    parse: ([part = ''], rest) => stamped(undefined, parseBracketedLine(rest, part)),
   },
   {
     // CockroachDB: `I200501 10:00:00.123456 412 raft/raft.go:1 ⋮ [n1,r7/1:…] 60  …`, in UTC by default.
@@ -141,14 +153,14 @@ const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r' };
 
 function parsePairs(text: string): LogFields {
   const fields: Record<string, unknown> = {};
-  for (const [, name = '', value = ''] of text.matchAll(PAIR))
+  for (const [, name = '', value = ''] of text.slice(0, QUOTED_LENGTH_MAX).matchAll(PAIR))
     fields[name] = value.startsWith('"') ? unquote(value) : value;
   return fields;
 }
 
 function parseBracketedLine(text: string, part: string): LogLine {
   const plain = (value = ''): string => (value.startsWith('"') ? unquote(value) : value);
-  const [first, ...pairs] = text.matchAll(BRACKETED);
+  const [first, ...pairs] = text.slice(0, QUOTED_LENGTH_MAX).matchAll(BRACKETED);
   const fields = Object.fromEntries(pairs.map(([, name, value]) => [plain(name), plain(value)]));
   return { message: plain(first?.[1]), fields, part };
 }

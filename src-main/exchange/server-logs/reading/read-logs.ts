@@ -44,6 +44,7 @@ export function readServerLogs(
   const scans = inputs.map((input, at) => {
     const before = done;
     done += sizes[at] ?? 0;
+    if (input.problem !== undefined) return { input, lines: 0, logs: [], problem: input.problem };
     try {
       return scanner.scan(input, (bytes) => progress((before + bytes) * SCAN_SHARE, total));
     } catch (error) {
@@ -152,6 +153,8 @@ function explainNoLogs(files: readonly ScannedFile[], inputs: readonly InputFile
     files.find(({ untimedLines, unsupported }) => untimedLines > 0 || unsupported !== undefined) ??
     (inputs.length === 1 ? files[0] : undefined);
   if (telling !== undefined) return explainSkipped(telling);
+  const unread = inputs.find(({ problem }) => problem !== undefined)?.problem;
+  if (unread !== undefined) return unread;
   const given = [...new Set(inputs.map(({ label }) => label.split('/')[0]))].slice(0, 3).join(', ');
   return `No file in ${given} is a client history or contains log lines from ${SUPPORTED_SERVERS}.`;
 }

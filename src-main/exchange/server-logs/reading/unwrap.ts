@@ -6,6 +6,7 @@
 import type { LogFields } from '../log-line.ts';
 import { isCockroachRecord, parseBareLine, parseJsonObject, parseStructuredLine } from './line-formats.ts';
 import { TEXT_LINE_FORMATS, unquote, type StampedLine, type TextLineFormat } from './line-formats.ts';
+import { QUOTED_LENGTH_MAX, UNTIMED_TIKV_START } from './line-formats.ts';
 import { combineWrappers, NO_WRAPPER, parseFieldWrapper, parseTextWrapper } from './wrapper.ts';
 import { splitAtWrapperEnd, type Wrapper } from './wrapper.ts';
 import { isRecord } from '../../../text/records.ts';
@@ -23,7 +24,7 @@ const BRACES_MAX = 3;
 const JSON_START = /\{\s*\\*"/g;
 const QUOTED = /^"(?:[^"\\]|\\.|"")*"/;
 /** Matches a message that may itself be a log line. */
-const MAY_BE_LINE = /^\s*\{|^.{0,200}?\d\d:\d\d:\d\d/;
+const MAY_BE_LINE = new RegExp(String.raw`^\s*(?:\{|${UNTIMED_TIKV_START.source})|^.{0,200}?\d\d:\d\d:\d\d`);
 /** Matches the names of the fields in which log services keep the original line. */
 export const TEXT_FIELD_NAME = /^(?:@?message|log|line|_raw|text_?payload|content|body|log_?message|msg)$/i;
 
@@ -66,7 +67,7 @@ function findQuoted(text: string, position: number, depth: number): UnwrappedLin
   const prefix = text.slice(0, position);
   if (prefix.split('"').length % 2 === 1) return undefined;
   const start = prefix.lastIndexOf('"');
-  const [quoted] = QUOTED.exec(text.slice(start)) ?? [];
+  const [quoted] = QUOTED.exec(text.slice(start, start + QUOTED_LENGTH_MAX)) ?? [];
   const found = quoted === undefined ? undefined : findInText(unquote(quoted).trim(), depth + 1);
   return found && addPrefix(text.slice(0, start), found);
 }

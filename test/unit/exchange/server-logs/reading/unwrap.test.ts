@@ -55,6 +55,28 @@ describe('unwrapping', () => {
     ]);
   });
 
+  it.each([
+    ['a field', (value) => `2026-05-01T10:00:00.000Z [INFO]  agent: request failed: error="${value}"`],
+    [
+      'brackets',
+      (value) => `[2026/05/01 10:00:00.000 +00:00] [INFO] [peer.rs:1] ["failed"] [err="${value}"]`,
+    ],
+    ['a wrapper', (value) => `log="2026-05-01T10:00:00.000Z [INFO]  agent: ${value}"`],
+  ])('reads past a quoted value of 9 MB in %s', (_where, write) => {
+    expect(unwrapLine(write('y'.repeat(9e6)))?.stamp).toBeDefined();
+  });
+
+  it.each([
+    (line) => `2026-05-01T10:00:03.000000+00:00 store1 tikv-server[9]:  ${line}`,
+    (line) => `2026-05-01T10:00:03.000000000Z ${line}`,
+    (line) => JSON.stringify({ log: `${line}\n`, time: '2026-05-01T10:00:03Z' }),
+  ])('dates a line of TiKV that has no timestamp by its wrapper (%#)', (wrap) => {
+    const line = '[INFO] [raft.rs:1] ["became leader at term 6"] [term=6] [raft_id=1] [region_id=40]';
+    expect(readLogTexts(folder, [wrap(line)])).toMatchObject([
+      { system: 'TiKV', lines: [{ atUs: Date.UTC(2026, 4, 1, 10, 0, 3) * 1_000 }] },
+    ]);
+  });
+
   it('finds the first Raft line after a long quiet beginning', async () => {
     const quiet = '{"level":"info","ts":"2026-05-01T09:00:00Z","msg":"compacted"}\n'.repeat(6_000);
     expect(await folder.imported(folder.write('log', quiet + LEADS))).toMatchObject({
