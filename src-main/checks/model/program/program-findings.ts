@@ -39,6 +39,8 @@ export class ProgramFindingCollector extends FindingCollector {
   readonly #proofs = new BoundedRecentEntriesMap<EventId, EventRef>();
   /** For each node, the derived events and findings that wait for its next message. */
   readonly #unproved = new Map<NodeId, { events: EventId[]; reports: (() => void)[] }>();
+  /** The findings that wait for the first message of the type that their rule needs. */
+  #deferred: { readonly rule: RuleId; readonly record: () => void }[] = [];
   readonly #notices: { readonly atNs: Nanoseconds; readonly node: NodeId; readonly text: string }[] = [];
 
   constructor(hasGaps: () => boolean) {
@@ -52,7 +54,11 @@ export class ProgramFindingCollector extends FindingCollector {
     append: (_event, at) => this.#awaitProof(at),
     revealed: (_event, at) => this.#awaitProof(at),
     commit: (_event, at) => this.#awaitProof(at),
-    send: (_event, at) => this.#prove(at.source, toEventRef(at)),
+    send: (_event, at) => {
+      this.#recordDeferred();
+      this.#prove(at.source, toEventRef(at));
+    },
+    deliver: () => this.#recordDeferred(),
     notice: ({ about, text }, { atNs, source: node }) => {
       if (about === 'kept-nothing' && this.#notices.length < NOTICES_MAX)
         this.#notices.push({ atNs, node, text });
@@ -66,7 +72,7 @@ export class ProgramFindingCollector extends FindingCollector {
     others: readonly (EventRef | undefined)[],
   ): void {
     // A missing event may be the vote or the confirmation that would justify a leader.
-    if (this.explainWithheld(rule) !== undefined || (rule.endsWith('-by-majority') && this.#hasGaps()))
+    if (this.#explainUnreadable(rule) !== undefined || (rule.endsWith('-by-majority') && this.#hasGaps()))
       return;
     const ref = { source: at.source, incarnation: at.incarnation, seq: at.seq, atNs: at.atNs };
     const report = (): void => {
@@ -74,7 +80,8 @@ export class ProgramFindingCollector extends FindingCollector {
         one ? [one, this.#proofs.get(formatEventId(one))] : [],
       );
       const inOrder = cited.filter((one) => one !== undefined).sort((a, b) => a.atNs - b.atNs);
-      super.report(rule, sentence, ref, inOrder);
+      this.#deferred.push({ rule, record: () => super.report(rule, sentence, ref, inOrder) });
+      this.#recordDeferred();
     };
     const unproved = this.#unproved.get(at.source);
     if (unproved?.events.at(-1) === formatEventId(at)) unproved.reports.push(report);
@@ -82,13 +89,9 @@ export class ProgramFindingCollector extends FindingCollector {
   }
 
   override explainWithheld(rule: RuleId): string | undefined {
-    const { types } = this.messages;
-    if (rule === 'well-behaved') return undefined;
-    if (types.has('InstallSnapshot') && RULES_ON_ENTRIES.has(rule)) return UNREADABLE_MESSAGES.snapshot;
-    // The derived events of the first message come before the message itself.
-    if (types.size === 0 && this.#unproved.size === 0) return UNREADABLE_MESSAGES.all;
-    const needed = NEEDED_TYPES[rule];
-    return needed === undefined || types.has(needed) ? undefined : UNREADABLE_MESSAGES.some;
+    return (
+      this.#explainUnreadable(rule) ?? (this.#hasNeededType(rule) ? undefined : UNREADABLE_MESSAGES.some)
+    );
   }
 
   override findRemark(
@@ -106,6 +109,31 @@ export class ProgramFindingCollector extends FindingCollector {
 
   override finish(): void {
     for (const node of [...this.#unproved.keys()]) this.#prove(node, undefined);
+    this.#recordDeferred();
+  }
+
+  #explainUnreadable(rule: RuleId): string | undefined {
+    const { types } = this.messages;
+    if (rule === 'well-behaved') return undefined;
+    if (types.has('InstallSnapshot') && RULES_ON_ENTRIES.has(rule)) return UNREADABLE_MESSAGES.snapshot;
+    // The derived events of the first message come before the message itself.
+    return types.size === 0 && this.#unproved.size === 0 ? UNREADABLE_MESSAGES.all : undefined;
+  }
+
+  #hasNeededType(rule: RuleId): boolean {
+    const needed = NEEDED_TYPES[rule];
+    return needed === undefined || this.messages.types.has(needed);
+  }
+
+  /**
+   * A leader that does not wait for replies breaks a rule before the first reply exists. That reply then
+   * proves that the lab can read such messages, and so has not overlooked an earlier one.
+   */
+  #recordDeferred(): void {
+    if (this.#deferred.length === 0) return;
+    const ready = this.#deferred.filter(({ rule }) => this.#hasNeededType(rule));
+    this.#deferred = this.#deferred.filter(({ rule }) => !this.#hasNeededType(rule));
+    for (const { record } of ready) record();
   }
 
   #awaitProof(at: EventHeader): void {

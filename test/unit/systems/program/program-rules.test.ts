@@ -62,6 +62,24 @@ describe.each([
     ]);
   });
 
+  it('finds a leader that acts before the first vote of the run exists', () => {
+    const run = new Conversation(dialect);
+    const request = run.askVote('n0', 'n1', 1);
+    run.append('n0', 'n1', 1, [0, 0], []);
+    expect(run.findings).toEqual([]);
+    request.deliver().answer(true);
+    expect(run.findings).toEqual([expect.stringMatching(/^elected-by-majority: n0 .* 1 of the 2 votes/)]);
+  });
+
+  it('finds a commit before the first confirmation of the run exists', () => {
+    const run = new Conversation(dialect).elect('n0', 1, ['n1']);
+    run.append('n0', 'n1', 1, [0, 0], []);
+    const request = run.append('n0', 'n1', 1, [0, 0], [1], 1);
+    expect(run.findings).toEqual([]);
+    accept(request);
+    expect(run.findings).toEqual([expect.stringMatching(/^committed-by-majority: .* entry 1 .* only 1 of/)]);
+  });
+
   it('finds the mistake of Figure 8', () => {
     const run = approachFigure8(dialect);
     run.append('n0', 'n1', 3, [1, 1], [], 1);
