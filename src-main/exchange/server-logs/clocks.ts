@@ -4,6 +4,7 @@
  */
 import { ZONE_STEP_US } from '../common/logged-time.ts';
 import { ClockBounds, type ClockConstraint } from './clock-bounds.ts';
+import type { SilentInterval } from './log-survey.ts';
 
 /** A server's clock offset, valid from `fromUs` until the next one. */
 export interface ClockOffset {
@@ -15,6 +16,14 @@ export interface ClockOffset {
   readonly uncertaintyUs: number;
 }
 
+/** The places in a server's log at which its clock may have changed, on its own clock. */
+export interface ClockSigns {
+  /** A clock that is set forward leaves a silence. */
+  readonly silences: readonly SilentInterval[];
+  /** A step back has been corrected by its least possible size, so a part of it may remain. */
+  readonly stepsUs: readonly number[];
+}
+
 export interface ServerClock {
   readonly settings: readonly ClockOffset[];
 }
@@ -24,13 +33,19 @@ export interface ServerClock {
  * their midpoint is used instead.
  */
 const CLOSE_US = 10 * 1_000_000;
+/** A smaller change of an offset may be drift, which leaves no sign in the log. */
+const JUMP_MIN_US = 5 * 1_000_000;
 
 /**
  * Estimates the clock offsets of each server.
  *
  * @param isZoned For each server, whether its log includes a UTC offset.
  */
-export function alignClocks(isZoned: readonly boolean[], orders: readonly ClockConstraint[]): ServerClock[] {
+export function alignClocks(
+  isZoned: readonly boolean[],
+  orders: readonly ClockConstraint[],
+  signs: readonly ClockSigns[] = [],
+): ServerClock[] {
   const servers = isZoned.length;
   // The first pass ignores contradictory constraints, because it only needs a rough order of events.
   const roughly = new ClockBounds(servers);
@@ -46,26 +61,95 @@ export function alignClocks(isZoned: readonly boolean[], orders: readonly ClockC
 
   const clocks: ClockOffset[][] = isZoned.map(() => []);
   let bounds = new ClockBounds(servers);
-  let fromUs = -Infinity;
+  /** The constraint that showed that a clock had changed, and began the current bounds. */
+  let conflict: ClockConstraint | undefined;
   const close = (): void => {
-    const before = clocks.map((settings) => settings.at(-1)?.aheadUs);
-    for (const [server, setting] of settled(bounds, isZoned, reference, before).entries())
-      clocks[server]?.push({ fromUs, ...setting });
+    const before = clocks.flatMap((settings) => settings.at(-1)?.aheadUs ?? []);
+    const offsets = conflict
+      ? resettled(bounds, isZoned, reference, before, signs)
+      : settled(bounds, isZoned, reference, []);
+    const noticedUs = conflict ? conflict.causeUs - (offsets[conflict.from]?.aheadUs ?? 0) : -Infinity;
+    for (const [server, settings] of clocks.entries()) {
+      const [old, offset] = [settings.at(-1), offsets[server]];
+      if (offset === undefined) continue;
+      const changedUs = old && locateChange(signs[server], old, offset.aheadUs, noticedUs);
+      settings.push({ fromUs: changedUs ?? noticedUs, ...offset });
+    }
   };
   for (const [at, { order, atUs }] of inOrder.entries()) {
     if (bounds.add(order)) continue;
     close();
+    const isJump = order.causeUs - order.effectUs - bounds.atMostUs(order.to, order.from) >= JUMP_MIN_US;
     bounds = new ClockBounds(servers);
     // The clock changed at some earlier time, so start the new bounds from the most recent constraints, going
-    // back until one conflicts.
+    // back until one conflicts. After a jump, only those of the same incident are likely to hold still.
     for (let back = at; back >= 0; back--) {
       const earlier = inOrder[back];
-      if (earlier === undefined || !bounds.add(earlier.order)) break;
+      if (earlier === undefined || (isJump && atUs - earlier.atUs > CLOSE_US) || !bounds.add(earlier.order))
+        break;
     }
-    fromUs = atUs;
+    conflict = order;
   }
   close();
   return clocks.map((settings) => ({ settings }));
+}
+
+/**
+ * Returns the time, on the common clock, at which a server's offset changed, if its log has a sign of that.
+ *
+ * @param noticedUs The time at which the change first contradicts another log.
+ */
+function locateChange(
+  signs: ClockSigns | undefined,
+  old: ClockOffset,
+  aheadUs: number,
+  noticedUs: number,
+): number | undefined {
+  const jumpUs = aheadUs - old.aheadUs;
+  if (signs === undefined || Math.abs(jumpUs) < JUMP_MIN_US) return undefined;
+  const isInRange = (fromUs: number): boolean =>
+    fromUs - old.aheadUs >= old.fromUs && fromUs - old.aheadUs < noticedUs;
+  const excessUs = ({ fromUs, toUs }: SilentInterval): number => toUs - fromUs - jumpUs;
+  const ownUs =
+    jumpUs < 0
+      ? signs.stepsUs.findLast(isInRange)
+      : signs.silences
+          .filter((silence) => isInRange(silence.fromUs) && excessUs(silence) > -JUMP_MIN_US)
+          .sort((a, b) => excessUs(a) - excessUs(b))[0]?.toUs;
+  return ownUs === undefined ? undefined : ownUs - aheadUs;
+}
+
+/**
+ * Estimates the offsets after a clock has changed. That may be the clock of the reference, so the server that
+ * keeps its offset is the one that requires the smallest changes to the others. Changes to a clock that is
+ * known to have been adjusted do not count.
+ */
+function resettled(
+  bounds: ClockBounds,
+  isZoned: readonly boolean[],
+  reference: number,
+  before: readonly number[],
+  signs: readonly ClockSigns[],
+): Omit<ClockOffset, 'fromUs'>[] {
+  const keeping = (kept: number): { offsets: Omit<ClockOffset, 'fromUs'>[]; changedUs: number } => {
+    const zeroUs = before[kept] ?? 0;
+    const relative = before.map((aheadUs) => aheadUs - zeroUs);
+    const offsets = settled(bounds, isZoned, kept, relative).map((one) => ({
+      ...one,
+      aheadUs: one.aheadUs + zeroUs,
+    }));
+    const changedUs = offsets.reduce(
+      (sum, { aheadUs }, at) => sum + (signs[at]?.stepsUs.length ? 0 : Math.abs(aheadUs - (before[at] ?? 0))),
+      0,
+    );
+    return { offsets, changedUs };
+  };
+  let best = keeping(reference);
+  for (const server of before.keys()) {
+    const other = keeping(server);
+    if (other.changedUs < best.changedUs - JUMP_MIN_US) best = other;
+  }
+  return best.offsets;
 }
 
 /** Converts a server's timestamp to the common clock. */

@@ -12,6 +12,7 @@ import {
   type CauseKey,
   type CauseOccurrence,
 } from './causes.ts';
+import { correctClockSteps } from './clock-steps.ts';
 import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
 import { findLogGaps, type LogGap } from './log-gaps.ts';
 import { findContradictions, type Contradiction } from './contradictions.ts';
@@ -55,11 +56,10 @@ export interface ClusterLogSummary {
  * @throws ExchangeError with the file at fault and a suggested fix.
  */
 export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSummary {
-  const members = new MemberRegistry();
-  const logs = resolvePreVotes(
-    serverLogs.flatMap((log) => scanServerLog(verifyLeaderClaims(log), members) ?? []),
-  );
-  const servers = groupLogsByServer(logs, members);
+  const asLogged = surveyServers(serverLogs.map(verifyLeaderClaims));
+  const corrected = correctClockSteps(asLogged.servers.map((server) => server.logs));
+  const { members, logs, servers } =
+    corrected.size === 0 ? asLogged : surveyServers(asLogged.logs.map((log) => corrected.get(log) ?? log));
   const serverFacts = servers.map((server): ServerFacts => ({
     node: server.node,
     firstUs: Math.min(...server.logs.map(({ firstUs }) => firstUs)),
@@ -73,6 +73,10 @@ export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSum
   const clocks = alignClocks(
     servers.map((server) => server.logs.every(({ isZoned }) => isZoned)),
     orders,
+    servers.map((server) => ({
+      silences: server.logs.flatMap(({ silences }) => silences),
+      stepsUs: server.logs.flatMap(({ clockSteps = [] }) => clockSteps.map(({ atUs }) => atUs)),
+    })),
   );
   const together = serverFacts.map((oneServer, at) => onCommonClock(oneServer, clocks[at]));
   const leaderships = findLeadershipPeriods(together, members);
@@ -90,6 +94,14 @@ export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSum
     lines: logs.reduce((sum, { lineCount }) => sum + lineCount, 0),
     versions: [...new Set(logs.flatMap(({ system, product, version }) => version ?? product ?? system))],
   };
+}
+
+function surveyServers(
+  serverLogs: readonly ServerLog[],
+): Pick<ClusterLogSummary, 'members' | 'servers'> & { logs: readonly ServerLogSummary[] } {
+  const members = new MemberRegistry();
+  const logs = resolvePreVotes(serverLogs.flatMap((log) => scanServerLog(log, members) ?? []));
+  return { members, logs, servers: groupLogsByServer(logs, members) };
 }
 
 /**

@@ -4,7 +4,9 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import { formatUtcTime, toCommonClock, type ClockOffset, type ServerClock } from './clocks.ts';
+import { findSkippedHour } from './daylight-saving.ts';
 import type { LogGap } from './log-gaps.ts';
+import type { ClockStep } from './log-line.ts';
 import type { ServerWithLogs } from './servers.ts';
 
 export interface ImportNote {
@@ -33,6 +35,10 @@ const MINUTE_US = 60 * SECOND_US;
 /** The smallest clock offset worth reporting. Clocks synchronised by NTP differ by less. */
 const NOTABLE_US = SECOND_US / 4;
 const SURE_US = 2 * SECOND_US;
+/** The limit on notes about the steps of one clock. */
+const STEPS_MAX = 5;
+/** A longer silence is not suspected of hiding the start of daylight saving time. */
+const SKIPPING_SILENCE_MAX_US = 180 * MINUTE_US;
 
 export function buildImportNotes({
   nodes,
@@ -52,6 +58,7 @@ export function buildImportNotes({
     })),
     ...servers.filter(({ isNamedByFile }) => isNamedByFile).map(remarkOnName),
     ...servers.filter(({ logs }) => logs.every(({ shared }) => shared.length === 0)).map(remarkOnLevel),
+    ...servers.flatMap((server, at) => remarksOnSteps(server, clocks[at] ?? { settings: [] })),
     ...servers.flatMap(({ node, logs }, at) => {
       const isZoned = logs.every((log) => log.isZoned);
       return remarksOnClock(node, clocks[at]?.settings ?? [], isZoned, servers.length);
@@ -79,6 +86,33 @@ function remarkOnLevel({ node }: ServerWithLogs): ImportNote {
   return {
     text: `The log of ${node} contains no election messages. Servers log them at level INFO or a more detailed one.`,
   };
+}
+
+function remarksOnSteps({ node, logs }: ServerWithLogs, clock: ServerClock): ImportNote[] {
+  const steps = new Map(logs.flatMap(({ clockSteps = [] }) => clockSteps.map((step) => [step.atUs, step])));
+  const back = [...steps.values()].slice(0, STEPS_MAX).map((step) => {
+    const atUs = toCommonClock(clock, step.atUs);
+    return { text: describeStep(node, step, atUs), fromUs: atUs, toUs: atUs };
+  });
+  // A clock that is set forward looks like a silence, so the times are left as they are.
+  const forward = logs
+    .flatMap(({ isZoned, silences }) => (isZoned ? [] : silences))
+    .filter(({ fromUs, toUs }) => toUs - fromUs <= SKIPPING_SILENCE_MAX_US && findSkippedHour(fromUs, toUs))
+    .slice(0, 1)
+    .map((silence) => {
+      const [fromUs, toUs] = [toCommonClock(clock, silence.fromUs), toCommonClock(clock, silence.toUs)];
+      const text = `The clock of ${node} may have been set forward by 1 h for daylight saving time. Its log has no time zone, and no lines between ${formatUtcTime(fromUs)} and ${formatUtcTime(toUs)}. A duration that includes that time may be 1 h too long.`;
+      return { text, fromUs, toUs };
+    });
+  return [...back, ...forward];
+}
+
+function describeStep(node: NodeId, { kind, backUs }: ClockStep, atUs: number): string {
+  const step = `${span(backUs)} at ${formatUtcTime(atUs)}`;
+  if (kind === 'adjustment')
+    return `The clock of ${node} was set back by at least ${step}. The times of its lines were adjusted to keep their order, so durations around that time are uncertain.`;
+  const verb = kind === 'daylight saving' ? 'was' : 'was probably';
+  return `The clock of ${node} ${verb} set back by ${step}, when daylight saving time ended. Its later lines are shown ${span(backUs)} after their timestamps.`;
 }
 
 function remarksOnClock(

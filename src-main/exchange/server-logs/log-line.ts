@@ -33,6 +33,16 @@ export interface FactLine extends LineTime {
   readonly source: SourceLine;
 }
 
+/** A server's clock was set back, and the times of its lines have been corrected. */
+export interface ClockStep {
+  /** The corrected time of the step. */
+  readonly atUs: number;
+  /** For an adjustment, this is a lower bound. */
+  readonly backUs: number;
+  /** A change is unseen if only the logs of other servers show it. */
+  readonly kind: 'adjustment' | 'daylight saving' | 'unseen daylight saving';
+}
+
 /** Consecutive lines of one server. A file may hold several of these, and a server may have several. */
 export interface ServerLog {
   /** The label of the file. */
@@ -42,6 +52,7 @@ export interface ServerLog {
   readonly system: LogSourceSystem;
   /** The product that embeds the system, such as Consul, if the lines identify it. */
   readonly product: string | undefined;
+  readonly clockSteps?: readonly ClockStep[];
   /** Yields the lines, oldest first. It may be called repeatedly. */
   lines(): Iterable<FactLine>;
 }

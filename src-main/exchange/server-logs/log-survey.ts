@@ -4,6 +4,7 @@
  * length.
  */
 import { ExchangeError } from '../common/output-file.ts';
+import { STEP_BACK_MIN_US } from './clock-steps.ts';
 import type { LogFact, MemberRef } from './facts.ts';
 import type { FactLine, ServerLog } from './log-line.ts';
 import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
@@ -45,6 +46,8 @@ export interface ServerLogSummary extends ServerLog {
   readonly firstUs: number;
   readonly lastUs: number;
   readonly isZoned: boolean;
+  /** True if a line is dated well before an earlier one. */
+  readonly hasStepBack: boolean;
   /** References to the server that wrote the log. */
   readonly self: ReadonlySet<MemberRef>;
   /** References to servers that did not write the log. */
@@ -106,6 +109,7 @@ class Survey {
   #firstUs: number | undefined;
   #lastUs = 0;
   #isZoned = true;
+  #hasStepBack = false;
   #hasPreVotes = false;
   readonly #wonDirectlyUs = new Set<number>();
   /** The time of the last role line, if that line may have been a pre-vote. */
@@ -149,6 +153,7 @@ class Survey {
       firstUs: this.#firstUs,
       lastUs: this.#lastUs,
       isZoned: this.#isZoned,
+      hasStepBack: this.#hasStepBack,
       self: this.#self,
       others: this.#others,
       met: this.#met,
@@ -173,6 +178,7 @@ class Survey {
 
   #noteTimestamp(atUs: number, isZoned: boolean): void {
     this.#isZoned &&= isZoned;
+    this.#hasStepBack ||= atUs < this.#lastUs - STEP_BACK_MIN_US;
     if (this.#firstUs === undefined) this.#firstUs = atUs;
     else this.#noteSilence({ fromUs: this.#lastUs, toUs: atUs });
     this.#lastUs = Math.max(this.#lastUs, atUs);

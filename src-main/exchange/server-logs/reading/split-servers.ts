@@ -3,6 +3,7 @@
  * after the other, or merged by time.
  */
 import { ExchangeError } from '../../common/output-file.ts';
+import { findRepeatedHour } from '../daylight-saving.ts';
 import type { MemberRef } from '../facts.ts';
 import { getMemberRefKind, type MemberRefKind } from '../member-registry.ts';
 import { JITTER_US } from './line-order.ts';
@@ -29,6 +30,8 @@ interface Piece {
   readonly skip: number;
   count: number;
   readonly firstUs: number;
+  /** The time of the second line, if there is one. */
+  secondUs?: number;
   lastUs: number;
   readonly writers: Set<MemberRef>;
   /** True if the piece begins because time went back, rather than because another server wrote a line. */
@@ -65,7 +68,7 @@ export function splitByServer(lines: Iterable<AttributedLine>): ServerSplit {
     }
     if (writer !== null) piece.writers.add(writer);
     piece.lastUs = Math.max(piece.lastUs, atUs);
-    piece.count++;
+    if (++piece.count === 2) piece.secondUs = atUs;
     position++;
   }
   if (isInterleaved)
@@ -97,10 +100,13 @@ function joinClockSteps(pieces: readonly Piece[]): Piece[] {
 }
 
 function isClockStep(before: Piece, after: Piece): boolean {
-  // Lines that go back to the beginning or earlier are another file: a rotated log, or a second copy.
-  if (!after.isAfterJump || after.firstUs <= before.firstUs) return false;
-  if (before.writers.size > 0 && after.writers.size > 0)
-    return [...after.writers].some((writer) => before.writers.has(writer));
+  if (!after.isAfterJump) return false;
+  const isSameWriter = [...after.writers].some((writer) => before.writers.has(writer));
+  // Lines that go back to the beginning or earlier are another file: a rotated log, or a second copy. A single
+  // such line only has a wrong time.
+  if (after.firstUs <= before.firstUs) return isSameWriter && (after.secondUs ?? -Infinity) > before.lastUs;
+  if (before.writers.size > 0 && after.writers.size > 0) return isSameWriter;
+  if (findRepeatedHour(before.lastUs, after.firstUs) !== undefined) return true;
   const stepUs = before.lastUs - after.firstUs;
   return stepUs <= CLOCK_STEP_MAX_US && stepUs < (before.lastUs - before.firstUs) / 2;
 }

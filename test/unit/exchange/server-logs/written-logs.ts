@@ -12,11 +12,11 @@ export const IDS: Readonly<Record<string, string>> = { ada: 'a1', bob: 'b2', eve
 const START_MS = Date.UTC(2026, 4, 1, 10);
 
 /** One log line: its time, the member that logs it, and etcd's message and fields. */
-type Happened = readonly [atMs: number, name: string, message: string, fields?: object];
+export type Happened = readonly [atMs: number, name: string, message: string, fields?: object];
 
 const id = (name: string): string => IDS[name] ?? '0';
 
-function start(atMs: number, name: string, term: number, last: number): Happened[] {
+export function start(atMs: number, name: string, term: number, last: number): Happened[] {
   const cluster = Object.keys(IDS)
     .map((one) => `${one}=http://${one}:2380`)
     .join(',');
@@ -46,7 +46,7 @@ function start(atMs: number, name: string, term: number, last: number): Happened
  * Returns the lines of an election that the candidate wins with the vote of `voter`. The `others` then follow
  * it.
  */
-function election(
+export function election(
   atMs: number,
   candidate: string,
   voter: string,
