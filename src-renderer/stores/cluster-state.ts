@@ -1,10 +1,9 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
-import type { ClusterState, NodeState } from '../../src-main/api/index.ts';
+import { computed } from 'vue';
+import type { NodeState } from '../../src-main/api/index.ts';
 import { findRunningLeader } from '../../src-main/api/index.ts';
-import { getErrorMessage } from '../wording/format.ts';
 import { useCursorStore } from './cursor.ts';
-import { useQueryLoop } from './query-loop.ts';
+import { useLoader } from './loader.ts';
 import { useRunStore } from './run.ts';
 
 /**
@@ -13,10 +12,6 @@ import { useRunStore } from './run.ts';
  */
 const PLAYING_MS = 200;
 
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
 /**
  * The cluster state at the cursor. It comes from the live snapshot while following a live run, and from a
  * trace query otherwise.
@@ -24,8 +19,11 @@ function sleep(ms: number): Promise<void> {
 export const useClusterState = defineStore('clusterState', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const loaded = shallowRef<ClusterState | null>(null);
-  const error = ref<string | null>(null);
+  const { answer: loaded, error } = useLoader(
+    () => (run.info && !(cursor.atEdge && run.snapshot) ? { atNs: cursor.atNs } : null),
+    (params) => run.query('stateAt', params),
+    { again: () => run.info, minIntervalMs: () => (cursor.playing ? PLAYING_MS : 0), showsOutdated: true },
+  );
   const state = computed(() => (cursor.atEdge && run.snapshot ? run.snapshot.state : loaded.value));
   const nodes = computed<NodeState[]>(() => state.value?.nodes ?? []);
   /** The running leader with the highest term, if any. */
@@ -34,31 +32,6 @@ export const useClusterState = defineStore('clusterState', () => {
   function node(id: string): NodeState | null {
     return nodes.value.find((candidate) => candidate.id === id) ?? null;
   }
-
-  const load = useQueryLoop(
-    () => (run.runId && run.info && !(cursor.atEdge && run.snapshot) ? `${run.runId}/${cursor.atNs}` : null),
-    async () => {
-      const [runId, atNs] = [run.runId, cursor.atNs];
-      const answer = await run.query('stateAt', { atNs });
-      if (run.runId === runId) loaded.value = answer;
-      error.value = null;
-      if (cursor.playing && (run.runId !== runId || cursor.atNs !== atNs)) await sleep(PLAYING_MS);
-    },
-    (cause) => (error.value = getErrorMessage(cause)),
-  );
-
-  watch(
-    () => run.runId,
-    () => {
-      loaded.value = null;
-      error.value = null;
-    },
-  );
-  watch(
-    () => [run.runId, run.info, cursor.atEdge, cursor.atEdge && run.snapshot ? 0 : cursor.atNs],
-    () => void load(),
-    { immediate: true },
-  );
 
   return { state, nodes, leader, error, node };
 });

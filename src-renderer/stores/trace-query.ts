@@ -1,13 +1,10 @@
-import { onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { Ref, ShallowRef } from 'vue';
 import type { QueryResult, QueryName, QueryParams } from '../../src-main/api/index.ts';
-import { getErrorMessage } from '../wording/format.ts';
+import { useCursorStore } from './cursor.ts';
+import { useLoader, type Loader } from './loader.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * Runs a trace query, and runs it again whenever its parameters change. Outdated results are dropped. One
- * query is in flight at a time, and only the latest pending parameters are queried next. The previous result
- * stays until the new one arrives, so that the layout does not jump.
+ * Runs a query on the open run's trace, and runs it again whenever its parameters change.
  *
  * @param params Returns the query parameters, or null to skip the query.
  * @param again The query is repeated whenever the value returned by this getter changes.
@@ -16,57 +13,37 @@ export function useTraceQuery<Q extends QueryName>(
   query: Q,
   params: () => QueryParams<Q> | null,
   again: () => string | number | boolean | undefined = () => undefined,
-): { answer: ShallowRef<QueryResult<Q> | null>; error: Ref<string | null>; asking: Ref<boolean> } {
+): Loader<QueryResult<Q>> {
   const run = useRunStore();
-  const answer: ShallowRef<QueryResult<Q> | null> = shallowRef(null);
-  const error = ref<string | null>(null);
-  const asking = ref(false);
-  /** Incremented on every change of the parameters, even if the change does not trigger a query. */
-  let generation = 0;
-  /**
-   * Identifies the loop that is currently sending queries for the open run. When another run is opened, a new
-   * loop starts without waiting for the old one.
-   */
-  let activeLoop: symbol | null = null;
+  return useLoader(params, (wanted) => run.query(query, wanted), { again });
+}
 
-  async function load(): Promise<void> {
-    const own = (activeLoop = Symbol());
-    let number: number;
-    do {
-      number = generation;
-      const wanted = params();
-      if (wanted === null) break;
-      try {
-        const given = await run.query(query, wanted);
-        if (number !== generation) continue;
-        answer.value = given;
-        error.value = null;
-      } catch (cause) {
-        if (number === generation) error.value = getErrorMessage(cause);
-      }
-    } while (number !== generation && own === activeLoop);
-    if (own !== activeLoop) return;
-    activeLoop = null;
-    asking.value = false;
-  }
-
-  // Compare the parameters as JSON, because they are small and the getter returns a new object on every
-  // evaluation.
-  watch(
-    [() => run.runId, () => JSON.stringify(params()), again],
-    ([runId], before) => {
-      generation++;
-      const isOther = before[0] !== runId;
-      if (isOther) activeLoop = null;
-      if (isOther || params() === null) answer.value = null;
-      asking.value = runId !== null && params() !== null;
-      if (asking.value && activeLoop === null) void load();
+/**
+ * Runs a trace query that depends on the playback cursor, which may move faster than queries complete. Its
+ * result is shown even if the cursor has moved since.
+ *
+ * @param runningMs The minimum time between queries in a live run or during playback.
+ */
+export function useQueryAtCursor<Q extends QueryName>(
+  query: Q,
+  params: () => QueryParams<Q> | null,
+  runningMs: number,
+): Loader<QueryResult<Q>> {
+  const run = useRunStore();
+  const cursor = useCursorStore();
+  const loader: Loader<QueryResult<Q>> = useLoader(
+    params,
+    async (wanted) => {
+      const given = await run.query(query, wanted);
+      // Usually the result has not changed. Keep the old object in that case, to avoid re-rendering a large
+      // grid.
+      const shown = loader.answer.value;
+      return shown !== null && JSON.stringify(given) === JSON.stringify(shown) ? shown : given;
     },
-    { immediate: true },
+    {
+      showsOutdated: true,
+      minIntervalMs: () => ((cursor.atEdge && run.live) || cursor.playing ? runningMs : 0),
+    },
   );
-  onScopeDispose(() => {
-    generation++;
-    activeLoop = null;
-  });
-  return { answer, error, asking };
+  return loader;
 }

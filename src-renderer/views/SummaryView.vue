@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useIntervalFn } from '@vueuse/core';
 import { computed, onUnmounted, watch } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 import CommandButton from '../components/CommandButton.vue';
@@ -11,8 +10,6 @@ import TimelinePicture from '../features/summary/TimelinePicture.vue';
 import { useRunStore } from '../stores/run.ts';
 
 /** The Summary view: what happened in the run, in the same words as a report. */
-const LIVE_REFRESH_MS = 5_000;
-
 const run = useRunStore();
 const checks = useChecksStore();
 const store = useSummaryStore();
@@ -25,14 +22,14 @@ watch(
     if (!isOpen) return;
     // As in the Checks view, a live run is not checked again, so that its cluster is not slowed down.
     if (!isLive && checks.check === null && checks.progress === null && checks.error === null) checks.begin();
-    void store.load();
   },
   { immediate: true },
 );
-useIntervalFn(() => {
-  if (run.live && !document.hidden) void store.load();
-}, LIVE_REFRESH_MS);
-onUnmounted(checks.stop);
+store.isShown = true;
+onUnmounted(() => {
+  store.isShown = false;
+  checks.stop();
+});
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue';
+import { computed } from 'vue';
 import type { EventDetail, EventKind, Role } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
-import { useQueryLoop } from '../../stores/query-loop.ts';
+import { useLoader } from '../../stores/loader.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -19,7 +19,6 @@ const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const displayed = useThrottledClusterStateStore();
 const selection = useSelectionStore();
-const loaded = shallowRef<EventDetail[]>([]);
 const SHOWN = 30;
 /**
  * Fetch more events than are shown, because every node reports each configuration change and the duplicates
@@ -73,8 +72,12 @@ function withoutDuplicates(newestFirst: readonly EventDetail[]): EventDetail[] {
   return kept.reverse();
 }
 
-const load = useQueryLoop(() => run.info && !cursor.atEdge && displayed.atNs + 1, loadEventsBefore);
-async function loadEventsBefore(toNs: number): Promise<void> {
+const { answer: loaded } = useLoader(
+  () => (run.info && !cursor.atEdge ? displayed.atNs + 1 : null),
+  loadEventsBefore,
+  { again: () => run.info, showsOutdated: true },
+);
+async function loadEventsBefore(toNs: number): Promise<EventDetail[]> {
   const answer = await run.query('events', {
     fromNs: 0,
     toNs,
@@ -90,15 +93,10 @@ async function loadEventsBefore(toNs: number): Promise<void> {
           filter: { kinds: ['ballot'], notable: true },
         })
       ).events;
-  loaded.value = [...withoutDuplicates(answer.events), ...preempted]
+  return [...withoutDuplicates(answer.events), ...preempted]
     .sort((a, b) => b.event.atNs - a.event.atNs)
     .slice(0, SHOWN);
 }
-watch(
-  () => [run.info, cursor.atEdge, cursor.atEdge ? 0 : displayed.atNs],
-  () => void load(),
-  { immediate: true },
-);
 
 const events = computed(() =>
   cursor.atEdge
@@ -106,7 +104,7 @@ const events = computed(() =>
         .filter(({ event }) => event.kind === 'ballot' || KINDS.includes(event.kind))
         .reverse()
         .slice(0, SHOWN)
-    : loaded.value,
+    : (loaded.value ?? []),
 );
 
 const ROLE_TONES: Record<Role, string> = {

@@ -1,7 +1,7 @@
-import { computed, shallowRef, watch } from 'vue';
+import { computed, shallowReactive, shallowRef, watch } from 'vue';
 import type { MessageRow } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useQueryLoop } from '../../stores/query-loop.ts';
+import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { readTimerValues } from '../timers/timers.ts';
 import {
@@ -53,7 +53,7 @@ export function useMessagesInFlight(): {
 } {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const chunks = new Map<string, MessageChunk>();
+  const chunks = shallowReactive(new Map<string, MessageChunk>());
   const changed = shallowRef(0);
 
   const wanted = computed(() => {
@@ -79,21 +79,20 @@ export function useMessagesInFlight(): {
       .find(({ key }) => !chunks.has(key));
   }
 
-  const fill = useQueryLoop(
-    () => findMissing()?.key ?? null,
-    async (key) => {
-      chunks.set(key, await loadMessageChunk(run, cursor.rate, findMissing()?.at ?? 0));
-      for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);
-      changed.value++;
-    },
-  );
-
-  watch(wanted, () => void fill(), { immediate: true });
   // Clear the cache when another run is opened, or when the view starts or stops following a live run. Chunks
   // that were loaded from the end of a growing trace may be incomplete.
-  watch(
-    () => [run.runId, cursor.atEdge],
-    () => chunks.clear(),
+  watch([() => run.runId, () => cursor.atEdge], () => chunks.clear(), { flush: 'sync' });
+  useLoader(
+    () => findMissing() ?? null,
+    async ({ key, at }) => ({ key, chunk: await loadMessageChunk(run, cursor.rate, at) }),
+    {
+      showsOutdated: true,
+      onAnswer: ({ key, chunk }) => {
+        chunks.set(key, chunk);
+        for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);
+        changed.value++;
+      },
+    },
   );
 
   function flights(): MessageInFlight[] {

@@ -9,6 +9,7 @@ import type {
 import { restrictCommands } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
+import { useLoader, type Loader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
@@ -121,7 +122,7 @@ export const useExercisesStore = defineStore('exercises', () => {
       else if (what.kind === 'hint') noted.value.hints = what.hint;
       else if (what.kind === 'stuck') noted.value.isStuck = what.on;
     });
-    await refresh();
+    await poller.reload();
     return isNoted;
   }
 
@@ -149,22 +150,25 @@ export const useExercisesStore = defineStore('exercises', () => {
     timeline.replayRange(Math.max(0, first - LEAD_NS), Math.min(last + TAIL_NS, run.endNs));
   }
 
-  let soon: ReturnType<typeof setTimeout> | undefined;
-  onScopeDispose(() => clearTimeout(soon));
+  // Errors are not shown here. If the run cannot be read, another part of the UI reports that.
+  const poller: Loader<unknown> = useLoader(
+    () => (run.runId === null ? null : { runId: run.runId, isLive: run.live }),
+    async ({ runId, isLive }) => ({ runId, isLive, ...(await bridge.call('exerciseAttempt', { runId })) }),
+    {
+      pollMs: () => (needsPoll() ? ASK_AGAIN_MS : null),
+      onAnswer: (found) => {
+        // While the run is live, an empty response is not final, because the attempt may not have been
+        // recorded yet.
+        if (!found.isLive) answeredFor.value = found.runId;
+        take(found.attempt);
+      },
+    },
+  );
 
-  /** Fetches the state of the exercise attempt, and keeps polling while its run is live. */
-  async function refresh(): Promise<void> {
-    clearTimeout(soon);
-    const { runId, live } = run;
-    if (runId === null) return;
-    // Ignore errors. If the run cannot be read, another part of the UI reports that.
-    const found = await bridge.call('exerciseAttempt', { runId }).catch(() => null);
-    if (run.runId !== runId) return;
-    // While the run is live, an empty response is not final, because the attempt may not have been recorded
-    // yet.
-    if (found !== null && !live) answeredFor.value = runId;
-    take(found?.attempt ?? null);
-    if (live && attempt.value !== null) soon = setTimeout(() => void refresh(), ASK_AGAIN_MS);
+  /** A live attempt is polled. A failed request is repeated, unless it was the first one for a saved run. */
+  function needsPoll(): boolean {
+    const isExercise = attempt.value !== null || begun.value?.runId === run.runId;
+    return poller.error.value === null ? run.live && isExercise : run.live || isExercise;
   }
 
   function take(found: ExerciseAttempt | null): void {
@@ -199,16 +203,13 @@ export const useExercisesStore = defineStore('exercises', () => {
     if (!is && graded.value?.solved === false) announcer.announce('The exercise is ready.');
   });
   watch(
-    () => [run.runId, run.live] as const,
-    ([runId]: readonly [RunId | null, boolean], before) => {
-      if (runId !== before?.[0]) {
-        attempt.value = null;
-        answeredFor.value = null;
-        noted.value = {};
-      }
-      void refresh();
+    () => run.runId,
+    () => {
+      attempt.value = null;
+      answeredFor.value = null;
+      noted.value = {};
     },
-    { immediate: true },
+    { flush: 'sync' },
   );
 
   return {

@@ -6,7 +6,7 @@ import type { GridPointResults, GridPointTrials, ExperimentResults } from '../..
 import type { ChartSelection } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { useQueryLoop } from '../../stores/query-loop.ts';
+import { useLoader } from '../../stores/loader.ts';
 import { getErrorMessage } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { filterTrialsBySelection, toggleGridPointVisibility, buildTrialRows } from './grid-points.ts';
@@ -26,7 +26,6 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   const visibility = useDocumentVisibility();
   const outcome = shallowRef<ExperimentResults | null>(null);
   const trials = shallowRef<readonly GridPointTrials[]>([]);
-  const error = ref<string | null>(null);
   const wantedMeasure = ref<string | null>(null);
   const wantedReference = ref<number | null>(null);
   /**
@@ -100,41 +99,60 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     if (!shown.value.includes(point)) toggle(point);
   }
 
-  let requests = 0;
-  const reload = useQueryLoop(() => requests, load);
-  /** Reloads the results. Calls made during a reload trigger one more reload afterwards. */
-  function refresh(): Promise<void> {
-    requests++;
-    return reload();
-  }
-
-  /** Loads the results, discarding the response if the selection has changed in the meantime. */
-  async function load(): Promise<void> {
-    const resultsId = experiments.openId;
-    const wanted = wantedMeasure.value;
-    const against = wantedReference.value;
-    const isWanted = (): boolean =>
-      experiments.openId === resultsId && wantedMeasure.value === wanted && wantedReference.value === against;
-    if (resultsId === null) return;
-    try {
-      const next = await bridge.call('experimentOutcome', {
+  /** Changes when the experiment has new results. It stays the same while the window is hidden. */
+  const shownProgress = computed<string>((previous = '') => {
+    const { running, byId, openId } = experiments;
+    const summary = byId.get(openId ?? '');
+    const progress = [
+      running?.id === openId ? running?.done : undefined,
+      summary?.done,
+      summary?.state,
+    ].join();
+    return visibility.value === 'hidden' ? previous : progress;
+  });
+  watch(
+    () => experiments.openId,
+    () => {
+      outcome.value = null;
+      trials.value = [];
+      wantedMeasure.value = null;
+      wantedReference.value = null;
+      shown.value = [];
+      isChosen = false;
+      focused.value = null;
+      brush.value = null;
+    },
+    { flush: 'sync' },
+  );
+  const { error, reload: refresh } = useLoader(
+    () => {
+      const resultsId = experiments.openId;
+      return resultsId === null
+        ? null
+        : { resultsId, wanted: wantedMeasure.value, against: wantedReference.value };
+    },
+    async ({ resultsId, wanted, against }) => {
+      const results = await bridge.call('experimentOutcome', {
         resultsId,
         ...(against === null ? {} : { reference: against }),
       });
-      if (!isWanted()) return;
-      const known = new Set(next.measures.map(({ id }) => id));
-      const first = wanted ?? next.measures[0]?.id ?? '';
+      const known = new Set(results.measures.map(({ id }) => id));
+      const first = wanted ?? results.measures[0]?.id ?? '';
       const measures = [...new Set([first, ...PARTS])].filter((id) => known.has(id));
-      const answer = await bridge.call('experimentTrials', { resultsId, measures });
-      if (!isWanted()) return;
-      outcome.value = next;
-      trials.value = answer.points;
-      error.value = null;
-      if (!isChosen && brush.value === null) show(next);
-    } catch (cause) {
-      if (isWanted()) error.value = getErrorMessage(cause);
-    }
-  }
+      return { results, ...(await bridge.call('experimentTrials', { resultsId, measures })) };
+    },
+    {
+      source: () => experiments.openId,
+      again: () => shownProgress.value,
+      minIntervalMs: (isRepeat) =>
+        isRepeat && experiments.running?.id === experiments.openId ? GROWING_MS : 0,
+      onAnswer: (loaded) => {
+        outcome.value = loaded.results;
+        trials.value = loaded.points;
+        if (!isChosen && brush.value === null) show(loaded.results);
+      },
+    },
+  );
 
   /**
    * Chooses which experiment configurations are shown initially, preferring those that have enough results
@@ -166,52 +184,6 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
       opening.value = null;
     }
   }
-
-  watch(
-    () => experiments.openId,
-    () => {
-      outcome.value = null;
-      trials.value = [];
-      error.value = null;
-      wantedMeasure.value = null;
-      wantedReference.value = null;
-      shown.value = [];
-      isChosen = false;
-      focused.value = null;
-      brush.value = null;
-      void refresh();
-    },
-    { immediate: true },
-  );
-  watch([wantedMeasure, wantedReference], (next) => {
-    if (next.some((one) => one !== null)) void refresh();
-  });
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let hasGrown = false;
-  function followGrowth(): void {
-    if (hasGrown && timer === undefined && visibility.value !== 'hidden')
-      timer = setTimeout(() => void refreshAfterNewTrials(), GROWING_MS);
-  }
-  async function refreshAfterNewTrials(): Promise<void> {
-    if (visibility.value !== 'hidden') {
-      hasGrown = false;
-      await refresh();
-    }
-    timer = undefined;
-    followGrowth();
-  }
-  watch(visibility, followGrowth);
-  watch(
-    () => {
-      const { running, byId, openId } = experiments;
-      const summary = byId.get(openId ?? '');
-      return [running?.id === openId ? running?.done : undefined, summary?.done, summary?.state].join();
-    },
-    () => {
-      hasGrown = true;
-      followGrowth();
-    },
-  );
 
   return {
     outcome,

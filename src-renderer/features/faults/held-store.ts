@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
-import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { countHeldMessages } from '../../../src-main/api/index.ts';
 import type { MessageDetail, MessageId } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
-import { useQueryLoop } from '../../stores/query-loop.ts';
+import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import type { HeldMessageWithDestination } from './held-rows.ts';
 import { groupHeldByLink } from './held-rows.ts';
@@ -31,45 +31,34 @@ export const useHeldMessagesStore = defineStore('held', () => {
   const named = computed(() => messages.value.slice(0, LISTED_MAX));
   /**
    * The contents of the held messages. They are loaded from the trace, because the node state contains only
-   * the message types.
+   * the message types. A message that was just sent may not be in the trace yet, so missing ones are retried
+   * shortly. On an error, the panel lists the messages without their details.
    */
   const details = shallowRef<ReadonlyMap<MessageId, MessageDetail>>(new Map());
+  useLoader(() => (named.value.length === 0 ? null : named.value.map(({ id }) => id)), queryDetails, {
+    onAnswer: (known) => (details.value = known),
+    pollMs: () => (named.value.every(({ id }) => details.value.has(id)) ? null : RETRY_MS),
+    showsOutdated: true,
+  });
   /** The links for which the user has expanded the collapsed row of heartbeats. */
   const unfolded = ref(new Set<string>());
   const links = computed(() => groupHeldByLink(named.value, details.value, unfolded.value));
-  let soon: ReturnType<typeof setTimeout> | undefined;
-  onScopeDispose(() => clearTimeout(soon));
 
-  /**
-   * Loads the message details. A message that was just sent may not be in the trace yet, so missing ones are
-   * retried shortly. On an error, the panel lists the messages without their details.
-   */
-  async function queryDetails(): Promise<void> {
-    const { runId } = run;
+  async function queryDetails(ids: readonly MessageId[]): Promise<Map<MessageId, MessageDetail>> {
     const known = new Map<MessageId, MessageDetail>();
-    for (const { id } of named.value) {
+    for (const id of ids) {
       const detail = details.value.get(id) ?? (await run.query('message', { id }));
       if (detail) known.set(id, detail);
     }
-    if (run.runId !== runId) return;
-    details.value = known;
-    clearTimeout(soon);
-    if (known.size < named.value.length) soon = setTimeout(() => void loadDetails(), RETRY_MS);
+    return known;
   }
-  const loadDetails = useQueryLoop(() => true, queryDetails);
-  watch(
-    () => named.value.map(({ id }) => id).join(),
-    (ids) => {
-      if (ids !== '') void loadDetails();
-    },
-    { immediate: true },
-  );
   watch(
     () => run.runId,
     () => {
       details.value = new Map();
       unfolded.value.clear();
     },
+    { flush: 'sync' },
   );
 
   async function release(

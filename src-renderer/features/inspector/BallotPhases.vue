@@ -5,7 +5,7 @@ import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { createPalette } from '../../drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
+import { useQueryAtCursor } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';

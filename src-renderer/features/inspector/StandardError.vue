@@ -4,7 +4,7 @@ import { replaceUnprintable, type EventDetail } from '../../../src-main/api/inde
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
-import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
+import { useQueryAtCursor } from '../../stores/trace-query.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { APPROXIMATE_ORDER } from '../../wording/program-text.ts';

@@ -1,15 +1,18 @@
+import { useDocumentVisibility } from '@vueuse/core';
 import { defineStore } from 'pinia';
-import { ref, shallowRef, watch } from 'vue';
-import type { Incident, IncidentSummary, TraceInfo } from '../../../src-main/api/index.ts';
+import { computed, ref } from 'vue';
+import type { Incident } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { getCloseUpRange } from './close-up.ts';
 import { loadSummary } from './load-summary.ts';
+
+const LIVE_REFRESH_MS = 5_000;
 
 /** The summary of the open run. */
 export const useSummaryStore = defineStore('summary', () => {
@@ -19,26 +22,17 @@ export const useSummaryStore = defineStore('summary', () => {
   const selection = useSelectionStore();
   const timeline = useTimelineStore();
   const views = useViewStore();
-  const summary = shallowRef<IncidentSummary | null>(null);
+  const visibility = useDocumentVisibility();
+  /** The summary is loaded only while a view shows it. */
+  const isShown = ref(false);
+  const { answer, error } = useLoader(
+    () => (isShown.value && run.info !== null && visibility.value !== 'hidden' ? { isLive: run.live } : null),
+    async () => ({ summary: await loadSummary(run.query, checks.check), info: await run.query('info', {}) }),
+    { again: () => checks.check, pollMs: () => (run.live ? LIVE_REFRESH_MS : null), showsOutdated: true },
+  );
+  const summary = computed(() => answer.value?.summary ?? null);
   /** The run as it was when the summary was loaded. A live run has grown since. */
-  const info = shallowRef<TraceInfo | null>(null);
-  const error = ref<string | null>(null);
-  /** Identifies the latest load, so that the result of an earlier one is dropped. */
-  let loads = 0;
-
-  async function load(): Promise<void> {
-    const own = ++loads;
-    try {
-      const loaded = await loadSummary(run.query, checks.check);
-      const loadedInfo = await run.query('info', {});
-      if (own !== loads) return;
-      info.value = loadedInfo;
-      summary.value = loaded;
-      error.value = null;
-    } catch (cause) {
-      if (own === loads) error.value = getErrorMessage(cause);
-    }
-  }
+  const info = computed(() => answer.value?.info ?? null);
 
   /** Shows an incident in the Timeline, with the cursor at its start or at the given event. */
   function show(incident: Incident, event?: Pick<Incident['evidence'][number], 'id' | 'atNs'>): void {
@@ -53,16 +47,5 @@ export const useSummaryStore = defineStore('summary', () => {
     views.show('timeline');
   }
 
-  watch(
-    () => run.runId,
-    () => {
-      loads++;
-      summary.value = null;
-      info.value = null;
-      error.value = null;
-    },
-    { flush: 'sync' },
-  );
-
-  return { summary, info, error, load, show };
+  return { summary, info, error, isShown, show };
 });

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { useDocumentVisibility, useEventListener } from '@vueuse/core';
-import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { EventDensityBucket, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
+import { computed, ref } from 'vue';
+import type { ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useCanvasRedraw, useCanvasSize } from '../../components/surface.ts';
 import { createPalette } from '../../drawing/palette.ts';
 import { clampViewport, getViewportDurationNs, xToTime } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useQueryLoop } from '../../stores/query-loop.ts';
+import { useLoader } from '../../stores/loader.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
@@ -38,57 +38,32 @@ const canvas = ref<HTMLCanvasElement | null>(null);
 const size = useCanvasSize(frame);
 const scale = useDrawingScale();
 const palette = computed(() => createPalette(appearance.tokens, run.words));
-const density = shallowRef<readonly EventDensityBucket[]>([]);
-const bucketNs = ref(1);
 const plotPx = computed(() => Math.max(1, size.value.widthPx - ROW_LABEL_WIDTH_PX));
-/**
- * In a live run, the minimap is extended only when its data is reloaded, instead of on every state update (30
- * times per second).
- */
-const loadedEndNs = ref(-1);
-const shownEndNs = computed(() => (run.live && loadedEndNs.value > 0 ? loadedEndNs.value : run.endNs));
-const whole = computed(() => ({ fromNs: 0, toNs: Math.max(shownEndNs.value, 1) }));
-const cursorNs = computed(() => (cursor.atEdge ? shownEndNs.value : cursor.atNs));
 
 const REFRESH_MS = 1_000;
 const SLIDER_VALUE_MS = 300;
 const BUCKET_PX = 4;
-let timer: ReturnType<typeof setTimeout> | undefined;
-let lastMs = -Infinity;
 
 // On an error, the previous data stays. The main Timeline queries the same trace and reports the error.
-const load = useQueryLoop(
-  () => run.runId !== null && run.endNs > 0 && size.value.widthPx >= 50 && visibility.value !== 'hidden',
-  async () => {
-    const [runId, endNs] = [run.runId, Math.ceil(run.endNs)];
-    lastMs = performance.now();
-    const buckets = Math.min(Math.max(Math.floor(plotPx.value / BUCKET_PX), 1), 2_000);
-    const answer = await run.query('density', { fromNs: 0, toNs: endNs, buckets });
-    if (run.runId !== runId) return;
-    density.value = answer.buckets;
-    bucketNs.value = endNs / buckets;
-    loadedEndNs.value = endNs;
+const { answer: density } = useLoader(
+  () =>
+    run.endNs > 0 && size.value.widthPx >= 50 && visibility.value !== 'hidden'
+      ? Math.min(Math.max(Math.floor(plotPx.value / BUCKET_PX), 1), 2_000)
+      : null,
+  async (count) => {
+    const endNs = Math.ceil(run.endNs);
+    const { buckets } = await run.query('density', { fromNs: 0, toNs: endNs, buckets: count });
+    return { buckets, bucketNs: endNs / count, endNs };
   },
+  { again: () => run.endNs, minIntervalMs: (isRepeat) => (isRepeat ? REFRESH_MS : 0), showsOutdated: true },
 );
-function refresh(): void {
-  if (timer !== undefined || loadedEndNs.value === Math.ceil(run.endNs)) return;
-  const delayMs = Math.max(0, lastMs + REFRESH_MS - performance.now());
-  timer = setTimeout(() => {
-    timer = undefined;
-    void load();
-  }, delayMs);
-}
-watch(
-  [() => run.runId, plotPx, visibility],
-  () => {
-    loadedEndNs.value = -1;
-    lastMs = -Infinity;
-    refresh();
-  },
-  { immediate: true },
-);
-watch(() => run.endNs, refresh);
-onScopeDispose(() => clearTimeout(timer));
+/**
+ * In a live run, the minimap is extended only when its data is reloaded, instead of on every state update (30
+ * times per second).
+ */
+const shownEndNs = computed(() => (run.live ? density.value?.endNs : undefined) ?? run.endNs);
+const whole = computed(() => ({ fromNs: 0, toNs: Math.max(shownEndNs.value, 1) }));
+const cursorNs = computed(() => (cursor.atEdge ? shownEndNs.value : cursor.atNs));
 
 /**
  * The positions of the visible range and the cursor on the minimap, rounded to a quarter of a pixel. In most
@@ -113,8 +88,8 @@ useCanvasRedraw(
       labels: { start: run.hasServerClocks ? when.value(0) : '0', end: when.value(whole.value.toNs) },
       view: timeline.view,
       atNs: cursorNs.value,
-      density: density.value,
-      bucketNs: bucketNs.value,
+      density: density.value?.buckets ?? [],
+      bucketNs: density.value?.bucketNs ?? 1,
       forgotten: run.info?.forgotten ?? [],
       faults: props.faults,
       elections: props.elections,

@@ -1,7 +1,7 @@
 import { computed, ref, watch } from 'vue';
 import type { ComputedRef, Ref, ShallowRef } from 'vue';
 import type { LogIndex, NodeLogsSlice } from '../../../src-main/api/index.ts';
-import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
+import { useQueryAtCursor } from '../../stores/trace-query.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';

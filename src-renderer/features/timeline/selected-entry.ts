@@ -16,8 +16,8 @@ export function watchSelectedEntry(onChange: (index: LogIndex | null) => void): 
   const cursor = useCursorStore();
   const idOf = (kind: string): { id: string } | null =>
     selection.item?.kind === kind ? { id: selection.item.id } : null;
-  const { answer: event, asking: asksEvent } = useTraceQuery('event', () => idOf('event'));
-  const { answer: message, asking: asksMessage } = useTraceQuery('message', () => idOf('message'));
+  const { answer: event, isLoading: asksEvent } = useTraceQuery('event', () => idOf('event'));
+  const { answer: message, isLoading: asksMessage } = useTraceQuery('message', () => idOf('message'));
 
   /** Returns the log index of the selection, or undefined while it is loading. */
   function selected(): LogIndex | null | undefined {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
 import type { EffectScope } from 'vue';
-import { useQueryAtCursor } from '../../../src-renderer/stores/query-at-cursor.ts';
+import { useQueryAtCursor } from '../../../src-renderer/stores/trace-query.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';

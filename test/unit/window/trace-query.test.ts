@@ -50,7 +50,7 @@ it('keeps one query in flight, and then sends only the latest of the pending que
   expect(ids()).toEqual(['a', 'd']);
   await asked[1]?.answer();
   expect(found.answer.value).toEqual({ id: 'd' });
-  expect(found.asking.value).toBe(false);
+  expect(found.isLoading.value).toBe(false);
   expect(ids()).toEqual(['a', 'd']);
 });
 
@@ -60,7 +60,7 @@ it('queries a newly opened run without waiting for the result of the previous ru
   expect(ids()).toEqual(['a', 'a']);
   await asked[0]?.answer();
   expect(found.answer.value).toBeNull();
-  expect(found.asking.value).toBe(true);
+  expect(found.isLoading.value).toBe(true);
   await asked[1]?.answer();
   expect(found.answer.value).toEqual({ id: 'a' });
   expect(ids()).toHaveLength(2);
