@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { CAS_MISMATCH_ERROR } from '../../../src-main/trace/model/events.ts';
 import type { RunHighlights } from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -104,6 +105,19 @@ describe('the longest time without a response', () => {
 
   it('excludes the startup time before the first response', () => {
     operations([0, 400, 'ok'], [401, 411, 'ok']);
+    change(`UPDATE fault SET from_ns = ${400 * MS}`);
     expect(unanswered()).toEqual([401, 411]);
+  });
+
+  it('includes the wait for the first response if a fault began before it', () => {
+    operations([0, 400, 'ok'], [401, 411, 'ok']);
+    change(`UPDATE fault SET from_ns = ${100 * MS}`);
+    expect(unanswered()).toEqual([0, 400]);
+  });
+
+  it('ends at a compare-and-set that found another value', () => {
+    operations([0, 10, 'ok'], [20, 50, 'fail'], [900, 905, 'ok']);
+    change(`UPDATE operation SET error = '${CAS_MISMATCH_ERROR}' WHERE outcome = 'fail'`);
+    expect(unanswered()).toEqual([20, 50]);
   });
 });

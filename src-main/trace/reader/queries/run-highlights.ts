@@ -1,6 +1,8 @@
 /** Finds the highlights of a run, such as the first loss of a leader and the first rule violation. */
+import { hasClientTimes } from '../../model/coverage.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunHighlights } from '../../model/queries.ts';
+import { getDiscardedRangeEndNs } from '../discarded-range.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { findLongestUnanswered } from './client-impact.ts';
 
@@ -8,9 +10,10 @@ export function queryRunHighlights(trace: QueryableTrace): RunHighlights {
   const firstFinding = trace
     .statement('SELECT rule, at_ns AS atNs, event, text FROM finding ORDER BY at_ns, key LIMIT 1')
     .get() as RunHighlights['firstFinding'] | undefined;
+  const isDowntimeKnown = hasClientTimes(trace.coverage) && getDiscardedRangeEndNs(trace.database) === 0;
   return {
     ...firstLoss(trace),
-    unanswered: findLongestUnanswered(trace),
+    unanswered: isDowntimeKnown ? findLongestUnanswered(trace) : null,
     firstFinding: firstFinding ?? null,
     upNs: whenUp(trace),
   };
