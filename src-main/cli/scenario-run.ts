@@ -9,7 +9,6 @@ import type { UserProgram } from '../node/node-messages.ts';
 import { needsAckTimes } from '../scenarios/expectations.ts';
 import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../scenarios/duration.ts';
-import { findLeader } from '../control/live-state.ts';
 import { isSoakTest } from '../scenarios/performing/soak.ts';
 import { ENGINES, type ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import { runScenario } from '../scenarios/run-scenario.ts';
@@ -26,11 +25,9 @@ import { replacePlantedBug } from '../scenarios/with-bug.ts';
 import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
 import { saveScenarioVerdict } from '../lab/scenario-verdict.ts';
 import { pluralizePlain } from '../text/words.ts';
-import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import { getVocabulary } from '../trace/model/protocols.ts';
-import { formatTimestamp } from '../text/time-format.ts';
 import { ShutdownProgressReporter } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
+import { createLeaderReporter } from './leader-reporter.ts';
 import { applyOptionFlags, parseBugFlag, readOptionFlags, parseProtocolFlag } from './option-flag.ts';
 import { printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { chooseRunLocation } from './run-location.ts';
@@ -188,7 +185,7 @@ export async function runScenarioWithFlags(
             `${scenario.title}: ${pluralizePlain(cluster.nodes.length, 'node')} up${program ? ` (${header.nodes.join(', ')})` : ''}, run ${header.runId}`,
           );
         },
-        onSnapshot: createLeaderReporter(protocol, report),
+        ...createLeaderReporter(protocol, report),
       });
     if (flags.trace === undefined && flags.keepDisks === undefined) saveScenarioVerdict(place.folder, result);
     return result;
@@ -212,22 +209,4 @@ function readSize(text: string): number {
       `--trace-size-max "${text}" is not a valid size. Use a value such as 500MB or 20GB.`,
     );
   return bytes;
-}
-
-/** Returns a listener that prints the leader whenever it changes. */
-function createLeaderReporter(
-  protocol: string,
-  report: (line: string) => void,
-): (snapshot: LiveSnapshot) => void {
-  let reported: string | undefined;
-  return (snapshot) => {
-    const leader = findLeader(snapshot);
-    if (leader === reported) return;
-    reported = leader;
-    const at = formatTimestamp(snapshot.atNs);
-    const term = snapshot.state.nodes.find(({ id }) => id === leader)?.term ?? 0;
-    report(
-      `${at}: ${leader === undefined ? 'no leader' : `${leader} is the leader of ${getVocabulary(protocol).named(term)}`}`,
-    );
-  };
 }

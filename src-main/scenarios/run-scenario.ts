@@ -37,6 +37,8 @@ export interface ScenarioRunOptions {
   forMs?: number;
   onSnapshot?: (snapshot: LiveSnapshot) => void;
   onStarted?: (cluster: RunningCluster) => void;
+  /** Called after the last step, before the lab stops the nodes. Snapshots continue to arrive. */
+  onStopping?: () => void;
   /** Stops the run early with a graceful shutdown. */
   signal?: AbortSignal;
   /** Limits on the size of the trace. Reaching a limit stops the run and marks it as failed. */
@@ -184,6 +186,7 @@ async function record(
   if (checked && recordingError !== undefined) limit ??= `The run was stopped: ${recordingError}.`;
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
+  run.onStopping?.();
   const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterRunResult => {
     // If recording failed, that failure is also why the trace cannot be closed. Report the recording error,
     // which is more informative.
