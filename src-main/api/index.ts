@@ -59,8 +59,18 @@ export type * from '../checks/model/verdict.ts';
 export {
   describeOmittedFindings,
   groupFindings,
+  listDistinctRepeats,
   RELATED_FINDINGS_HEADING,
 } from '../checks/model/finding-groups.ts';
+export { isDiskFinding } from '../checks/model/recorded-findings.ts';
+export {
+  countRecordedViolations,
+  describeFindingOrigin,
+  formatViolationCount,
+  listCountNotes,
+  toRunVerdict,
+} from '../checks/model/run-verdict.ts';
+export type { RunVerdict, ViolationCount } from '../checks/model/run-verdict.ts';
 export type { RuleFindings } from '../checks/model/finding-groups.ts';
 export type { ExplainedOperation, ViolationExplanation } from '../checks/model/linearizability/explain.ts';
 export {

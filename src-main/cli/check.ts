@@ -1,24 +1,33 @@
 /** `quorum-lab check`: checks every rule on a trace, and whether its client history is linearizable. */
 import path from 'node:path';
 import type { Command } from 'commander';
+import { formatUtcTimestamp } from '../api/utc-time.ts';
 import {
   describeOmittedFindings,
   groupFindings,
+  listDistinctRepeats,
   RELATED_FINDINGS_HEADING,
   type RuleFindings,
 } from '../checks/model/finding-groups.ts';
 import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
-import { isBeyondCoverage } from '../checks/model/rule-needs.ts';
+import {
+  describeFindingOrigin,
+  formatViolationCount,
+  listCountNotes,
+  SEARCH_VERDICTS,
+  toRunVerdict,
+  type RunVerdict,
+} from '../checks/model/run-verdict.ts';
 import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
 import { formatWholePercent } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
-import { checkTraceFile, toRunVerdict, type TraceCheckResult } from '../trace-tasks/check-trace-file.ts';
+import { checkTraceFile, type TraceCheckResult } from '../trace-tasks/check-trace-file.ts';
 import { migrateTrace } from '../trace-tasks/migration.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { writeFindings } from '../trace-tasks/trace-writer.ts';
-import { hasImportedHistory, isProtocolTrace } from '../trace/model/coverage.ts';
+import { hasServerClocks } from '../trace/model/coverage.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../text/time-format.ts';
@@ -57,10 +66,12 @@ async function check(file: string, { write, json, ...model }: CheckFlags): Promi
         throw new UsageError(error.message, { cause: error });
       },
     );
-    if (write) await saveFindings(file, found, reaper);
-    if (json) printJson({ trace: file, ...found });
-    else print(formatCheck(found));
-    return isClean(found) ? 0 : 1;
+    const verdict = toRunVerdict(found);
+    const { ok, violations, findings } = verdict;
+    if (write) await saveFindings(file, findings, reaper);
+    if (json) printJson({ trace: file, ok, violations, ...found });
+    else print(formatCheck(found, verdict));
+    return ok ? 0 : 1;
   } finally {
     reaper.close();
   }
@@ -75,18 +86,13 @@ function tell({ phase, share }: CheckProgress): void {
 
 async function saveFindings(
   file: string,
-  found: TraceCheckResult,
+  found: readonly FindingWithEvidence[],
   reaper: ChildProcessReaper,
 ): Promise<void> {
   const reader = await TraceReaderProcess.open(file, reaper, { foreign: true });
   try {
-    const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
-    // If the trace already has a linearizability finding, do not add another. Each search may cite different
-    // operations, so the new finding would not be recognised as a duplicate.
-    const isRecorded = known.findings.some(({ rule }) => rule === LINEARIZABILITY_CHECK_ID);
-    const findings = toRunVerdict(found).findings.filter(
-      ({ rule }) => !isRecorded || rule !== LINEARIZABILITY_CHECK_ID,
-    );
+    const { runId } = await reader.query('info', {});
+    const findings = found.filter(({ isRecorded }) => !isRecorded);
     // Findings can only be written to a trace in the current format.
     if (findings.length > 0 && fileNeedsMigration(file)) await migrateTrace(file, file, reaper);
     await writeFindings(file, runId, findings, reaper);
@@ -97,91 +103,74 @@ async function saveFindings(
   }
 }
 
-/**
- * True if the check passed. An unknown verdict fails, unless this kind of trace cannot provide the evidence:
- * a client history says nothing about servers, their logs show too little for most rules, and a Raft library's trace says nothing about clients. Likewise, another system may never show some rules.
- */
-export function isClean({ rules, linearizability, coverage, system, gaps }: TraceCheckResult): boolean {
-  const noneFails = rules.every(
-    (rule) => rule.verdict === 'holds' || isBeyondCoverage(rule.id, rule, coverage),
-  );
-  if (system !== undefined) {
-    const ofClients = { ...linearizability, checked: linearizability.operations };
-    const isExcused = isBeyondCoverage(LINEARIZABILITY_CHECK_ID, ofClients, coverage);
-    return gaps === 0 && noneFails && (ofClients.verdict === 'linearizable' || isExcused);
-  }
-  if (isProtocolTrace(coverage)) return noneFails;
-  const doRulesHold = rules.every(
-    ({ verdict }) => verdict === 'holds' || (verdict === 'unknown' && hasImportedHistory(coverage)),
-  );
-  return linearizability.verdict === 'linearizable' && doRulesHold;
-}
-
-function formatCheck({
-  protocol,
-  rules,
-  linearizability,
-  staleness,
-  isToldLive,
-  events,
-  ms,
-}: TraceCheckResult): string {
-  const { verdict, model, keys, operations, reason, explanation } = linearizability;
-  const rows = [
-    ['rule', 'verdict', 'checked'],
-    ...rules.map((rule) => [rule.id, getRuleOutcome(rule), rule.checked]),
-    [
-      'linearizability',
-      verdict === 'linearizable' && operations === 0 ? 'not exercised' : verdict,
-      operations,
-    ],
-  ];
-  const findings = rules.flatMap((rule) => rule.findings);
-  const more = rules.flatMap(({ id, violations, findings: { length } }) =>
-    violations > length
-      ? [`${id} was violated ${violations} times; only the first ${length} findings are kept.`]
-      : [],
-  );
-  const doubts = rules.flatMap((rule) =>
-    rule.verdict === 'unknown'
-      ? [`${rule.id} is unknown: ${rule.reason ?? 'the evidence is incomplete'}.`]
-      : [],
-  );
+export function formatCheck(check: TraceCheckResult, verdict: RunVerdict): string {
+  const { protocol, staleness, isToldLive, events, ms } = check;
+  const { model, keys, operations } = check.linearizability;
+  const { rules, findings } = verdict;
+  const rows = rules.map((rule) => {
+    const outcome = getRuleOutcome(rule);
+    const isSearch = rule.id === LINEARIZABILITY_CHECK_ID && outcome !== 'not exercised';
+    return [rule.id, isSearch ? SEARCH_VERDICTS[rule.verdict] : outcome, rule.checked];
+  });
+  const doubts = rules.flatMap(({ id, verdict: outcome, reason }) => {
+    const why = reason ?? 'the evidence is incomplete';
+    if (outcome !== 'unknown') return [];
+    return [
+      id === LINEARIZABILITY_CHECK_ID
+        ? `Linearizability is unknown because ${why}.`
+        : `${id} is unknown: ${why}.`,
+    ];
+  });
   return [
-    formatTextTable(rows),
+    formatTextTable([['rule', 'verdict', 'checked'], ...rows]),
     isToldLive
       ? `The trace keeps detailed events only in some time ranges, so it cannot be checked again.${rules.some(({ checked }) => checked > 0) ? ` ${events} events and ${pluralizePlain(operations, 'operation')} on ${pluralizePlain(keys, 'key')} were checked during the run.` : ''}`
       : `Checked ${pluralizePlain(events, 'event')} and ${pluralizePlain(operations, 'operation')} on ${pluralizePlain(keys, 'key')} in ${formatDuration(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
     ...(staleness === null ? [] : [`Stale reads: ${describeStaleness(staleness, getVocabulary(protocol))}`]),
-    ...groupFindings(findings).flatMap(formatGroup),
-    ...more,
+    ...(verdict.violations > 0 ? [`Found ${formatViolationCount(verdict)}.`] : []),
+    ...listCountNotes(verdict),
     ...doubts,
-    ...(reason === null
-      ? []
-      : [verdict === 'unknown' ? `Linearizability is unknown because ${reason}.` : `\n${reason}`]),
-    ...(explanation === null ? [] : [`\n${explanation.text}`]),
+    ...groupFindings(findings).flatMap((group) => formatGroup(group, check)),
   ].join('\n');
 }
 
 /**
- * Formats a group of related findings, showing only the first finding of each rule. The others appear only
- * with `--json`.
+ * Formats a group of related findings, showing only the first finding of each rule in full.
  */
-function formatGroup(group: readonly RuleFindings<FindingWithEvidence>[]): string[] {
-  return group.flatMap(({ first, repeats }, place) => [
-    ...(place === 1 ? [`\n${RELATED_FINDINGS_HEADING}:`] : []),
-    findingText(first),
-    ...(repeats.length === 0
-      ? []
-      : [`  and ${describeOmittedFindings(repeats.length)} (listed with --json)`]),
-  ]);
+function formatGroup(group: readonly RuleFindings<FindingWithEvidence>[], check: TraceCheckResult): string[] {
+  return group.flatMap((ofRule, place) => {
+    const named = listDistinctRepeats(ofRule);
+    const omitted = ofRule.repeats.length - named.length;
+    return [
+      ...(place === 1 ? [`\n${RELATED_FINDINGS_HEADING}:`] : []),
+      formatFinding(ofRule.first, check),
+      ...named.map(({ rule, atNs, text }) => `${formatHeading(rule, atNs, check)}${text}`),
+      ...(omitted === 0 ? [] : [`  and ${describeOmittedFindings(omitted)} (listed with --json)`]),
+    ];
+  });
 }
 
-/** Formats a finding, followed by the events that prove it. */
-function findingText({ rule, atNs: foundNs, text, evidence }: FindingWithEvidence): string {
-  const lines = evidence.map(
-    ({ atNs, text: what }) => `  ${formatEventTimestamp(atNs).padStart(14)}  ${what}`,
-  );
-  return ['', `${formatTimestamp(foundNs)}  ${rule}: ${text}`, ...lines].join('\n');
+/** Formats a finding, followed by its proof. */
+function formatFinding(finding: FindingWithEvidence, check: TraceCheckResult): string {
+  const { rule, atNs, text, evidence, explanation } = finding;
+  const heading = formatHeading(rule, atNs, check);
+  if (explanation !== undefined) return heading + explanation.text;
+  const origin = describeFindingOrigin(finding);
+  return [
+    heading + text,
+    ...(origin === undefined ? [] : [`  ${origin}`]),
+    ...evidence.map(
+      (one) => `  ${formatTime(one.atNs, check, formatEventTimestamp).padStart(14)}  ${one.text}`,
+    ),
+  ].join('\n');
+}
+
+function formatHeading(rule: string, atNs: number, check: TraceCheckResult): string {
+  return `\n${formatTime(atNs, check, formatTimestamp)}  ${rule}: `;
+}
+
+/** Imported server logs have their times in UTC, as in a report. */
+function formatTime(atNs: number, check: TraceCheckResult, asRunTime: (atNs: number) => string): string {
+  return hasServerClocks(check.coverage) ? formatUtcTimestamp(check.startedAt, atNs) : asRunTime(atNs);
 }

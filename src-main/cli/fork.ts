@@ -38,7 +38,7 @@ import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import { parseScheduleActions } from '../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../text/time-format.ts';
-import { runInterruptibly } from './interruptible.ts';
+import { onInterrupt, runInterruptibly } from './interruptible.ts';
 import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
@@ -216,6 +216,7 @@ async function inSimulation(
     sameEvents,
     events,
     durationNs: endedNs,
+    violations: finding === null ? 0 : 1,
     findings: finding === null ? [] : [finding],
   };
 }
@@ -308,7 +309,7 @@ async function onProcesses(
   const ended = new AbortController();
   const interrupt = (): void => ended.abort();
   const timer = given === undefined || forNs === undefined ? undefined : setTimeout(interrupt, forNs / 1e6);
-  process.on('SIGINT', interrupt);
+  const stopListening = onInterrupt(interrupt);
   let same: readonly string[] = [];
   try {
     const scenario =
@@ -346,7 +347,7 @@ async function onProcesses(
     throw error;
   } finally {
     clearTimeout(timer);
-    process.off('SIGINT', interrupt);
+    stopListening();
     place.cleanUp();
   }
 }

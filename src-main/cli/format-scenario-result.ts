@@ -1,5 +1,6 @@
 /** Formats the result of a scenario run for the terminal. */
-import { describeOmittedFindings, splitByRule } from '../checks/model/finding-groups.ts';
+import { splitByRule } from '../checks/model/finding-groups.ts';
+import { describeFindingOrigin, formatViolationCount } from '../checks/model/run-verdict.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { formatSize } from '../text/amounts.ts';
@@ -7,32 +8,58 @@ import { pluralizePlain } from '../text/words.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import { toTermTableCell } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
-import { formatTimestamp } from '../text/time-format.ts';
+import { formatDuration, formatTimestamp } from '../text/time-format.ts';
 import { escapeToOneLine, formatTextTable } from './output.ts';
 import { countOutcomes } from '../trace/model/rule-outcome.ts';
 
-export function formatScenarioResult(scenario: Scenario, result: ScenarioResult): string {
-  const { operations, messages, trace, findings } = result;
+export function formatScenarioResult(
+  scenario: Scenario,
+  result: ScenarioResult,
+  { memory = false }: { memory?: boolean } = {},
+): string {
+  const { operations, messages, trace, failure } = result;
   return [
     `${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`,
+    ...(failure === null ? [] : [`  FAILED   ${escapeToOneLine(failure)}`]),
     ...expectationLines(result),
-    ...splitByRule(findings).flatMap(({ first, repeats }) => [
-      `  finding  ${first.rule}: ${first.text}`,
-      ...(repeats.length === 0 ? [] : [`           and ${describeOmittedFindings(repeats.length)}`]),
-    ]),
+    ...findingLines(result),
     ...listNoticeTexts(result).map((text) => `  notice   ${text}`),
     '',
     formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
     '',
+    ...(memory ? memoryLines(result) : []),
+    ...downtimeLines(result),
     ...leaderlessLines(result),
     ...nodeDownLines(result),
-    ...memoryLines(result),
     ...bugLines(scenario, result),
     `rules       ${formatRuleCounts(result)}`,
-    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost`,
+    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
     `trace       ${trace.file}: ${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');
+}
+
+/** Lists the first finding of each rule. */
+function findingLines({ findings, rules }: ScenarioResult): string[] {
+  return splitByRule(findings).flatMap(({ first }) => {
+    const others = (rules.find(({ id }) => id === first.rule)?.violations ?? 1) - 1;
+    const notes = [
+      describeFindingOrigin(first),
+      others > 0 ? `and ${pluralizePlain(others, 'more violation')} of this rule` : undefined,
+    ];
+    return [
+      `  finding  ${first.rule}: ${escapeToOneLine(first.text)}`,
+      ...notes.flatMap((note) => (note === undefined ? [] : [`           ${note}`])),
+    ];
+  });
+}
+
+function downtimeLines({ longestDowntime }: ScenarioResult): string[] {
+  if (longestDowntime === null) return [];
+  const { atMs, ms } = longestDowntime;
+  return [
+    `downtime    ${formatDuration(ms * 1e6)} from ${formatTimestamp(atMs * 1e6)} was the longest time in which clients got no answer`,
+  ];
 }
 
 /** Returns each notice once. A node repeats its notice at every restart. */
@@ -120,12 +147,12 @@ function expectationLines({ expectations }: ScenarioResult): string[] {
   return lines.reverse();
 }
 
-function formatRuleCounts({ rules }: ScenarioResult): string {
+function formatRuleCounts({ rules, violations }: ScenarioResult): string {
   const { holds, violated, 'not exercised': idle } = countOutcomes(rules);
   const doubts = rules.flatMap(({ id, verdict, reason }) =>
     verdict === 'unknown' ? [`${id}: ${reason ?? 'the evidence is incomplete'}`] : [],
   );
-  const counts = `${holds} hold, ${idle > 0 ? `${idle} not exercised, ` : ''}${violated} violated, ${doubts.length} unknown`;
+  const counts = `${holds} hold, ${idle > 0 ? `${idle} not exercised, ` : ''}${violated} violated${violations > 0 ? ` (${formatViolationCount({ violations })})` : ''}, ${doubts.length} unknown`;
   return doubts.length === 0 ? counts : [counts, ...doubts].join('\n              ');
 }
 

@@ -1,4 +1,5 @@
 /** Formats the result of `quorum-lab test` for the author of the program. */
+import { formatViolationCount } from '../checks/model/run-verdict.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { BuiltInScenario, Scenario } from '../scenarios/scenario.ts';
@@ -103,12 +104,12 @@ function listFacts(result: ScenarioResult): (readonly [label: string, text: stri
 
 function formatFinding(
   { rule, text, atMs, events, said }: FindingEvidence,
-  { findings }: ScenarioResult,
+  { findings, violations }: ScenarioResult,
 ): string[] {
   const time = (ms: number): string => formatTimestamp(ms * 1e6);
   const others = [...new Set(findings.map((one) => one.rule))].filter((one) => one !== rule);
   return [
-    `${findings.length > 1 ? `First of ${findings.length} findings,` : 'Finding'} at ${time(atMs)}: ${rule}`,
+    `${violations > 1 ? `First of ${formatViolationCount({ violations })},` : 'Finding'} at ${time(atMs)}: ${rule}`,
     `  ${escapeToOneLine(text)}`,
     ...events.flatMap((event, at) => [
       ...(text.startsWith(event.text) ? [] : [`  ${time(event.atMs)}  ${quote(event.text)}`]),

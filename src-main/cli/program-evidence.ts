@@ -1,5 +1,6 @@
 /** Reads from a trace what the user's program sent and printed. All of these texts are untrusted. */
 import { ChildProcessReaper } from '../processes/reaper.ts';
+import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import { formatTimestamp } from '../text/time-format.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { isNode, type EventId, type EventKind, type TraceEvent } from '../trace/model/events.ts';
@@ -31,13 +32,12 @@ const SAID_LINES_AT_EXIT = 20;
 const SAID_LATE_NS = 5e6;
 const PAGE_EVENTS = 1_000;
 
-export function readFirstFinding(traceFile: string): Promise<FindingEvidence | undefined> {
+export function readFindingEvidence(
+  traceFile: string,
+  { rule, text, atMs, events: ids }: ScenarioResult['findings'][number],
+): Promise<FindingEvidence> {
   return withReader(traceFile, async (reader) => {
-    const [finding] = (await reader.query('findings', {})).findings;
-    if (finding === undefined) return undefined;
-    const { rule, text, atNs } = finding;
-    const ids = new Set([...finding.events, ...(finding.event === null ? [] : [finding.event])]);
-    const found = await Promise.all([...ids].slice(-EVENTS_MAX).map((id) => reader.query('event', { id })));
+    const found = await Promise.all(ids.slice(-EVENTS_MAX).map((id) => reader.query('event', { id })));
     const details = found.filter((one) => one !== null).sort((a, b) => a.event.atNs - b.event.atNs);
     const events = await Promise.all(
       details.map(async (detail) => {
@@ -51,12 +51,12 @@ export function readFirstFinding(traceFile: string): Promise<FindingEvidence | u
     const said: EvidenceLine[] = [];
     for (const node of nodes.slice(0, SAID_NODES_MAX)) {
       const last = await reader.query('events', {
-        ...{ fromNs: 0, toNs: atNs + SAID_LATE_NS, limit, newestFirst: true },
+        ...{ fromNs: 0, toNs: Math.round(atMs * 1e6) + SAID_LATE_NS, limit, newestFirst: true },
         filter: { kinds: ['said'], sources: [node] },
       });
       said.push(...last.events.map(toLine).reverse());
     }
-    return { rule, text, atMs: atNs / 1e6, events, said };
+    return { rule, text, atMs, events, said };
   });
 }
 

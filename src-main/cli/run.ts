@@ -19,7 +19,7 @@ import { print, printJson, printProgress, UsageError } from './output.ts';
 import { addProgramFlags, readProgramFlags, type ProgramFlags } from './program-flags.ts';
 import { runScenarioWithFlags, type RunFlags } from './scenario-run.ts';
 
-type Flags = RunFlags & ProgramFlags & { json?: boolean };
+type Flags = RunFlags & ProgramFlags & { json?: boolean; memory?: boolean };
 
 export function addRunCommand(program: Command, finish: (code: number) => void): void {
   const command = addProtocolOptionFlag(program.command('run'), 'override an option of the protocol')
@@ -52,6 +52,7 @@ export function addRunCommand(program: Command, finish: (code: number) => void):
       '--bug <id>',
       'run every node with this planted bug; --bug none turns off a bug that the scenario plants',
     )
+    .option('--memory', 'also print the memory use of each process')
     .option('--json', 'print the result as one JSON object');
   addProgramFlags(command).action(async (scenario: string | undefined, args: string[], flags: Flags) => {
     if (scenario === undefined)
@@ -71,7 +72,7 @@ async function run(name: string, flags: Flags, args: readonly string[]): Promise
   if (result.failure !== null) printProgress(result.failure);
   if (flags.json) printJson(result);
   else {
-    print(formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result));
+    print(formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, flags));
     printProgress(`To view the trace: ${formatCliCommand(`serve "${result.trace.file}"`)}`);
   }
   return result.ok ? 0 : 1;

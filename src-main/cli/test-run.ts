@@ -7,7 +7,7 @@ import type { BuiltInScenario } from '../scenarios/scenario.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { EventKind } from '../trace/model/events.ts';
 import { parseIntegerFlag, UsageError } from './output.ts';
-import { printEvents, readFirstFinding, type FindingEvidence } from './program-evidence.ts';
+import { printEvents, readFindingEvidence, type FindingEvidence } from './program-evidence.ts';
 import { runScenarioWithFlags, SEED_MAX } from './scenario-run.ts';
 
 export interface TestRunFlags {
@@ -64,7 +64,8 @@ export async function runTests(
     }
     if (logged.length > 0) await printEvents(result.trace.file, logged);
     if (result.ok && runs < count) continue;
-    const firstFinding = result.findings.length > 0 ? await readFirstFinding(result.trace.file) : undefined;
+    const [first] = result.findings;
+    const firstFinding = first && (await readFindingEvidence(result.trace.file, first));
     return { ...result, runs, ...(firstFinding && { firstFinding }) };
   }
 }

@@ -9,7 +9,7 @@ import type {
   MessageFromLiveChecker,
   LiveCheckStatus,
   MessageToLiveChecker,
-  RunVerdict,
+  LiveVerdict,
 } from '../checks/live/live-check-messages.ts';
 import type { RuleStatus } from '../checks/live/run-checks.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
@@ -52,7 +52,7 @@ export class CheckerSupervisor {
   #standing: LiveCheckStatus | undefined;
   #isEnding = false;
   #isOver = false;
-  #ended: (verdict: RunVerdict | undefined) => void = () => undefined;
+  #ended: (verdict: LiveVerdict | undefined) => void = () => undefined;
   #silence: NodeJS.Timeout | undefined;
   /** The callers that are waiting for the checker to reach a given time. */
   #waiting: { readonly untilNs: Nanoseconds; readonly knows: () => void }[] = [];
@@ -131,8 +131,8 @@ export class CheckerSupervisor {
    *
    * @returns The verdict, or undefined if no checker process could finish.
    */
-  async finish(): Promise<RunVerdict | undefined> {
-    const verdict = await new Promise<RunVerdict | undefined>((resolve) => {
+  async finish(): Promise<LiveVerdict | undefined> {
+    const verdict = await new Promise<LiveVerdict | undefined>((resolve) => {
       this.#ended = resolve;
       this.#isEnding = true;
       if (this.#isOver) resolve(undefined);
@@ -199,7 +199,7 @@ export class CheckerSupervisor {
     }, RESTART_MS * this.#failures);
   }
 
-  #end(verdict: RunVerdict | undefined): void {
+  #end(verdict: LiveVerdict | undefined): void {
     this.#isOver = true;
     this.#reach(Infinity);
     clearTimeout(this.#silence);

@@ -28,7 +28,7 @@ import {
   type ForkedCluster,
 } from './forked-start.ts';
 import { SupervisorEventWriter } from './lab-spool.ts';
-import type { RunVerdict } from '../checks/live/live-check-messages.ts';
+import type { LiveVerdict } from '../checks/live/live-check-messages.ts';
 import { CheckerSupervisor } from './checker-supervisor.ts';
 import { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS } from '../systems/member.ts';
@@ -66,7 +66,7 @@ export interface ClusterRunResult {
   events: number;
   gaps: number;
   /** Undefined if the run was not checked or the checks could not finish. */
-  verdict?: RunVerdict | undefined;
+  verdict?: LiveVerdict | undefined;
 }
 
 export class ClusterRun {

@@ -52,12 +52,9 @@ export function toScenarioVerdict({
   const wrong = [
     ...(failure === null ? [] : [failure.replace(/\.$/, '')]),
     ...unmet.map(({ text, measured }) => `${text} (${measured})`),
-    ...(failure === null && unmet.length === 0 ? findings.map(({ rule, text }) => `${rule}: ${text}`) : []),
   ];
   const sentences = [
-    ...(wrong.length > 0 || !interrupted
-      ? [`Not as expected: ${wrong.join('; ') || 'the trace has gaps'}.`]
-      : []),
+    ...(wrong.length > 0 ? [`Not as expected: ${wrong.join('; ')}.`] : []),
     ...(interrupted ? ['The run was stopped before all steps had finished.'] : []),
     ...(unjudged.length > 0 ? [`Not evaluated: ${unjudged.map(({ text }) => text).join('; ')}.`] : []),
   ];

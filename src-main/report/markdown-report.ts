@@ -1,9 +1,17 @@
 /** Renders a report as Markdown, for pasting into an issue or a post-mortem document. */
 import { formatRunTime } from '../../src-renderer/drawing/ruler.ts';
+import { listFindingNotes } from '../../src-renderer/features/checks/check-rows.ts';
 import { getRuleName } from '../../src-renderer/wording/verdicts.ts';
-import { describeOmittedFindings, groupFindings, replaceUnprintable } from '../api/index.ts';
-import type { Incident, IncidentEvidence } from '../api/index.ts';
+import {
+  describeFindingOrigin,
+  describeOmittedFindings,
+  groupFindings,
+  listDistinctRepeats,
+  replaceUnprintable,
+} from '../api/index.ts';
+import type { Incident, IncidentEvidence, TraceInfo } from '../api/index.ts';
 import { describeReportOrigin, type ReportData } from './report-data.ts';
+import type { ReportFinding } from './report-findings.ts';
 import { TEXT_TIMELINE_LEGEND } from './text-timeline.ts';
 
 export function renderMarkdownReport(data: ReportData<string>): string {
@@ -71,17 +79,32 @@ function renderEvidence({ time, text, sourceLines }: IncidentEvidence): string {
 function renderFindings({ findings, checked, info }: ReportData<string>): string[] {
   if (checked.error !== undefined && findings.length === 0)
     return [escapeMarkdown(`The run could not be checked: ${checked.error}`)];
-  return groupFindings(findings)
+  const blocks = groupFindings(findings)
     .flat()
-    .flatMap(({ first: { rule, atNs, text, evidence, picture }, repeats }) => [
-      `### ${escapeMarkdown(`${getRuleName(rule)} (${formatRunTime(info, atNs)})`)}`,
-      escapeMarkdown(text),
-      ...(evidence.length > 0
-        ? [list(evidence.map((one) => `${formatRunTime(info, one.atNs, 6)}: ${one.text}`))]
-        : []),
-      ...(picture === null ? [] : [fence(picture)]),
-      ...(repeats.length > 0 ? [escapeMarkdown(describeOmittedFindings(repeats.length))] : []),
-    ]);
+    .flatMap((ofRule) => {
+      const named = listDistinctRepeats(ofRule);
+      const omitted = ofRule.repeats.length - named.length;
+      return [
+        ...[ofRule.first, ...named].flatMap((finding) => renderFinding(finding, info)),
+        ...(omitted > 0 ? [escapeMarkdown(describeOmittedFindings(omitted))] : []),
+      ];
+    });
+  return blocks.length === 0
+    ? []
+    : [...listFindingNotes(checked.check ?? null).map(escapeMarkdown), ...blocks];
+}
+
+function renderFinding(finding: ReportFinding<string>, info: TraceInfo): string[] {
+  const { rule, atNs, text, evidence, picture, explanation } = finding;
+  const paragraphs = [text, describeFindingOrigin(finding), explanation?.story.join(' ')];
+  return [
+    `### ${escapeMarkdown(`${getRuleName(rule)} (${formatRunTime(info, atNs)})`)}`,
+    ...paragraphs.filter((one) => one !== undefined).map(escapeMarkdown),
+    ...(evidence.length > 0
+      ? [list(evidence.map((one) => `${formatRunTime(info, one.atNs, 6)}: ${one.text}`))]
+      : []),
+    ...(picture === null ? [] : [fence(picture)]),
+  ];
 }
 
 /** Returns a code block whose fence is longer than any run of backticks in the text. */

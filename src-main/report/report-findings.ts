@@ -3,7 +3,7 @@
  * without opening the trace.
  */
 import type { EvidenceEvent, FindingRow, TraceInfo } from '../api/index.ts';
-import { mergeFindings } from '../../src-renderer/features/checks/check-rows.ts';
+import { listFindings } from '../../src-renderer/features/checks/check-rows.ts';
 import type { FindingListItem } from '../../src-renderer/features/checks/check-rows.ts';
 import type { ReportContext } from './report-data.ts';
 
@@ -29,12 +29,12 @@ export async function gatherReportFindings<Picture>(
   const { findings: recorded } = await ask('findings', {});
   const pictured = new Set<string>();
   const findings: ReportFinding<Picture>[] = [];
-  for (const finding of mergeFindings(checked.check ?? null, recorded)) {
-    const { rule, atNs, operation } = finding;
+  for (const finding of listFindings(checked.check ?? null, recorded)) {
+    const { rule, atNs, explanation } = finding;
     const evidence = finding.evidence ?? (await eventsOf({ ask }, finding));
     // A violation that involves a client operation gets a linearizability diagram instead of a Timeline
     // image.
-    const isPictured = operation === undefined && !pictured.has(rule) && pictured.size < PICTURES_MAX;
+    const isPictured = explanation === undefined && !pictured.has(rule) && pictured.size < PICTURES_MAX;
     if (isPictured) pictured.add(rule);
     const picture = isPictured ? await paint({ ...around(atNs, evidence), cursorNs: atNs }, info) : null;
     findings.push({ ...finding, evidence, picture });

@@ -118,6 +118,8 @@ async function render(
         summary: await loadSummary(ask, check),
       };
     }
+    if (request.out === null)
+      return { text: '', events, summary: await loadSummary(ask, checked.check ?? null) };
     const context = { ask, checked, madeAt: new Date().toISOString() };
     const options = { sections: new Set(request.sections), redacted: redact };
     if (format === 'markdown') {

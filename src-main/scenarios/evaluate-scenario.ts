@@ -2,29 +2,35 @@
  * Computes the result of a scenario from its finished trace and the nodes' disks. Used both for real
  * processes and for the simulation.
  */
-import type { CheckProgress } from '../checks/model/verdict.ts';
-import { checkTraceFile, toRunVerdict } from '../trace-tasks/check-trace-file.ts';
-import type { RunVerdict } from '../checks/live/live-check-messages.ts';
+import type { LiveVerdict } from '../checks/live/live-check-messages.ts';
+import type { RunVerdict } from '../checks/model/run-verdict.ts';
+import type { CheckProgress, FindingOrigin } from '../checks/model/verdict.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { writeFindings } from '../trace-tasks/trace-writer.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
-import type { FaultId } from '../trace/model/events.ts';
+import type { EventId, FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
-import type { TraceInfo, TraceTotals } from '../trace/model/queries.ts';
+import type { RunHighlights, TraceInfo, TraceTotals } from '../trace/model/queries.ts';
 import { getLeaderlessTimeMs } from '../trace/model/leaderless-periods.ts';
-import type { LeaderlessPeriodRow, NewFinding } from '../trace/model/rows.ts';
-import { evaluateExpectation, type FinishedRunObservations, type RunAudit } from './expectations.ts';
+import type { LeaderlessPeriodRow } from '../trace/model/rows.ts';
+import {
+  addDiskFindings,
+  checkFinishedRun,
+  countWriteLosses,
+  type RunAudit,
+  type WriteLosses,
+} from './check-finished-run.ts';
+import { evaluateExpectation, type FinishedRunObservations } from './expectations.ts';
 import { appliesToRun, isWholeRunExpectation, type Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
 import { createUnevaluatedResult, skipIfUnobservable } from './performing/unevaluated-expectations.ts';
 import { getAppVersion } from '../runtime/version.ts';
+import { pluralizePlain } from '../text/words.ts';
 import { getSystem } from '../systems/systems.ts';
 import type { RunSystem } from '../trace/model/run-system.ts';
 import type { Scenario } from './scenario.ts';
-import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
-import { describeMissingEvidence, isBeyondCoverage } from '../checks/model/rule-needs.ts';
 
 export interface ScenarioResult {
   ok: boolean;
@@ -39,6 +45,7 @@ export interface ScenarioResult {
   failure: string | null;
   /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
   interrupted: boolean;
+  /** The scenario's expectations, followed by any unmet expectation that every scenario has implicitly. */
   expectations: ExpectationResult[];
   elections: {
     term: number;
@@ -69,10 +76,14 @@ export interface ScenarioResult {
   downUnasked?: { node: string; atMs: number; how: string; error: string | null }[];
   /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
   ballots?: BallotOutcomeCounts[];
-  /** Client operation counts. `lost` is null if it cannot be determined. */
-  operations: { invoked: number; acknowledged: number; failed: number; unknown: number; lost: number | null };
+  /** The longest time in which clients waited and none got an answer. Null if there was none, or it is unknown. */
+  longestDowntime: { atMs: number; ms: number } | null;
+  operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
   messages: { sent: number; delivered: number; dropped: number };
-  findings: { rule: string; text: string }[];
+  /** The number of violations, including those that were not kept as findings. */
+  violations: number;
+  /** The findings in time order. `events` are the ids of the events that prove a finding. */
+  findings: { rule: string; text: string; atMs: number; origin: FindingOrigin; events: readonly EventId[] }[];
   /** For a user's program: what its author should know, although it does not fail the run. */
   notices?: { about: string; node: string; atMs: number; text: string }[];
   /** The verdict of every applicable rule, including `linearizability`. `unknown` never counts as a pass. */
@@ -105,11 +116,8 @@ export interface FinishedScenarioRun {
    */
   readonly overMs?: number;
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
-  /**
-   * The verdict of the checks that ran during the run, whose findings are already in the trace. If absent,
-   * the trace is checked after the run.
-   */
-  readonly verdict?: RunVerdict | undefined;
+  /** The verdict of the checks that ran during the run, if any did. */
+  readonly verdict?: LiveVerdict | undefined;
   /** Receives progress updates while the trace is checked. */
   readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
   /** Returns the memory use of the run's processes. Called after all other work has finished. */
@@ -127,43 +135,34 @@ export async function evaluateScenario(
 ): Promise<ScenarioResult> {
   const reaper = new ChildProcessReaper();
   try {
-    const { onChecking: onProgress = () => undefined } = run;
-    // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
-    // this process.
-    const [verdict, audited] = await Promise.all([
-      run.verdict ?? checkTraceFile(run.traceFile, reaper, { onProgress }).then(toRunVerdict),
-      Promise.resolve(reaper).then(audit),
-    ]);
     const reader = await TraceReaderProcess.open(run.traceFile, reaper);
     try {
-      const [info, totals, { elections }, { leaderless }, { faults }] = await Promise.all([
-        reader.query('info', {}),
-        reader.query('totals', {}),
-        reader.query('elections', {}),
-        reader.query('leaderless', {}),
-        reader.query('faults', {}),
-      ]);
+      const info = await reader.query('info', {});
+      // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
+      // this process.
+      const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, audited] =
+        await Promise.all([
+          checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking),
+          reader.query('totals', {}),
+          reader.query('elections', {}),
+          reader.query('leaderless', {}),
+          reader.query('faults', {}),
+          reader.query('keyMoments', {}),
+          Promise.resolve(reaper).then(audit),
+        ]);
       const { gaps, durationNs, runId } = info;
-      const ofDisks = (audited.disks ?? []).flatMap(({ stateFlaw }): NewFinding[] =>
-        stateFlaw === null
-          ? []
-          : [{ rule: 'state-machine-safety', atNs: durationNs, event: null, text: stateFlaw, events: [] }],
-      );
-      const findings = [...verdict.findings, ...ofDisks];
-      await writeFindings(run.traceFile, runId, run.verdict ? ofDisks : findings, reaper);
-      const { named } = run;
-      const doubts = listDoubts(verdict, info);
-      const lost = lostWrites(audited, verdict, info);
+      const verdict = addDiskFindings(checked, audited, info);
+      const unrecorded = verdict.findings.filter(({ isRecorded }) => !isRecorded);
+      await writeFindings(run.traceFile, runId, unrecorded, reaper);
       const outcome = {
         elections,
         leaderless,
         ballots: totals.ballots ?? [],
         faults,
-        named,
+        named: run.named,
         audit: audited,
-        lost,
-        findings,
-        doubts,
+        losses: countWriteLosses(audited, verdict, info),
+        verdict,
         gaps,
         operations: totals.operations,
         durationNs,
@@ -171,7 +170,7 @@ export async function evaluateScenario(
       };
       const isProgram = run.engine === 'process' && getSystem(info.system?.id).needsProgram === true;
       return {
-        ...result(run, info, totals, verdict, outcome),
+        ...result(run, info, totals, unanswered, outcome),
         ...(isProgram && { notices: await readNotices(reader, durationNs) }),
       };
     } finally {
@@ -197,19 +196,6 @@ async function readNotices(
   );
 }
 
-/** Describes the unknown rules that fail `noFinding`. Unless the trace has a gap, a rule that the system can never show does not. */
-export function listDoubts(
-  { rules }: Pick<RunVerdict, 'rules'>,
-  { coverage, gaps }: Pick<TraceInfo, 'coverage' | 'gaps'>,
-): string[] {
-  return rules
-    .filter((one) => one.verdict === 'unknown' && (gaps > 0 || !isBeyondCoverage(one.rule, one, coverage)))
-    .map(
-      ({ rule, reason }) =>
-        `${rule} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`,
-    );
-}
-
 /** True if the expectation has failed in a way that no continuation of the run could reverse. */
 function hasFailedPermanently(
   { noFinding, acknowledgedWritesLost, gaps, memoryUnder }: Expectation,
@@ -219,27 +205,35 @@ function hasFailedPermanently(
 }
 
 /**
- * Returns the number of acknowledged writes that are missing from the nodes' disks. If the disk audit is
- * absent or incomplete, falls back to the verdict of the `acknowledged-never-lost` rule, which checked every write in
- * the trace. For a user's program, only the final reads can show that nothing was lost.
+ * Evaluates what every scenario expects without saying so: a complete trace, and no findings other than the
+ * expected ones. Returns only the unmet expectations that the scenario's own do not already show.
  */
-function lostWrites(
-  { isWhole, lost, areWritesReadBack }: RunAudit,
-  { rules }: RunVerdict,
-  { coverage, gaps }: TraceInfo,
-): number | null {
-  if (isWhole === true && lost !== undefined) return lost.length;
-  if (areWritesReadBack !== undefined) {
-    const isLinearizable = rules.some(
-      ({ rule, verdict }) => rule === LINEARIZABILITY_CHECK_ID && verdict === 'holds',
-    );
-    return areWritesReadBack && isLinearizable && gaps === 0 ? 0 : null;
+function listImplicitFailures(
+  { bug }: Scenario,
+  expect: readonly Expectation[],
+  { status, statusReason, gaps }: TraceInfo,
+  { findings }: RunVerdict,
+): ExpectationResult[] {
+  const failures: ExpectationResult[] = [];
+  const expected: string[] = expect.flatMap(({ finding }) => finding ?? []);
+  const unexpected = findings.filter(({ rule }) => !expected.includes(rule));
+  // One violation often causes others. A scenario with a planted bug therefore requires only its expected
+  // findings, and tolerates additional ones.
+  const isPlanted = bug !== undefined && expected.length > 0;
+  if (unexpected[0] !== undefined && !isPlanted && expect.every(({ noFinding }) => noFinding === undefined)) {
+    const measured = [...new Set(unexpected.map(({ rule }) => rule))].join(', ');
+    failures.push({ text: 'no unexpected findings', met: false, measured, atMs: unexpected[0].atNs / 1e6 });
   }
-  const id = 'acknowledged-never-lost';
-  const status = rules.find(({ rule }) => rule === id);
-  if (status === undefined || describeMissingEvidence(id, coverage) !== undefined) return null;
-  const hasNoWrites = gaps === 0 && isBeyondCoverage(id, status, coverage);
-  return status.verdict === 'holds' || hasNoWrites ? 0 : (status.lostWrites ?? null);
+  const text = 'a complete trace';
+  if (status !== 'complete')
+    failures.push({
+      text,
+      met: false,
+      measured: `truncated${statusReason === null ? '' : `: ${statusReason}`}`,
+    });
+  else if (gaps > 0 && expect.every((one) => one.gaps === undefined))
+    failures.push({ text, met: false, measured: pluralizePlain(gaps, 'gap') });
+  return failures;
 }
 
 function downUnasked(faults: FinishedRunObservations['faults']): NonNullable<ScenarioResult['downUnasked']> {
@@ -255,10 +249,10 @@ function result(
   run: FinishedScenarioRun,
   info: TraceInfo,
   totals: TraceTotals,
-  verdict: RunVerdict,
+  unanswered: RunHighlights['unanswered'],
   outcome: FinishedRunObservations,
 ): ScenarioResult {
-  const { elections, leaderless, lost, findings, memory } = outcome;
+  const { elections, leaderless, losses, verdict, memory } = outcome;
   const { scenario, failure, engine, interrupted } = run;
   const expect = scenario.expect.filter((expectation) => appliesToRun(expectation, info));
   const expectations = [
@@ -270,16 +264,11 @@ function result(
       if (interrupted && !hasFailedPermanently(expectation, met)) return createUnevaluatedResult(met.text);
       return met.met || run.overMs === undefined ? met : { ...met, atMs: run.overMs };
     }),
+    ...listImplicitFailures(scenario, expect, info, verdict),
   ];
   const unasked = downUnasked(outcome.faults);
-  const isComplete = info.status === 'complete' && info.gaps === 0;
-  const expected = expect.flatMap(({ finding }) => finding ?? []);
-  // One violation often causes others. A scenario with a planted bug therefore requires only its expected
-  // findings (rule violations), and tolerates additional ones.
-  const isPlanted = scenario.bug !== undefined && expected.length > 0;
-  const isAsFound = isPlanted || findings.every(({ rule }) => expected.some((one) => one === rule));
   return {
-    ok: failure === null && !interrupted && expectations.every(({ met }) => met) && isComplete && isAsFound,
+    ok: failure === null && !interrupted && expectations.every(({ met }) => met),
     engine,
     system: info.system ?? { id: getSystem().id, version: getAppVersion() },
     protocol: info.protocol,
@@ -303,14 +292,19 @@ function result(
     })),
     ...(unasked.length === 0 ? {} : { downUnasked: unasked }),
     ...(totals.ballots === undefined ? {} : { ballots: totals.ballots }),
-    operations: { ...totals.operations, lost },
+    longestDowntime: unanswered && {
+      atMs: unanswered.fromNs / 1e6,
+      ms: (unanswered.toNs - unanswered.fromNs) / 1e6,
+    },
+    operations: { ...totals.operations, ...losses },
     messages: totals.messages,
-    findings: findings.map(({ rule, text }) => ({ rule, text })),
-    rules: verdict.rules.map(({ rule: id, reason = null, lostWrites: _lost, ...standing }) => ({
-      id,
-      ...standing,
-      reason,
-    })),
+    violations: verdict.violations,
+    findings: verdict.findings.map(({ rule, text, atNs, origin, events }) => {
+      return { rule, text, atMs: atNs / 1e6, origin, events };
+    }),
+    rules: verdict.rules.map(({ id, verdict: outcome, checked, violations, reason }) => {
+      return { id, verdict: outcome, checked, violations, reason };
+    }),
     memory,
     trace: {
       file: run.traceFile,

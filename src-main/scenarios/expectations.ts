@@ -1,6 +1,6 @@
 /** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
+import type { RunVerdict } from '../checks/model/run-verdict.ts';
 import { isMember } from '../consensus/members.ts';
-import type { AckTimesAndElectionTerms, DiskAuditResult } from '../node/audit/audit-messages.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
@@ -8,12 +8,10 @@ import { formatShortSize } from '../text/amounts.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/rows.ts';
 import { formatMilliseconds } from '../text/time-format.ts';
 import { pluralizePlain } from '../text/words.ts';
+import type { RunAudit, WriteLosses } from './check-finished-run.ts';
 import { parseWriteAvailabilityExpectation, type WriteAvailabilityExpectation } from './expected-writes.ts';
 import type { CountBounds, Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
-
-/** What the audit read from the trace and, if the lab can read the system's disks, from those. */
-export type RunAudit = AckTimesAndElectionTerms & Partial<DiskAuditResult>;
 
 export interface FinishedRunObservations {
   readonly elections: readonly ElectionRow[];
@@ -24,11 +22,8 @@ export interface FinishedRunObservations {
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   readonly audit: RunAudit;
-  /** The number of acknowledged writes that were lost, or null if it cannot be determined. */
-  readonly lost: number | null;
-  readonly findings: readonly { readonly rule: string; readonly text: string }[];
-  /** For each rule that could not be checked (verdict `unknown`), a short explanation of why. */
-  readonly doubts: readonly string[];
+  readonly losses: WriteLosses;
+  readonly verdict: RunVerdict;
   readonly gaps: number;
   readonly operations: { readonly invoked: number; readonly acknowledged: number };
   /** Peak memory of each process. Empty in the simulation and on systems that do not report it. */
@@ -53,12 +48,13 @@ export function evaluateExpectation(
   const { newLeaderWithin, logCompacted, finding, noFinding, gaps, memoryUnder } = expectation;
   const { leaderChanges, termsWithoutLeader, ballotsOutbid } = expectation;
   const { noLeaderChange, acknowledged } = expectation;
-  const { audit, findings, doubts } = outcome;
+  const { audit, verdict } = outcome;
   if (newLeaderWithin !== undefined) return checkNewLeader(newLeaderWithin, outcome.elections);
   if (logCompacted !== undefined) return checkCompacted(audit);
   if (finding !== undefined) {
+    const { findings } = verdict;
     const found = findings.find(({ rule }) => finding.some((wanted) => wanted === rule));
-    const others = findings.map(({ rule }) => rule).join(', ') || 'nothing';
+    const others = [...new Set(findings.map(({ rule }) => rule))].join(', ') || 'nothing';
     const measured =
       found === undefined ? others : finding.length === 1 ? found.text : `${found.rule}: ${found.text}`;
     const whose = finding.length > 3 ? 'any expected rule' : finding.join(' or ');
@@ -66,8 +62,11 @@ export function evaluateExpectation(
   }
   if (noFinding !== undefined) {
     // An unknown verdict never counts as a pass.
-    const [found] = [...findings.map(({ text }) => text), ...doubts];
-    return { text: 'no findings', met: found === undefined, measured: found ?? 'none' };
+    const [doubt] = verdict.doubts.map(
+      ({ id, reason }) =>
+        `${id} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`,
+    );
+    return { text: 'no findings', met: verdict.ok, measured: verdict.findings[0]?.text ?? doubt ?? 'none' };
   }
   if (acknowledged !== undefined) return checkAcknowledged(acknowledged, outcome);
   if (gaps !== undefined)
@@ -83,9 +82,14 @@ export function evaluateExpectation(
   if (writes?.during !== undefined) return checkWrites(writes, writes.during, outcome);
   if (noLeaderChange?.during !== undefined)
     return checkLeaderChanges({ atMost: 0, during: noLeaderChange.during }, outcome);
-  const { lost } = outcome;
-  const measured = lost === null ? 'unknown' : `${lost} lost`;
-  return { text: 'no acknowledged writes lost', met: lost === 0, measured };
+  return checkWritesKept(outcome.losses);
+}
+
+/** A write on fewer disks than a quorum is not lost yet, but the next leader need not have it. */
+function checkWritesKept({ lost, underReplicated }: WriteLosses): ExpectationResult {
+  const atRisk = underReplicated ? `, and ${underReplicated} on fewer disks than a quorum` : '';
+  const measured = lost === null ? 'unknown' : `${lost} lost${atRisk}`;
+  return { text: 'no acknowledged writes lost', met: lost === 0 && !underReplicated, measured };
 }
 
 function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): ExpectationResult {

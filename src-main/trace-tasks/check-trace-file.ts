@@ -5,13 +5,10 @@
 import { statSync } from 'node:fs';
 import type { ModelOptions } from '../checks/histories/interpret.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
-import { summarizeViolation } from '../checks/model/linearizability/summarize-violation.ts';
-import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { CheckRequest, MessageFromChecker } from '../checks/trace/check-messages.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import { runChildTask } from '../processes/child-task.ts';
-import type { RunVerdict } from '../checks/live/live-check-messages.ts';
 import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
@@ -68,33 +65,4 @@ function limitsFor(file: string): ProcessLimits {
   const bytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   const wallMsMax = Math.max(MS_MAX_AT_LEAST, Math.round((bytes / MIB) * MS_PER_MIB_MAX));
   return { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 2 * wallMsMax, wallMsMax };
-}
-
-/** Combines the results of the rule checks and the linearizability check into one verdict. */
-export function toRunVerdict({ rules, linearizability }: TraceCheckResult): RunVerdict {
-  const { verdict, operations, reason, explanation, evidence } = linearizability;
-  const isFlawed = verdict === 'not-linearizable';
-  const few = explanation?.contradiction ?? [];
-  const atNs = explanation?.failsAt ?? 0;
-  const text = summarizeViolation(explanation?.key ?? null, few);
-  const events = evidence.map(({ id }) => id);
-  const flaw = { rule: LINEARIZABILITY_CHECK_ID, atNs, event: events.at(-1) ?? null, text, events };
-  return {
-    rules: [
-      ...rules.map(({ id: rule, findings: _findings, reason, ...standing }) => ({
-        rule,
-        ...standing,
-        ...(reason === null ? {} : { reason }),
-      })),
-      {
-        rule: LINEARIZABILITY_CHECK_ID,
-        verdict: isFlawed ? 'violated' : verdict === 'linearizable' ? 'holds' : 'unknown',
-        checked: operations,
-        violations: isFlawed ? 1 : 0,
-        ...(reason === null ? {} : { reason }),
-      },
-    ],
-    keys: linearizability.keys,
-    findings: [...rules.flatMap(({ findings }) => findings), ...(isFlawed ? [flaw] : [])],
-  };
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed } from 'vue';
-import { countOutcomes } from '../../src-main/api/index.ts';
+import { countOutcomes, formatViolationCount } from '../../src-main/api/index.ts';
 import { runCommand } from '../commands/registry.ts';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import { pluralize } from '../wording/format.ts';
@@ -16,7 +16,7 @@ const mark = computed(() => {
     return {
       icon: ShieldAlert,
       tone: 'text-violation font-semibold',
-      text: pluralize(checks.violations, 'finding'),
+      text: formatViolationCount(checks.count),
     };
   if (checks.rules.length === 0) return null;
   const { holds, unknown } = countOutcomes(checks.applicableRules);

@@ -4,6 +4,7 @@ import { getCommandAvailability, defineCommands, runCommand } from '../commands/
 import ChoiceRow from '../components/ChoiceRow.vue';
 import WorkPane from '../components/WorkPane.vue';
 import CheckingState from '../features/checks/CheckingState.vue';
+import { listFindingNotes } from '../features/checks/check-rows.ts';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import FindingsList from '../features/checks/FindingsList.vue';
 import RulesTable from '../features/checks/RulesTable.vue';
@@ -19,6 +20,7 @@ const form = ref<'drawing' | 'table'>('drawing');
 const list = useTemplateRef('list');
 
 const explanation = computed(() => checks.check?.linearizability.explanation ?? null);
+const notes = computed(() => listFindingNotes(checks.check));
 const nothingFound = computed(() => {
   if (checks.rules.length === 0) return 'Violations will appear here, in time order.';
   const unknown = checks.rules.filter(({ verdict }) => verdict === 'unknown').length;
@@ -110,13 +112,9 @@ onUnmounted(dispose);
             <summary class="cursor-pointer text-accent">A bug was planted in these nodes. Which one?</summary>
             <p class="mt-1">{{ run.summary.verdict.planted }}</p>
           </details>
+          <p v-for="note in notes" :key="note" class="px-4 pt-2 text-t2">{{ note }}</p>
           <p v-if="checks.findings.length === 0" class="px-4 py-3 text-t2">{{ nothingFound }}</p>
-          <FindingsList
-            v-else
-            :findings="checks.findings"
-            :explanation="explanation"
-            :as-table="form === 'table'"
-          />
+          <FindingsList v-else :findings="checks.findings" :as-table="form === 'table'" />
         </section>
         <section
           class="border-y border-line @min-[76rem]:w-[30rem] @min-[76rem]:shrink-0 @min-[76rem]:overflow-y-auto @min-[76rem]:border-y-0 @min-[76rem]:border-r"

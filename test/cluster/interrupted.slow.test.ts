@@ -26,15 +26,16 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /**
  * Runs a scenario through the CLI.
- * @param until Sends SIGINT once stderr matches this pattern.
+ * @param until Sends the signal once stderr matches this pattern.
  */
 function lab(
   args: readonly string[],
   until?: RegExp,
   file = 'ended.yaml',
+  { command = 'run', signal = 'SIGINT' }: { command?: string; signal?: NodeJS.Signals } = {},
 ): Promise<{ code: number | null; result: unknown; said: string }> {
   const env = { ...process.env, QUORUM_LAB_HOME: path.join(folder, 'home') };
-  const child = spawn(process.execPath, [cli, 'run', file, '--json', ...args], { cwd: folder, env });
+  const child = spawn(process.execPath, [cli, command, file, '--json', ...args], { cwd: folder, env });
   let [said, answer] = ['', ''];
   let isAsked = false;
   child.stdout.on('data', (text: Buffer) => (answer += text.toString()));
@@ -42,7 +43,7 @@ function lab(
     said += text.toString();
     if (isAsked || until?.test(said) !== true) return;
     isAsked = true;
-    child.kill('SIGINT');
+    child.kill(signal);
   });
   return new Promise((resolve) =>
     child.on('close', (code) => resolve({ code, said, result: JSON.parse(answer || 'null') as unknown })),
@@ -54,8 +55,9 @@ it.each([
   ['on real processes, by --for', ['--for', '2s'], undefined],
   ['in the simulation, by --for', ['--engine', 'simulation', '--for', '2s'], undefined],
 ] as const)('a run that is stopped early reports failure: %s', async (_, args, until) => {
-  const { code, result } = await lab(args, until);
+  const { code, result, said } = await lab(args, until);
   expect(code).toBe(1);
+  expect(said).not.toContain('no leader');
   expect(result).toMatchObject({
     ok: false,
     interrupted: true,
@@ -65,6 +67,14 @@ it.each([
       { text: 'no findings', met: false, judged: false },
     ],
   });
+});
+
+it('a fork on real processes shuts down gracefully at SIGTERM', async (context) => {
+  if (process.platform === 'win32') context.skip('Windows cannot send SIGTERM');
+  await lab(['--engine', 'simulation', '--for', '1s', '--trace', 'original.qlab']);
+  const args = ['--at', '900ms', '--for', '10m', '--engine', 'process'];
+  const { result } = await lab(args, /3 nodes, run/, 'original.qlab', { command: 'fork', signal: 'SIGTERM' });
+  expect(result).toMatchObject({ interrupted: true, recorded: { complete: true, gaps: 0 } });
 });
 
 it('an interrupted simulation reports its progress while it finishes', async (context) => {

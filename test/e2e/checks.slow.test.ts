@@ -45,7 +45,7 @@ inAnyWindow('the Checks view for a run with a violation', (open) => {
     expect(rules.findIndex((text) => text.includes('holds'))).toBeGreaterThan(
       rules.findLastIndex((text) => text.includes('violated')),
     );
-    await expect.poll(() => mark(page).textContent()).toMatch(/\d+ findings?/);
+    await expect.poll(() => mark(page).textContent()).toMatch(/\d+ violations?/);
 
     const finding = page.locator('[data-finding="lease-and-read-index"]').first();
     const before = await page.getByTestId('cursor').textContent();
@@ -90,7 +90,7 @@ inWindow('desktop', 'the Checks view for a run without violations', (open) => {
       .toMatch(/holds/);
     for (const verdict of await page.locator('[data-rule]').allTextContents())
       expect(verdict).toMatch(/^\s*(holds|not exercised)/);
-    await expect.poll(() => mark(page).textContent()).toMatch(/1 finding/);
+    await expect.poll(() => mark(page).textContent()).toMatch(/1 violation/);
     await expectAccessible(page);
     await checkAllSizes(window, 'checks-clean');
     // The name of a rule links to its full description in Help.

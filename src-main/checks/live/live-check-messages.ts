@@ -40,7 +40,8 @@ export type MessageFromLiveChecker =
   | { kind: 'finished'; standing: LiveCheckStatus; findings: readonly NewFinding[] }
   | { kind: 'failed'; error: string };
 
-export interface RunVerdict {
+/** The final status of the live checks. */
+export interface LiveVerdict {
   readonly rules: LiveCheckStatus['rules'];
   readonly keys: number;
   /** The first findings of each rule, in order of arrival. */

@@ -58,6 +58,8 @@ export interface RuleReport {
   readonly lostWrites?: number;
   /** The reason why the verdict is unknown. */
   readonly reason?: string;
+  /** Set if the verdict is unknown only because the trace's source cannot record the evidence. */
+  readonly isBeyondCoverage?: true;
 }
 
 type Handler = (event: EventPayload, at: EventHeader) => void;
@@ -188,14 +190,14 @@ export class InvariantChecker {
   #report({ id, checked, lostWrites }: InvariantRule): RuleReport {
     const { findings, doubts, coverage } = this.#watch;
     const violations = findings.count(id);
-    const reason =
-      (describeMissingEvidence(id, coverage) === undefined ? findings.explainWithheld(id) : undefined) ??
-      doubts.get(id) ??
-      explainCoverageGap(id, coverage, checked);
+    const unobservable = describeMissingEvidence(id, coverage) ?? findings.explainWithheld(id);
+    const doubt = unobservable === undefined ? doubts.get(id) : undefined;
+    const reason = unobservable ?? doubt ?? explainCoverageGap(id, coverage, checked);
     const lost = lostWrites === undefined ? undefined : { lostWrites };
     if (violations > 0) return { rule: id, verdict: 'violated', checked, violations, ...lost };
-    if (reason !== undefined) return { rule: id, verdict: 'unknown', checked, violations, reason };
-    return { rule: id, verdict: 'holds', checked, violations };
+    if (reason === undefined) return { rule: id, verdict: 'holds', checked, violations };
+    const unknown = { rule: id, verdict: 'unknown', checked, violations, reason } as const;
+    return doubt === undefined ? { ...unknown, isBeyondCoverage: true } : unknown;
   }
 
   /**

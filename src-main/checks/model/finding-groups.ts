@@ -1,6 +1,7 @@
 /** Groups findings for display. One mistake often violates several rules, and each of them many times. */
 import { pluralizePlain } from '../../text/words.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
+import { LINEARIZABILITY_CHECK_ID } from './rule-book.ts';
 
 interface GroupableFinding {
   readonly rule: string;
@@ -50,6 +51,16 @@ export function splitByRule<F extends { readonly rule: string }>(findings: reado
 /** Describes the findings that are omitted from a list, such as `3 more findings of this rule`. */
 export function describeOmittedFindings(count: number): string {
   return `${pluralizePlain(count, 'more finding')} of this rule`;
+}
+
+/**
+ * Returns the repeats that a brief list must still name. Each linearizability finding is about another key, so
+ * it is not a mere repeat.
+ */
+export function listDistinctRepeats<F extends { readonly rule: string }>({
+  repeats,
+}: RuleFindings<F>): readonly F[] {
+  return repeats.filter(({ rule }) => rule === LINEARIZABILITY_CHECK_ID);
 }
 
 /** The heading above the findings that follow the first one of a group. */

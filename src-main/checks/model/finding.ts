@@ -27,7 +27,7 @@ export function toEventRef({ source, incarnation, seq, atNs }: EventHeader): Eve
 }
 
 /** The maximum number of findings to keep per rule. Further findings add little. */
-const FINDINGS_MAX = 16;
+export const FINDINGS_MAX = 16;
 
 export class FindingCollector {
   readonly all: Finding[] = [];

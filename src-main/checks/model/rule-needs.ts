@@ -66,19 +66,3 @@ export function explainCoverageGap(rule: CheckId, coverage: Coverage, checked: n
     return coverage.excludedRules === undefined ? undefined : 'the run contains nothing to check';
   return `the trace records ${formatAspectList(partial, 'and')} only partially, and the recorded part contains nothing to check`;
 }
-
-/**
- * True if a rule is unknown only because of what the trace's source can record, and not because events are
- * missing or inconclusive. Such a rule does not fail a run.
- */
-export function isBeyondCoverage(
-  rule: string,
-  status: { readonly verdict: string; readonly checked: number; readonly reason?: string | null },
-  coverage: Coverage,
-): boolean {
-  if (status.verdict !== 'unknown' || !Object.hasOwn(REQUIRED_TRACE_COVERAGE_BY_CHECK, rule)) return false;
-  if (coverage.excludedRules?.[rule] !== undefined) return true;
-  if (Object.values(UNREADABLE_MESSAGES).some((one) => one === status.reason)) return true;
-  const reason = explainCoverageGap(rule as CheckId, coverage, status.checked);
-  return reason !== undefined && reason === status.reason;
-}

@@ -4,7 +4,7 @@
  */
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
-import type { Finding } from './finding.ts';
+import type { FindingRow } from '../../trace/model/rows.ts';
 import type { ViolationExplanation } from './linearizability/explain.ts';
 import type { WitnessReport } from './linearizability/witness.ts';
 import type { StaleReadStatistics } from './staleness.ts';
@@ -18,9 +18,21 @@ export interface EvidenceEvent {
   readonly text: string;
 }
 
-export interface FindingWithEvidence extends Finding {
+/**
+ * Where a finding came from. A check of the `trace` can be repeated. The other two are stored by the run:
+ * `disks` is from comparing the nodes' disks with the trace, and `run` is any other finding for which the trace
+ * lacks the evidence.
+ */
+export type FindingOrigin = 'trace' | 'disks' | 'run';
+
+export interface FindingWithEvidence extends FindingRow {
   /** Descriptions of the finding's `events`, omitting any that are not in the trace. */
   readonly evidence: readonly EvidenceEvent[];
+  readonly origin: FindingOrigin;
+  /** True if the trace's table `finding` has this violation, possibly in other words. */
+  readonly isRecorded: boolean;
+  /** Set for a linearizability violation that the search of the whole history explained. */
+  readonly explanation?: ViolationExplanation;
 }
 
 export interface RuleVerdict {
@@ -35,9 +47,17 @@ export interface RuleVerdict {
   readonly findings: readonly FindingWithEvidence[];
   /** The reason why the verdict is unknown. */
   readonly reason: string | null;
+  /** Set if the verdict is unknown only because the trace's source cannot record the evidence. */
+  readonly isBeyondCoverage?: true;
+  /** The number of recorded findings that the check examined and did not confirm. Set only if the rule holds. */
+  readonly unconfirmed?: number;
 }
 
-export interface LinearizabilityVerdict {
+/** Each key that is not linearizable counts as one violation. */
+export interface LinearizabilityVerdict extends Pick<
+  RuleVerdict,
+  'violations' | 'findings' | 'isBeyondCoverage' | 'unconfirmed'
+> {
   readonly verdict: 'linearizable' | 'not-linearizable' | 'unknown';
   /**
    * The model used: `kv` for the lab's own runs, otherwise the model that fits the history. Null if no model
@@ -47,25 +67,25 @@ export interface LinearizabilityVerdict {
   readonly keys: number;
   readonly operations: number;
   readonly ms: number;
-  /**
-   * The reason why the verdict is unknown. If the trace has discarded too many events to be checked again,
-   * this field also describes any violation that was found during the run.
-   */
+  /** The reason why the verdict is unknown. */
   readonly reason: string | null;
   /** The result of checking the history against the order in which the nodes applied it. */
   readonly witness: WitnessReport;
-  /** The explanation for the first key found to be non-linearizable. */
+  /** The explanation of the earliest violation. */
   readonly explanation: ViolationExplanation | null;
-  /** The invocations and returns that contradict each other, in time order. */
+  /** The invocations and returns that `explanation` cites, in time order. */
   readonly evidence: readonly EvidenceEvent[];
 }
 
+/** Includes the findings that only the run could make. Print it through `toRunVerdict`. */
 export interface TraceCheckResult {
   /** The protocol of the run, which determines the terminology of the findings. */
   readonly protocol: string;
-  /** The run's system and the number of gaps in its trace. Both are absent for the lab's own nodes and for imports. */
+  /** The run's system. Absent for the lab's own nodes and for imports. */
   readonly system?: RunSystem;
-  readonly gaps?: number;
+  readonly gaps: number;
+  /** When the run started, in ISO 8601 format. */
+  readonly startedAt: string;
   /** What the trace records. A rule that needs evidence that was not recorded gets the verdict `unknown`. */
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];

@@ -6,26 +6,28 @@ import type { ModelOptions } from '../histories/interpret.ts';
 import { checkHistoryLinearizability, checkOperationsAgainstModel } from '../histories/check-history.ts';
 import type { ViolationExplanation } from '../model/linearizability/explain.ts';
 import { keyValueModel } from '../model/linearizability/models/register.ts';
+import { summarizeViolation } from '../model/linearizability/summarize-violation.ts';
 import { verifyWitnessOrder } from '../model/linearizability/witness.ts';
+import { addRecordedFindings, toRecordedFinding, type RecheckScope } from '../model/recorded-findings.ts';
 import { LINEARIZABILITY_CHECK_ID } from '../model/rule-book.ts';
 import { explainCoverageGap } from '../model/rule-needs.ts';
-import type { StaleReadStatistics } from '../model/staleness.ts';
+import { SEARCH_VERDICTS, toLinearizabilityRule, toRuleVerdict } from '../model/run-verdict.ts';
 import type {
   CheckProgress,
-  EvidenceEvent,
+  FindingWithEvidence,
   LinearizabilityVerdict,
   RuleVerdict,
   TraceCheckResult,
 } from '../model/verdict.ts';
 import { DEFAULT_SEARCH_LIMITS, type SearchLimits } from '../judge/judge.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
-import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
-import type { EventDetail } from '../../trace/model/rows.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
-import { toEventDetail, findEvent } from '../../trace/reader/queries/event-rows.ts';
+import { queryFindings } from '../../trace/reader/queries/overview.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import { EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../trace/reader/rows.ts';
+import { readEventsOfKinds } from '../../trace/reader/rows.ts';
+import { readCitedKey, readContradictionEvidence, readEvidence } from './evidence.ts';
 import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
 import { readOperations, type TraceOperations } from './operations.ts';
 import { readProtocolSettings } from './run-options.ts';
@@ -45,18 +47,21 @@ export interface CheckOptions {
   readonly tell?: (progress: CheckProgress) => void;
 }
 
-interface TraceContents extends Pick<TraceCheckResult, 'system' | 'gaps'> {
-  readonly protocol: string;
-  readonly coverage: Coverage;
-  readonly rules: readonly RuleVerdict[];
-  readonly events: number;
-  readonly untilNs: Nanoseconds;
+interface TraceContents extends Omit<TraceCheckResult, 'linearizability' | 'ms'> {
   /** The client operations, or a verdict on them if they cannot be checked from the trace. */
   readonly clients: TraceOperations | LinearizabilityVerdict | readonly HistoryCall[];
-  readonly staleness: StaleReadStatistics | null;
-  readonly isToldLive: boolean;
+  /** The findings that the trace has stored. */
+  readonly recorded: readonly FindingWithEvidence[];
   /** Returns a sentence that every finding at this time must carry. */
   readonly findRemark?: (atNs: Nanoseconds) => string | undefined;
+}
+
+/** The result of the linearizability search, before its violations are turned into findings. */
+interface HistorySearch {
+  readonly verdict: LinearizabilityVerdict;
+  readonly explanations: readonly ViolationExplanation[];
+  /** True if every key was decided. */
+  readonly isExhaustive: boolean;
 }
 
 const EVENTS_PER_CLOCK_CHECK = 4_096;
@@ -72,65 +77,87 @@ export async function checkTrace(
   { foreign = false, limits = DEFAULT_SEARCH_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
 ): Promise<TraceCheckResult> {
   const startedMs = performance.now();
-  const { clients, findRemark, ...read } = readTrace(file, foreign, tell);
-  const cite = (explanation: ViolationExplanation): EvidenceEvent[] => callsIn(file, foreign, explanation);
-  const linearizability =
+  const { clients, recorded, findRemark, ...read } = withTrace(file, foreign, (trace) =>
+    readTrace(trace, tell),
+  );
+  const search =
     'verdict' in clients
-      ? clients
-      : withRemark(await linearizabilityOf(clients, asked, limits, tell, cite), findRemark);
-  const doubt =
-    linearizability.verdict === 'linearizable'
-      ? explainCoverageGap(LINEARIZABILITY_CHECK_ID, read.coverage, linearizability.operations)
-      : undefined;
-  return {
-    ...read,
-    linearizability:
-      doubt === undefined ? linearizability : { ...linearizability, verdict: 'unknown', reason: doubt },
-    ms: Math.round(performance.now() - startedMs),
+      ? { verdict: clients, explanations: [], isExhaustive: false }
+      : await searchHistory(clients, read.coverage, asked, limits, tell);
+  const combine = (findings: readonly FindingWithEvidence[], scope?: RecheckScope): TraceCheckResult => {
+    const ofClients = toLinearizabilityRule({ ...search.verdict, findings });
+    const rules = addRecordedFindings([ofClients, ...read.rules], recorded, scope);
+    const [{ explanation = null, evidence = [] } = {}] = findings;
+    return {
+      ...read,
+      rules: rules.slice(1),
+      linearizability: withRuleVerdict({ ...search.verdict, explanation, evidence }, rules[0] ?? ofClients),
+      ms: Math.round(performance.now() - startedMs),
+    };
   };
+  if (read.isToldLive || search.explanations.length + recorded.length === 0) return combine([]);
+  return withTrace(file, foreign, (trace) =>
+    combine(
+      search.explanations.map((explanation) =>
+        toFinding(trace, explanation, findRemark?.(explanation.failsAt)),
+      ),
+      {
+        isExhaustive: ({ id, verdict }) =>
+          verdict !== 'unknown' && (id !== LINEARIZABILITY_CHECK_ID || search.isExhaustive),
+        // Two searches may blame different operations for the violation on one key.
+        isSame: (one, other) =>
+          one.rule === LINEARIZABILITY_CHECK_ID
+            ? readCitedKey(trace, one.events) === readCitedKey(trace, other.events)
+            : one.event === other.event || one.text === other.text,
+      },
+    ),
+  );
 }
 
-/**
- * Reads everything in one transaction and releases the file, so that the slow linearizability search does not
- * keep the recorder from closing the trace.
- */
-function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgress) => void): TraceContents {
+/** The file is not kept open, so that the slow linearizability search does not keep the recorder from closing it. */
+function withTrace<T>(file: string, foreign: boolean, read: (trace: TraceConnection) => T): T {
   const trace = new TraceConnection(file, { foreign });
-  const { database, protocol, coverage } = trace;
   try {
-    return database.transaction((): TraceContents => {
-      const system = readRunSystem(readRunJsonColumn(database, 'versions'));
-      const ofSystem = system && {
-        system,
-        gaps: Number(database.prepare('SELECT gaps FROM run').pluck().get()),
-      };
-      if (getDiscardedRangeEndNs(database) === 0)
-        return {
-          protocol,
-          ...ofSystem,
-          coverage,
-          ...invariantsOf(trace, tell),
-          clients: system === undefined ? clientsOf(database) : readOperations(database),
-          isToldLive: false,
-        };
-      const { rules, linearizability: clients } = readRecordedVerdicts(trace, (events) =>
-        evidenceOf(trace, events),
-      );
-      const run = database.prepare('SELECT events, duration_ns AS untilNs FROM run').get();
-      return {
-        protocol,
-        ...ofSystem,
-        coverage,
-        ...(run as Pick<TraceContents, 'events' | 'untilNs'>),
-        rules,
-        clients,
-        staleness: null,
-        isToldLive: true,
-      };
-    })();
+    return trace.database.transaction(() => read(trace))();
   } finally {
     trace.close();
   }
+}
+
+function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => void): TraceContents {
+  const { database, protocol, coverage } = trace;
+  const system = readRunSystem(readRunJsonColumn(database, 'versions'));
+  const run = database
+    .prepare('SELECT gaps, started_at AS startedAt, events, duration_ns AS untilNs FROM run')
+    .get() as Pick<TraceContents, 'gaps' | 'startedAt' | 'events' | 'untilNs'>;
+  const recorded = queryFindings(trace).findings.map((row) =>
+    toRecordedFinding(row, readEvidence(trace, row.events)),
+  );
+  const common = { protocol, ...(system && { system }), coverage, ...run, recorded };
+  if (getDiscardedRangeEndNs(database) === 0)
+    return {
+      ...common,
+      ...checkInvariants(trace, run.untilNs, tell),
+      clients: system === undefined ? clientsOf(database) : readOperations(database),
+      isToldLive: false,
+    };
+  const { rules, keys } = readRecordedVerdicts(trace);
+  const ofClients = rules.find(({ id }) => id === LINEARIZABILITY_CHECK_ID);
+  const unknown = { ...notJudged(null), model: 'kv', keys };
+  return {
+    ...common,
+    rules: rules.filter((rule) => rule !== ofClients),
+    clients: ofClients === undefined ? unknown : withRuleVerdict(unknown, ofClients),
+    staleness: null,
+    isToldLive: true,
+  };
+}
+
+function withRuleVerdict(
+  { isBeyondCoverage: _isBeyondCoverage, ...search }: LinearizabilityVerdict,
+  { id: _id, verdict, checked, ...rule }: RuleVerdict,
+): LinearizabilityVerdict {
+  return { ...search, ...rule, verdict: SEARCH_VERDICTS[verdict], operations: checked };
 }
 
 /**
@@ -146,27 +173,41 @@ function clientsOf(database: SqliteDatabase): TraceContents['clients'] {
   }
 }
 
-function withRemark(
-  verdict: LinearizabilityVerdict,
-  findRemark: TraceContents['findRemark'],
-): LinearizabilityVerdict {
-  const { explanation } = verdict;
-  const remark = explanation === null ? undefined : findRemark?.(explanation.failsAt);
-  if (explanation === null || remark === undefined) return verdict;
-  return { ...verdict, explanation: { ...explanation, story: [...explanation.story, remark] } };
+function toFinding(
+  trace: TraceConnection,
+  explanation: ViolationExplanation,
+  remark: string | undefined,
+): FindingWithEvidence {
+  const { key, contradiction, failsAt, story, text } = explanation;
+  const remarks = remark === undefined ? [] : [remark];
+  const evidence = readContradictionEvidence(trace, explanation);
+  const events = evidence.map(({ id }) => id);
+  return {
+    rule: LINEARIZABILITY_CHECK_ID,
+    atNs: failsAt,
+    event: events.at(-1) ?? null,
+    text: [summarizeViolation(key, contradiction), ...remarks].join(' '),
+    events,
+    evidence,
+    origin: 'trace',
+    isRecorded: false,
+    explanation: { ...explanation, story: [...story, ...remarks], text: [text, ...remarks].join('\n') },
+  };
 }
 
-function notJudged(reason: string): LinearizabilityVerdict {
-  const nothing = { model: null, keys: 0, operations: 0, ms: 0, explanation: null, evidence: [] };
+const NO_FINDINGS = { violations: 0, findings: [], explanation: null, evidence: [] } as const;
+
+function notJudged(reason: string | null): LinearizabilityVerdict {
+  const nothing = { model: null, keys: 0, operations: 0, ms: 0, ...NO_FINDINGS };
   return { ...nothing, verdict: 'unknown', reason, witness: verifyWitnessOrder(keyValueModel, []) };
 }
 
-function invariantsOf(
+function checkInvariants(
   trace: TraceConnection,
+  untilNs: Nanoseconds,
   tell: (progress: CheckProgress) => void,
-): Pick<TraceContents, 'rules' | 'events' | 'untilNs' | 'staleness' | 'findRemark'> {
+): Pick<TraceContents, 'rules' | 'events' | 'staleness' | 'findRemark'> {
   const { database } = trace;
-  const untilNs = Number(database.prepare('SELECT duration_ns FROM run').pluck().get());
   const checks = createInvariantChecker({
     facts: readProtocolSettings(database),
   });
@@ -181,76 +222,29 @@ function invariantsOf(
   // Read the end time from the trace, because the checker may not have seen the run's last event if no rule
   // inspects its kind.
   checks.finish(database.prepare('SELECT max(at_ns) FROM event').pluck().get() as number);
-  const rules = checks.reports.map(({ rule, verdict, checked, violations, lostWrites, reason }) => ({
-    id: rule,
-    verdict,
-    checked,
-    violations,
-    ...(lostWrites === undefined ? {} : { lostWrites }),
-    findings: checks.findings
-      .filter((finding) => finding.rule === rule)
-      .map((finding) => ({ ...finding, evidence: evidenceOf(trace, finding.events) })),
-    reason: reason ?? null,
-  }));
+  const findings = checks.findings.map((finding): FindingWithEvidence => {
+    return { ...finding, evidence: readEvidence(trace, finding.events), origin: 'trace', isRecorded: false };
+  });
   return {
-    rules,
+    rules: checks.reports.map((report) =>
+      toRuleVerdict(
+        report,
+        findings.filter(({ rule }) => rule === report.rule),
+      ),
+    ),
     events,
-    untilNs,
     staleness: checks.staleness,
     findRemark: (atNs) => checks.findRemark(atNs),
   };
 }
 
-function evidenceOf(trace: TraceConnection, events: readonly EventId[]): EvidenceEvent[] {
-  return events.flatMap((id) => {
-    const detail = findEvent(trace, id);
-    return detail === null ? [] : [evidenceIn(detail)];
-  });
-}
-
-function evidenceIn({ id, event, text }: EventDetail): EvidenceEvent {
-  return { id, atNs: event.atNs, text };
-}
-
-/**
- * Returns the invocations and returns of the contradicting operations, up to the return that rules out every
- * order.
- */
-function callsIn(
-  file: string,
-  foreign: boolean,
-  { contradiction, failsAt }: ViolationExplanation,
-): EvidenceEvent[] {
-  const trace = new TraceConnection(file, { foreign });
-  try {
-    const find = trace.statement(
-      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind WHERE kind = ? AND at_ns = ?`,
-    );
-    const moments = contradiction.flatMap(({ id, invoked, completed }) => [
-      { id, kind: 'invoke', atNs: invoked },
-      { id, kind: 'complete', atNs: completed },
-    ]);
-    return moments
-      .filter(({ atNs }) => atNs !== null && atNs <= failsAt)
-      .flatMap(({ id, kind, atNs }) =>
-        (find.all(kind, atNs) as EventRow[])
-          .map(parseEventRow)
-          .filter((event) => 'operation' in event && event.operation === id),
-      )
-      .sort((a, b) => a.atNs - b.atNs)
-      .map((event) => evidenceIn(toEventDetail(trace, event)));
-  } finally {
-    trace.close();
-  }
-}
-
-async function linearizabilityOf(
+async function searchHistory(
   clients: TraceOperations | readonly HistoryCall[],
+  coverage: Coverage,
   asked: ModelOptions,
   limits: SearchLimits,
   tell: (progress: CheckProgress) => void,
-  cite: (explanation: ViolationExplanation) => readonly EvidenceEvent[],
-): Promise<LinearizabilityVerdict> {
+): Promise<HistorySearch> {
   const { placed } = 'placed' in clients ? clients : { placed: [] };
   const witness = verifyWitnessOrder(keyValueModel, placed);
   tell({ phase: 'orders', share: 0 });
@@ -263,20 +257,22 @@ async function linearizabilityOf(
     throw new Error(
       'The clients of this run used a key-value store that started empty. Remove --model and --initial.',
     );
-  const { verdict, model, keys, operations, ms, reason, explanation } =
+  const { verdict, model, keys, operations, ms, reason, violatedKeys, undecidedKeys, explanations } =
     'placed' in clients
       ? await checkOperationsAgainstModel(keyValueModel, clients.operations, judging)
       : await checkHistoryLinearizability(clients, asked, judging).catch(rethrowUnsupportedCall);
+  const gap =
+    verdict === 'linearizable'
+      ? explainCoverageGap(LINEARIZABILITY_CHECK_ID, coverage, operations)
+      : undefined;
   return {
-    verdict,
-    model,
-    keys,
-    operations,
-    ms,
-    reason: reason ?? null,
-    witness,
-    explanation,
-    evidence: explanation === null ? [] : cite(explanation),
+    verdict: {
+      ...{ verdict, model, keys, operations, ms, reason: reason ?? null, witness },
+      ...{ ...NO_FINDINGS, violations: violatedKeys },
+      ...(gap !== undefined && { verdict: 'unknown', reason: gap, isBeyondCoverage: true }),
+    },
+    explanations,
+    isExhaustive: undecidedKeys === 0,
   };
 }
 

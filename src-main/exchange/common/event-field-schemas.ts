@@ -276,6 +276,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
         violations: countField,
         lostWrites: optional(countField),
         reason: optional(protocolTextField),
+        isBeyondCoverage: optional(booleanField),
       }),
     ),
   },

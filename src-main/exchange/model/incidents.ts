@@ -56,4 +56,6 @@ export interface IncidentSummary {
   readonly incidents: readonly Incident[];
   /** What the trace cannot show, one point per item. */
   readonly unknowns: readonly string[];
+  /** The verdict as `quorum-lab check` gives it. Null if the trace has not been checked. */
+  readonly checks: { readonly ok: boolean; readonly violations: number } | null;
 }

@@ -1,6 +1,7 @@
 /** The Checks section of a report: the verdict for each rule, and each violation with its evidence. */
 import {
   countOutcomes,
+  describeFindingOrigin,
   describeOmittedFindings,
   groupFindings,
   getRuleOutcome,
@@ -14,6 +15,7 @@ import { getRuleName, getRuleDescription } from '../../../src-renderer/wording/v
 import {
   buildRuleStatusRows,
   getSelectionForFinding,
+  listFindingNotes,
 } from '../../../src-renderer/features/checks/check-rows.ts';
 import { renderViolationDiagram } from './violation-diagram.ts';
 import { html } from './markup.ts';
@@ -30,6 +32,7 @@ export function renderChecksSection(data: ReportData<TimelineImage>): Markup {
     <h2 id="findings">Checks</h2>
     ${checked.error !== undefined && html`<p class="warning">The run could not be checked: ${checked.error}</p>`}
     ${findings.length === 0 && check !== null && renderNoFindings(info, check)}
+    ${listFindingNotes(check).map((note) => html`<p class="muted">${note}</p>`)}
     ${groupFindings(findings).map((group) => renderGroup(group, data))} ${check !== null && verdicts(check)}
   </section>`;
 }
@@ -45,17 +48,17 @@ function verdicts(check: TraceCheckResult): Markup {
       </caption>
       <thead>
         <tr>
-          ${renderHeadingCells('rule', 'verdict', '#compared', 'description')}
+          ${renderHeadingCells('rule', 'verdict', '#compared', '#violations', 'description')}
         </tr>
       </thead>
       <tbody>
-        ${buildRuleStatusRows(check, null).map(({ id, verdict, checked, reason, measured }) => {
+        ${buildRuleStatusRows(check, null).map(({ id, verdict, checked, violations, reason, measured }) => {
           const { name, says, source } = getRuleDescription(id, check.protocol);
           const outcome = getRuleOutcome({ verdict, checked });
           return html`<tr>
             <th scope="row">${name}</th>
             <td class="${outcome === 'not exercised' ? 'muted' : outcome}">${outcome}</td>
-            ${renderNumberCells(checked)}
+            ${renderNumberCells(checked, violations)}
             <td>
               ${says} ${source}${verdict === 'unknown' && reason !== null && `. Unknown because ${reason}.`}
               ${measured !== undefined && html`<br />${measured}`}
@@ -83,13 +86,10 @@ function renderGroup(group: readonly RuleFindings<ReportFinding<TimelineImage>>[
 }
 
 function renderFinding(finding: ReportFinding<TimelineImage>, data: ReportData): Markup {
-  const { rule, atNs, text, evidence, picture, operation } = finding;
-  const {
-    info,
-    checked: { check },
-  } = data;
+  const { rule, atNs, text, evidence, picture, explanation } = finding;
+  const { info } = data;
   const selected = getSelectionForFinding(finding);
-  const explanation = operation === undefined ? null : (check?.linearizability.explanation ?? null);
+  const origin = describeFindingOrigin(finding);
   return html`<article class="finding">
     <header>
       <h3>${getRuleName(rule)}</h3>
@@ -97,7 +97,12 @@ function renderFinding(finding: ReportFinding<TimelineImage>, data: ReportData):
       ${renderRunLink(data, atNs, selected === null ? undefined : `${selected.kind}:${selected.id}`)}
     </header>
     <p>${text}</p>
-    ${explanation !== null && renderViolationDiagram(explanation)}
+    ${origin !== undefined && html`<p class="muted">${origin}</p>`}
+    ${
+      explanation !== undefined &&
+      html`<p>${explanation.story.join(' ')}</p>
+        ${renderViolationDiagram(explanation)}`
+    }
     ${
       evidence.length > 0 &&
       html`<ul class="evidence">

@@ -427,6 +427,7 @@ type RunEvent =
         readonly violations: number;
         readonly lostWrites?: number;
         readonly reason?: string;
+        readonly isBeyondCoverage?: boolean;
       }[];
     };
 

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { LINEARIZABILITY_CHECK_ID } from '../../../src-main/api/index.ts';
-import type { ViolationExplanation } from '../../../src-main/api/index.ts';
+import { describeFindingOrigin } from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
@@ -14,7 +13,6 @@ import type { FindingListItem } from './check-rows.ts';
 /** Shows one rule violation and the events that prove it. */
 const props = defineProps<{
   finding: FindingListItem;
-  explanation: ViolationExplanation | null;
   asTable: boolean;
   selected: boolean;
 }>();
@@ -22,10 +20,8 @@ const props = defineProps<{
 const showOnTimeline = useShowFindingOnTimeline();
 const when = useTimestampFormatter();
 const checks = useChecksStore();
-/** True if this finding is the linearizability violation that the `explanation` prop describes. */
-const isExplained = computed(
-  () => props.finding.rule === LINEARIZABILITY_CHECK_ID && props.explanation?.failsAt === props.finding.atNs,
-);
+const explanation = computed(() => props.finding.explanation);
+const origin = computed(() => describeFindingOrigin(props.finding));
 </script>
 
 <template>
@@ -43,7 +39,7 @@ const isExplained = computed(
         Show on the Timeline
       </button>
     </div>
-    <template v-if="explanation && isExplained">
+    <template v-if="explanation">
       <p
         v-for="sentence in explanation.story"
         :key="sentence"
@@ -62,6 +58,7 @@ const isExplained = computed(
       <ContradictionDetail :explanation="explanation" :as-table="asTable" />
     </template>
     <p v-else class="max-w-[90ch] wrap-anywhere">{{ finding.text }}</p>
+    <p v-if="origin" class="mt-1 text-t2">{{ origin }}</p>
     <EvidenceRows
       v-if="finding.events.length > 0"
       :events="finding.events"

@@ -5,7 +5,7 @@ import {
   groupFindings,
   RELATED_FINDINGS_HEADING,
 } from '../../../src-main/api/index.ts';
-import type { ViolationExplanation, RuleFindings } from '../../../src-main/api/index.ts';
+import type { RuleFindings } from '../../../src-main/api/index.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import FindingItem from './FindingItem.vue';
 import type { FindingListItem } from './check-rows.ts';
@@ -16,7 +16,6 @@ import type { FindingListItem } from './check-rows.ts';
  */
 const props = defineProps<{
   findings: readonly FindingListItem[];
-  explanation: ViolationExplanation | null;
   asTable: boolean;
 }>();
 
@@ -28,18 +27,18 @@ const expanded = reactive(new Set<string>());
 
 const keyOf = ({ rule, atNs, event }: FindingListItem): string => `${rule}-${atNs}-${event ?? ''}`;
 
-function isSelected({ event, operation }: FindingListItem): boolean {
+function isSelected({ event, explanation }: FindingListItem): boolean {
   const id = selection.item?.id;
-  return id !== undefined && (id === event || id === operation);
+  return id !== undefined && (id === event || id === explanation?.stuckAt);
 }
 
 /**
- * Returns the violations of one rule to show. While the group is collapsed, these are the first one, the
- * selected one, and the one that has a linearizability diagram.
+ * Returns the violations of one rule to show. While the group is collapsed, these are the first one and
+ * the selected one.
  */
 function visible({ first, repeats }: RuleFindings<FindingListItem>): FindingListItem[] {
   const isExpanded = expanded.has(keyOf(first));
-  return [first, ...repeats.filter((one) => isExpanded || isSelected(one) || one.operation !== undefined)];
+  return [first, ...repeats.filter((one) => isExpanded || isSelected(one))];
 }
 
 function toggle(first: FindingListItem): void {
@@ -65,7 +64,6 @@ watch(
             v-for="finding in visible(ofRule)"
             :key="keyOf(finding)"
             :finding="finding"
-            :explanation="explanation"
             :as-table="asTable"
             :selected="isSelected(finding)"
           />

@@ -17,7 +17,7 @@ const finding = computed(() => {
   const id = selection.item?.id;
   if (id === undefined) return undefined;
   return checks.findings.find(
-    ({ event, events, operation }) => event === id || operation === id || events.includes(id),
+    ({ event, events, explanation }) => event === id || explanation?.stuckAt === id || events.includes(id),
   );
 });
 </script>
@@ -35,7 +35,7 @@ const finding = computed(() => {
     </template>
     <div class="border-l-2 border-violation pl-2.5">
       <h3 class="text-title font-semibold">{{ getRuleName(finding.rule) }}</h3>
-      <p class="mb-1 wrap-anywhere">{{ finding.text }}</p>
+      <p class="mb-1 wrap-anywhere">{{ finding.explanation?.story.join(' ') ?? finding.text }}</p>
       <EvidenceRows
         v-if="finding.events.length > 0"
         :key="`${finding.rule} ${finding.atNs}`"

@@ -1,9 +1,15 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { CheckProgress, FindingRow, TraceCheckResult } from '../../../src-main/api/index.ts';
+import { countRecordedViolations, isDiskFinding } from '../../../src-main/api/index.ts';
+import type {
+  CheckProgress,
+  FindingRow,
+  TraceCheckResult,
+  ViolationCount,
+} from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { mergeFindings, buildRuleStatusRows } from './check-rows.ts';
+import { buildRuleStatusRows, listFindings } from './check-rows.ts';
 
 /**
  * The check results for the open run: the findings (rule violations) stored in its trace, those reported by
@@ -30,12 +36,20 @@ export const useChecksStore = defineStore('checks', () => {
     ),
   );
   const applicableRules = computed(() => rules.value.filter((rule) => !isExcluded(rule)));
-  const findings = computed(() => mergeFindings(check.value, recorded.value));
-  /** The number of known violations. */
-  const violations = computed(() => {
-    const broken = rules.value.reduce((sum, rule) => sum + rule.violations, 0);
-    return Math.max(broken, findings.value.length, live.value?.findings ?? run.info?.findings ?? 0);
+  const findings = computed(() => {
+    const checked = check.value;
+    const listed = listFindings(checked, recorded.value);
+    // A live run continues to record findings after it has been checked in full.
+    if (checked === null || live.value === null) return listed;
+    return [...listed, ...recorded.value.filter(({ atNs }) => atNs > checked.untilNs)] as typeof listed;
   });
+  const count = computed((): ViolationCount => {
+    if (rules.value.length === 0) return countRecordedViolations(recorded.value);
+    const violations = rules.value.reduce((sum, rule) => sum + rule.violations, 0);
+    // A full check of a live run can be ahead of the live checker.
+    return { violations: Math.max(violations, findings.value.length) };
+  });
+  const violations = computed(() => count.value.violations);
 
   let end: (() => void) | null = null;
   /** The callers waiting for the running check. */
@@ -113,6 +127,11 @@ export const useChecksStore = defineStore('checks', () => {
   // Reload the findings whenever their number changes, even after the run has ended. A scenario checks the
   // nodes' disks after closing its trace, which can add findings.
   watch(() => [run.info, live.value?.findings, run.summary?.findings], look, { immediate: true });
+  // A check that ran before those findings were written must be repeated.
+  watch([findings, recorded], () => {
+    const isMissing = (row: FindingRow): boolean => !findings.value.some(({ text }) => text === row.text);
+    if (progress.value === null && recorded.value.filter(isDiskFinding).some(isMissing)) begin();
+  });
   // Discard the check result when the run ends, because a check made during the run did not cover the whole
   // trace.
   watch(
@@ -122,5 +141,18 @@ export const useChecksStore = defineStore('checks', () => {
     },
   );
 
-  return { check, progress, error, live, rules, applicableRules, findings, violations, begin, stop, whole };
+  return {
+    check,
+    progress,
+    error,
+    live,
+    rules,
+    applicableRules,
+    findings,
+    count,
+    violations,
+    begin,
+    stop,
+    whole,
+  };
 });

@@ -1,4 +1,3 @@
-import { LINEARIZABILITY_CHECK_ID } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -19,7 +18,7 @@ const FINDING_NS_MIN = 1e6;
 /** How much time to show before an event that has no evidence. */
 const CONTEXT_NS = 200e6;
 
-type FindingPlace = Pick<FindingListItem, 'atNs' | 'event' | 'evidence' | 'operation'>;
+type FindingPlace = Pick<FindingListItem, 'atNs' | 'event' | 'evidence' | 'explanation'>;
 
 /**
  * Returns a function that shows a finding in the Timeline, with the cursor at the violation and the recent
@@ -55,11 +54,8 @@ export function useShowFirstFinding(): () => Promise<void> {
   const show = useShowFindingOnTimeline();
 
   async function findFirst(): Promise<FindingPlace | undefined> {
-    const [recorded] = (await run.query('findings', {})).findings;
-    // The check of the whole trace may report a later contradiction, on another key.
-    if (recorded?.rule === LINEARIZABILITY_CHECK_ID) return recorded;
     await checks.whole();
-    const first = checks.findings[0] ?? recorded;
+    const [first] = checks.findings;
     if (first) return first;
     const whole = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
     const [mistake] = (await run.query('events', { ...whole, limit: 1, filter: { kinds: ['mistake'] } }))

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatViolationCount } from '../../../src-main/api/index.ts';
 import { runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
-import { pluralize } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useRunOutcomeStore } from './run-outcome-store.ts';
 import VerdictNote from './VerdictNote.vue';
@@ -36,7 +36,7 @@ const isEmpty = computed(
       title="Show the violations and their evidence"
       @click="runCommand('go.checks')"
     >
-      {{ pluralize(checks.violations, 'finding') }}
+      {{ formatViolationCount(checks.count) }}
     </button>
     <ul v-if="ending.moments.length > 0" class="flex min-w-0 flex-wrap gap-1" aria-label="Key moments">
       <li

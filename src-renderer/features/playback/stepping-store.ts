@@ -111,7 +111,7 @@ export const useSteppingStore = defineStore('stepping', () => {
   function selectStepResult(kind: TimelineStepKind, id: string): void {
     const election = history.elections.find((candidate) => candidate.event === id);
     const fault = history.faults.find((candidate) => candidate.event === id);
-    const finding = checks.findings.find((candidate) => candidate.operation === id);
+    const finding = checks.findings.find((candidate) => candidate.explanation?.stuckAt === id);
     if (kind === 'message') selection.select('message', id);
     else if (kind === 'election' && election) selection.select('election', String(election.number));
     else if (kind === 'fault' && fault) selection.select('fault', fault.id);

@@ -1,13 +1,15 @@
 /** Loads the summary of a run. The Summary view and every report show it, so that they agree. */
 import {
   countOutcomes,
+  countRecordedViolations,
+  formatViolationCount,
+  toRunVerdict,
   formatDuration,
   formatUtcTimestamp,
   getMeasureCertainty,
   formatSystem,
   getNamedSystem,
   getProtocolName,
-  hasClientTimes,
   hasServerClocks,
   isClientHistory,
   isOpaqueCluster,
@@ -20,7 +22,7 @@ import { formatRunTime } from '../../drawing/ruler.ts';
 import { describeLeaderlessTime } from '../../wording/election-times.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
-import { buildRuleStatusRows, mergeFindings } from '../checks/check-rows.ts';
+import { listFindingNotes, listFindings, type FindingListItem } from '../checks/check-rows.ts';
 import { CLIENT_DOWNTIME_NS_MIN } from '../ending/describe-key-events.ts';
 import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
 import type { RunRows } from './describe-loss.ts';
@@ -62,6 +64,7 @@ export async function loadSummary(
     );
   }
   const worst = worstFirst[0] && incidents.find(({ number }) => all[number - 1] === worstFirst[0]);
+  const verdict = check && toRunVerdict(check);
   const program = await describeProgramEvents(ask, info);
   return {
     summary: [
@@ -69,11 +72,12 @@ export async function loadSummary(
       ...describeIncidents(incidents, all.length, worst, run),
       ...(await describeClients(ask, info)),
       ...program.mistakes,
-      ...describeFindings(mergeFindings(check, (await ask('findings', {})).findings), check, info),
+      ...describeFindings(listFindings(check, (await ask('findings', {})).findings), check, info),
     ],
     incidentCount: all.length,
     incidents,
     unknowns: [...program.notices, ...listUnknowns(info, run.faults, check)],
+    checks: verdict && { ok: verdict.ok, violations: verdict.violations },
   };
 }
 
@@ -165,41 +169,38 @@ function describeIncidents(
   return sentences;
 }
 
-async function describeClients(
-  ask: TraceQueryFunction,
-  { coverage, forgotten }: TraceInfo,
-): Promise<string[]> {
+async function describeClients(ask: TraceQueryFunction, { coverage }: TraceInfo): Promise<string[]> {
   if (coverage.clients === 'none')
     return ['The trace does not record clients, so the effect on them is unknown.'];
   const { invoked, acknowledged } = (await ask('totals', {})).operations;
   if (invoked === 0) return [];
   const { unanswered } = await ask('keyMoments', {});
-  const waitNs =
-    unanswered && hasClientTimes(coverage) && forgotten.length === 0
-      ? unanswered.toNs - unanswered.fromNs
-      : 0;
+  const waitNs = unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
   const wait =
     waitNs >= CLIENT_DOWNTIME_NS_MIN ? `, and the longest client downtime was ${formatDuration(waitNs)}` : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
 }
 
 function describeFindings(
-  findings: ReturnType<typeof mergeFindings>,
+  findings: readonly FindingListItem[],
   check: TraceCheckResult | null,
   info: TraceInfo,
 ): string[] {
+  const verdict = check && toRunVerdict(check);
   const [first] = findings;
   if (first === undefined) {
-    if (check === null) return [];
-    const { unknown } = countOutcomes(buildRuleStatusRows(check, null));
+    if (verdict === null) return [];
+    const { unknown } = countOutcomes(verdict.rules);
     return [
       `The checks found no violation${unknown > 0 ? `, but ${pluralize(unknown, 'rule')} could not be decided from this trace` : ''}.`,
+      ...listFindingNotes(check),
     ];
   }
   const rules = [...new Set(findings.map(({ rule }) => `“${getRuleName(rule)}”`))];
+  const count = verdict ?? countRecordedViolations(findings);
   const when =
     info.coverage.times === 'none'
       ? ''
-      : `, ${findings.length > 1 ? 'the first ' : ''}at ${formatRunTime(info, first.atNs)}`;
-  return [`The checks found ${pluralize(findings.length, 'violation')} of ${formatList(rules)}${when}.`];
+      : `, ${count.violations > 1 ? 'the first ' : ''}at ${formatRunTime(info, first.atNs)}`;
+  return [`The checks found ${formatViolationCount(count)} of ${formatList(rules)}${when}.`];
 }

@@ -2,8 +2,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IncrementalRunChecker } from '../../../src-main/checks/live/run-checks.ts';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { isClean } from '../../../src-main/cli/check.ts';
-import { listDoubts } from '../../../src-main/scenarios/evaluate-scenario.ts';
+import {
+  combineRuleVerdicts,
+  toRuleVerdict,
+  toRunVerdict,
+} from '../../../src-main/checks/model/run-verdict.ts';
 import { createPartialCoverage, readCoverage } from '../../../src-main/trace/model/coverage.ts';
 import { toSystemVersions } from '../../../src-main/trace/model/run-system.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
@@ -16,6 +19,11 @@ const coverage = createPartialCoverage({
   times: 'exact',
   excludedRules: { monotonic: 'the observer assumes it' },
 });
+const listDoubts = (rules: readonly Parameters<typeof toRuleVerdict>[0][], gaps: number) =>
+  combineRuleVerdicts(
+    rules.map((rule) => toRuleVerdict(rule)),
+    { coverage, system, gaps },
+  ).doubts.map(({ id }) => id);
 
 describe('the live checks of a system that shows only its clients', () => {
   it('report every rule as unknown, which fails noFinding only if the trace has a gap', () => {
@@ -23,8 +31,8 @@ describe('the live checks of a system that shows only its clients', () => {
     checks.finish();
     const rules = checks.standings.filter(({ rule }) => rule !== 'linearizability');
     expect(new Set(rules.map(({ verdict }) => verdict))).toEqual(new Set(['unknown']));
-    expect(listDoubts({ rules }, { coverage, gaps: 0 })).toEqual([]);
-    expect(listDoubts({ rules }, { coverage, gaps: 1 })).toHaveLength(rules.length);
+    expect(listDoubts(rules, 0)).toEqual([]);
+    expect(listDoubts(rules, 1)).toHaveLength(rules.length);
   });
 
   it('receive the client events, although no rule inspects them', () => {
@@ -43,9 +51,7 @@ describe('the live checks of a system that shows only its clients', () => {
       violations: 0,
       reason: 'time ran out',
     } as const;
-    expect(listDoubts({ rules: [rule] }, { coverage, gaps: 0 })).toEqual([
-      'linearizability is unknown: time ran out',
-    ]);
+    expect(listDoubts([rule], 0)).toEqual(['linearizability']);
   });
 });
 
@@ -84,7 +90,7 @@ describe('the trace of a system', () => {
   it('passes the check with unknown rules, unless it has a gap', async () => {
     const result = await checkTrace(file);
     expect(new Set(result.rules.map(({ verdict }) => verdict))).toEqual(new Set(['unknown']));
-    expect(isClean(result)).toBe(true);
-    expect(isClean({ ...result, gaps: 1 })).toBe(false);
+    expect(toRunVerdict(result).ok).toBe(true);
+    expect(toRunVerdict({ ...result, gaps: 1 }).ok).toBe(false);
   });
 });

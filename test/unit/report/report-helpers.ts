@@ -27,11 +27,12 @@ export async function simulate(folder: ExchangeFolder, fields: object): Promise<
     ...cluster,
     options,
     seed: 5,
+    bug: scenario.bug,
     scenario: text,
   });
   const place = { folder: folder.file('run'), traceFile: folder.file('qlab') };
   mkdirSync(place.folder);
-  await recordSimulatedScenario({ scenario, header, options, ...place });
+  await recordSimulatedScenario({ scenario, header, options, bug: scenario.bug, ...place });
   return place.traceFile;
 }
 

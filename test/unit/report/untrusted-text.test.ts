@@ -44,7 +44,7 @@ beforeAll(async () => {
     createdAt: '2026-01-02T03:04:05.000Z',
   };
   applyBookmarkChange(database, { kind: 'add', bookmark });
-  writeFindings(database, [{ ...place, rule: 'lease-and-read-index', text: HOSTILE, events: [put.id] }]);
+  writeFindings(database, [{ ...place, rule: 'replica-failed', text: HOSTILE, events: [put.id] }]);
   database.close();
 
   const logs = folder.file('logs');

@@ -31,8 +31,21 @@ export function traceCheck(
   explanation: ViolationExplanation | null = null,
   rules: readonly RuleVerdict[] = [rule('election-safety'), rule('log-matching')],
 ): TraceCheckResult {
+  const finding = {
+    rule: 'linearizability',
+    event: null,
+    events: [],
+    evidence: [],
+    text: 'No sequential order',
+  };
+  const findings =
+    explanation === null
+      ? []
+      : [{ ...finding, atNs: explanation.failsAt, origin: 'trace', isRecorded: false, explanation } as const];
   return {
     protocol: 'raft',
+    gaps: 0,
+    startedAt: '2026-01-01T00:00:00.000Z',
     coverage: FULL_COVERAGE,
     rules,
     linearizability: {
@@ -45,6 +58,8 @@ export function traceCheck(
       witness: { verdict: 'linearizable', operations: 4, flaw: undefined },
       explanation,
       evidence: [],
+      violations: findings.length,
+      findings,
     },
     staleness: null,
     isToldLive: false,

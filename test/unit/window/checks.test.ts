@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { FindingRow } from '../../../src-main/api/index.ts';
 import { useChecksStore } from '../../../src-renderer/features/checks/checks-store.ts';
 import { layoutViolationDiagram } from '../../../src-renderer/features/checks/violation-diagram-layout.ts';
-import { mergeFindings, buildRuleStatusRows } from '../../../src-renderer/features/checks/check-rows.ts';
+import { buildRuleStatusRows } from '../../../src-renderer/features/checks/check-rows.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -55,24 +55,6 @@ describe('the list of rules', () => {
       frozenAt: null,
     };
     expect(buildRuleStatusRows(traceCheck(), live)).toEqual([{ ...live.rules[0], reason: null }]);
-  });
-});
-
-describe('the findings', () => {
-  it('merge those of the check and of the trace in time order, without duplicates', () => {
-    const found = {
-      ...recorded('monotonic', 3e9),
-      rule: 'monotonic' as const,
-      event: 'n1/1/9',
-      evidence: [],
-    };
-    const check = traceCheck(staleRead(), [rule('monotonic', { findings: [found] })]);
-    const all = mergeFindings(check, [recorded('monotonic', 3e9), recorded('replica-failed', 1e9)]);
-    expect(all.map((one) => [one.rule, one.atNs])).toEqual([
-      ['replica-failed', 1e9],
-      ['monotonic', 3e9],
-      ['linearizability', 8e9],
-    ]);
   });
 });
 
@@ -184,6 +166,33 @@ describe('the checks of the open run', () => {
     await stepping.step('finding', 'next');
     expect(useCursorStore().atNs).toBe(5e9);
     expect(useSelectionStore().item).toEqual({ kind: 'operation', id: 'c2/7' });
+  });
+
+  it('give a lower bound until they are done, if a rule has more violations than the trace keeps', async () => {
+    lab.onQuery('findings', () => ({
+      findings: Array.from({ length: 16 }, (_, at) => recorded('monotonic', at)),
+    }));
+    const checks = useChecksStore();
+    await settle();
+    expect(checks.count).toEqual({ violations: 16, isLowerBound: true });
+    checks.begin();
+    const rules = [rule('monotonic', { verdict: 'violated', violations: 100 })];
+    lab.tellCheck({ phase: 'orders', share: 1, check: traceCheck(staleRead(), rules) });
+    expect(checks.count).toEqual({ violations: 101 });
+  });
+
+  it('are repeated if the run has since found a difference between the disks', async () => {
+    const checks = useChecksStore();
+    checks.begin();
+    lab.tellCheck({ phase: 'orders', share: 1, check: traceCheck() });
+    await settle();
+    expect(lab.isChecking).toBe(false);
+    lab.onQuery('findings', () => ({
+      findings: [{ ...recorded('state-machine-safety', 9e9), event: null, events: [] }],
+    }));
+    lab.setRuns(summary({ findings: 1 }));
+    await settle();
+    expect(lab.isChecking).toBe(true);
   });
 
   it('take the verdicts of a live run from its snapshots and the findings from its trace', async () => {

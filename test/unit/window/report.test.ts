@@ -228,7 +228,9 @@ describe('the report page', () => {
     const stale = { rule: 'lease-and-read-index', atNs: 2e9, event: 'load/1/9', text: 'An old value.' };
     const shown = { id: 'load/1/9', text: 'the read ends', event: { kind: 'complete', atNs: 2e9 } };
     const found = [stale, { ...stale, atNs: 3e9 }].map((one) => ({ ...one, events: ['load/1/9'] }));
-    const text = await page({ findings: { findings: found }, event: shown });
+    const text = await page({ findings: { findings: found }, event: shown }, undefined, {
+      error: 'No time.',
+    });
     expect(text).toContain('The checks found 2 violations of “Lease and ReadIndex”, the first at 2.000 s.');
     expect(text.indexOf('id="findings"')).toBeLessThan(text.indexOf('id="figures"'));
     expect(text.match(/id="findings"/g)).toHaveLength(1);

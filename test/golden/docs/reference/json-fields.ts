@@ -23,10 +23,14 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   downUnasked: 'nodes that exited unexpectedly: `node`, `atMs`, `how`, `error`; absent if there were none',
   ballots:
     'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',
+  longestDowntime:
+    'the longest time in which clients waited and got no answer: `atMs` and `ms`. It is null without clients, or with `--keep windows`',
   operations:
-    'client operations: `invoked`, `acknowledged`, `failed`, `unknown`, `lost` (null if it cannot be determined)',
+    'client operations: `invoked`, `acknowledged`, `failed` and `unknown`. `lost` counts acknowledged writes that were overwritten or are on no disk, and `underReplicated` those on fewer disks than a quorum; each is null if it cannot be determined',
   messages: 'the number of messages `sent`, `delivered` and `dropped`',
-  findings: 'a list of the findings, each with `rule` and `text`',
+  violations: 'the number of violations, including those that were not kept as findings',
+  findings:
+    'the findings in time order, each with `rule`, `text`, `atMs`, `events` and [`origin`](checks.md#which-findings-count)',
   notices:
     'with `--bin` only: remarks that do not fail the run, each with `about`, `node`, `atMs` and `text`',
   rules:

@@ -3,7 +3,6 @@ import { createInvariantChecker } from '../../../../src-main/checks/model/checks
 import { PROGRAM_RULES } from '../../../../src-main/checks/model/rule-book.ts';
 import type { NodeAliases } from '../../../../src-main/exchange/redaction/node-aliases.ts';
 import { TraceRedactor } from '../../../../src-main/exchange/redaction/redaction.ts';
-import { listDoubts } from '../../../../src-main/scenarios/evaluate-scenario.ts';
 import { RAFT_COVERAGE } from '../../../../src-main/systems/program/program-coverage.ts';
 import { formatEventId } from '../../../../src-main/trace/model/events.ts';
 import { accept, Conversation } from './conversation.ts';
@@ -207,7 +206,11 @@ describe('messages that the lab cannot read', () => {
     run.check().reports.find(({ rule }) => rule === id)?.reason;
   const listFailures = (run: Conversation): string[] => [
     ...run.findings,
-    ...listDoubts({ rules: run.check().reports }, { coverage: RAFT_COVERAGE, gaps: 0 }),
+    ...run
+      .check()
+      .reports.flatMap(({ rule, verdict, isBeyondCoverage }) =>
+        verdict === 'unknown' && !isBeyondCoverage ? [rule] : [],
+      ),
   ];
 
   it('make the rules on entries unknown after a snapshot, without failing the run', () => {

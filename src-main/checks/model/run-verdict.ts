@@ -1,0 +1,148 @@
+/** The one verdict on a run. The commands, the reports and the window print it and decide nothing themselves. */
+import { formatInteger } from '../../text/amounts.ts';
+import { pluralize } from '../../text/words.ts';
+import { hasImportedHistory, isProtocolTrace } from '../../trace/model/coverage.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import type { FindingRow } from '../../trace/model/rows.ts';
+import { splitByRule } from './finding-groups.ts';
+import { FINDINGS_MAX } from './finding.ts';
+import { LINEARIZABILITY_CHECK_ID } from './rule-book.ts';
+import type {
+  FindingOrigin,
+  FindingWithEvidence,
+  LinearizabilityVerdict,
+  RuleVerdict,
+  TraceCheckResult,
+} from './verdict.ts';
+
+export interface RunVerdict {
+  /** True if there are no violations and no doubts. */
+  readonly ok: boolean;
+  /** Every rule that applies to the run, including `linearizability`. */
+  readonly rules: readonly RuleVerdict[];
+  /** The findings that were kept, in time order. */
+  readonly findings: readonly FindingWithEvidence[];
+  /** The number of violations, including those that were not kept as findings. */
+  readonly violations: number;
+  /** The unknown rules that keep the run from passing. */
+  readonly doubts: readonly RuleVerdict[];
+}
+
+/** What decides whether an unknown rule keeps a run from passing. */
+export type VerdictContext = Pick<TraceCheckResult, 'coverage' | 'system' | 'gaps'>;
+
+export const SEARCH_VERDICTS = {
+  holds: 'linearizable',
+  violated: 'not-linearizable',
+  unknown: 'unknown',
+} as const satisfies Record<RuleVerdict['verdict'], LinearizabilityVerdict['verdict']>;
+
+export function toRunVerdict(check: TraceCheckResult): RunVerdict {
+  return combineRuleVerdicts([...check.rules, toLinearizabilityRule(check.linearizability)], check);
+}
+
+export function combineRuleVerdicts(rules: readonly RuleVerdict[], context: VerdictContext): RunVerdict {
+  const violations = rules.reduce((sum, rule) => sum + rule.violations, 0);
+  const doubts = rules.filter((rule) => rule.verdict === 'unknown' && !isExcused(rule, context));
+  return {
+    ok: violations === 0 && doubts.length === 0,
+    rules,
+    findings: rules.flatMap(({ findings }) => findings).sort((a, b) => a.atNs - b.atNs),
+    violations,
+    doubts,
+  };
+}
+
+/**
+ * True if this kind of trace is not expected to decide the rule. Another system may never show some rules, a
+ * client history says nothing about servers, and a Raft library's trace says nothing about clients.
+ */
+function isExcused(
+  { id, isBeyondCoverage }: RuleVerdict,
+  { coverage, system, gaps }: VerdictContext,
+): boolean {
+  if (system !== undefined) return isBeyondCoverage === true && gaps === 0;
+  if (hasImportedHistory(coverage)) return id !== LINEARIZABILITY_CHECK_ID;
+  return isBeyondCoverage === true && isProtocolTrace(coverage);
+}
+
+/** A rule's status as a checker reports it and as a `verdict` event stores it. */
+type ReportedStatus = Extract<TraceEvent, { kind: 'verdict' }>['rules'][number];
+
+export function toRuleVerdict(
+  { rule: id, verdict, checked, violations, lostWrites, reason, isBeyondCoverage }: ReportedStatus,
+  findings: readonly FindingWithEvidence[] = [],
+): RuleVerdict {
+  return {
+    ...{ id, verdict, checked, violations },
+    ...(lostWrites !== undefined && { lostWrites }),
+    findings,
+    reason: reason ?? null,
+    ...(isBeyondCoverage === true && { isBeyondCoverage }),
+  };
+}
+
+export function toLinearizabilityRule(linearizability: LinearizabilityVerdict): RuleVerdict {
+  const { verdict, operations, violations, findings, reason, isBeyondCoverage, unconfirmed } =
+    linearizability;
+  return {
+    id: LINEARIZABILITY_CHECK_ID,
+    verdict: verdict === 'unknown' ? verdict : verdict === 'linearizable' ? 'holds' : 'violated',
+    checked: operations,
+    violations,
+    findings,
+    reason,
+    ...(isBeyondCoverage && { isBeyondCoverage }),
+    ...(unconfirmed !== undefined && { unconfirmed }),
+  };
+}
+
+/** A number of violations, which is a lower bound if it was counted from the kept findings alone. */
+export interface ViolationCount {
+  readonly violations: number;
+  readonly isLowerBound?: boolean;
+}
+
+/** Counts the violations of a trace that has not been checked. */
+export function countRecordedViolations(recorded: readonly Pick<FindingRow, 'rule'>[]): ViolationCount {
+  const isLowerBound = splitByRule(recorded).some(({ repeats }) => 1 + repeats.length >= FINDINGS_MAX);
+  return { violations: recorded.length, isLowerBound };
+}
+
+/** Returns a text such as `101 violations` or `at least 17 violations`. */
+export function formatViolationCount({ violations, isLowerBound }: ViolationCount): string {
+  return `${isLowerBound === true ? 'at least ' : ''}${pluralize(violations, 'violation')}`;
+}
+
+const ORIGIN_NOTES: Readonly<Record<FindingOrigin, string | undefined>> = {
+  trace: undefined,
+  disks: 'Found at the end of the run by comparing the nodes’ disks. The trace alone does not show it.',
+  run: 'Found while the run was in progress. The trace does not have the evidence to check it again.',
+};
+
+/** Says where a finding came from, unless a check of the trace shows it. */
+export function describeFindingOrigin({ origin = 'trace' }: { origin?: FindingOrigin }): string | undefined {
+  return ORIGIN_NOTES[origin];
+}
+
+/**
+ * Explains each difference between a rule's number of violations and the findings that a reader can see.
+ *
+ * @param getName Returns the name under which the reader knows a rule.
+ */
+export function listCountNotes(
+  { rules }: Pick<RunVerdict, 'rules'>,
+  getName: (id: string) => string = String,
+): string[] {
+  return rules.flatMap(({ id, violations, findings: { length }, unconfirmed }) => {
+    if (unconfirmed !== undefined)
+      return [
+        `The trace records ${pluralize(unconfirmed, 'finding')} of ${getName(id)}, which this check of the same events does not confirm.`,
+      ];
+    return violations > length
+      ? [
+          `${getName(id)} was violated ${formatInteger(violations)} times; only the first ${length} findings are kept.`,
+        ]
+      : [];
+  });
+}

@@ -1,0 +1,98 @@
+/** Reaches the verdict on a run that has just ended, from its trace and its disks. */
+import type { LiveVerdict } from '../checks/live/live-check-messages.ts';
+import {
+  addRecordedFindings,
+  createDiskFinding,
+  toRecordedFinding,
+} from '../checks/model/recorded-findings.ts';
+import { LINEARIZABILITY_CHECK_ID } from '../checks/model/rule-book.ts';
+import { describeMissingEvidence } from '../checks/model/rule-needs.ts';
+import {
+  combineRuleVerdicts,
+  toRuleVerdict,
+  toRunVerdict,
+  type RunVerdict,
+} from '../checks/model/run-verdict.ts';
+import type { CheckProgress } from '../checks/model/verdict.ts';
+import type { AckTimesAndElectionTerms, DiskAuditResult } from '../node/audit/audit-messages.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { pluralizePlain } from '../text/words.ts';
+import { checkTraceFile } from '../trace-tasks/check-trace-file.ts';
+import type { TraceInfo } from '../trace/model/queries.ts';
+import type { FindingRow } from '../trace/model/rows.ts';
+
+/** What the audit read from the trace and, if the lab can read the system's disks, from those. */
+export type RunAudit = AckTimesAndElectionTerms & Partial<DiskAuditResult>;
+
+const NO_LOST_WRITES = 'acknowledged-never-lost';
+
+/**
+ * Checks the trace as `quorum-lab check` does. A run that its live checks passed is not checked again, because
+ * that takes long for a long run.
+ */
+export async function checkFinishedRun(
+  traceFile: string,
+  info: TraceInfo,
+  live: LiveVerdict | undefined,
+  reaper: ChildProcessReaper,
+  onProgress: (progress: CheckProgress) => void = () => undefined,
+): Promise<RunVerdict> {
+  if (live !== undefined) {
+    const rules = live.rules.map((status) => toRuleVerdict(status));
+    const verdict = combineRuleVerdicts(rules, info);
+    if (verdict.ok && info.gaps === 0) return verdict;
+  }
+  return toRunVerdict(await checkTraceFile(traceFile, reaper, { onProgress }));
+}
+
+/** Adds what the comparison of the disks found. Those findings are not in the trace yet. */
+export function addDiskFindings({ rules }: RunVerdict, audit: RunAudit, info: TraceInfo): RunVerdict {
+  const { durationNs } = info;
+  const rows: FindingRow[] = (audit.disks ?? []).flatMap(({ stateFlaw }) =>
+    stateFlaw === null ? [] : [createDiskFinding('state-machine-safety', durationNs, stateFlaw)],
+  );
+  const gone = listWritesOnNoDisk(audit);
+  const isKnown = rules.some(({ id, verdict }) => id === NO_LOST_WRITES && verdict === 'violated');
+  if (gone[0] !== undefined && !isKnown) {
+    const text = `At the end of the run, no disk holds ${pluralizePlain(gone.length, 'acknowledged write')}, starting with operation ${gone[0].operation}.`;
+    rows.push(createDiskFinding(NO_LOST_WRITES, durationNs, text));
+  }
+  const findings = rows.map((row) => ({ ...toRecordedFinding(row), isRecorded: false }));
+  return combineRuleVerdicts(addRecordedFindings(rules, findings), info);
+}
+
+/** The acknowledged writes that the cluster does not hold safely at the end of a run. */
+export interface WriteLosses {
+  /** The writes that were overwritten, or that no disk holds. Null if the number is unknown. */
+  readonly lost: number | null;
+  /** The writes that still exist, but on fewer disks than a quorum. Null if the disks were not compared. */
+  readonly underReplicated: number | null;
+}
+
+/**
+ * Counts the lost writes from the rule _No lost writes_ and, if the lab can read them, from the disks. For a
+ * user's program, only the final reads can show that nothing was lost.
+ */
+export function countWriteLosses(audit: RunAudit, { rules }: RunVerdict, info: TraceInfo): WriteLosses {
+  const rule = rules.find(({ id }) => id === NO_LOST_WRITES);
+  if (audit.isWhole === true && audit.lost !== undefined) {
+    const lost = Math.max(rule?.lostWrites ?? 0, listWritesOnNoDisk(audit).length);
+    return { lost, underReplicated: Math.max(0, audit.lost.length - lost) };
+  }
+  const noneLostIf = (isProven: boolean): WriteLosses => ({
+    lost: isProven ? 0 : null,
+    underReplicated: null,
+  });
+  if (audit.areWritesReadBack !== undefined) {
+    const history = rules.find(({ id }) => id === LINEARIZABILITY_CHECK_ID);
+    return noneLostIf(audit.areWritesReadBack && history?.verdict === 'holds' && info.gaps === 0);
+  }
+  if (rule?.lostWrites !== undefined) return { lost: rule.lostWrites, underReplicated: null };
+  const isObserved = describeMissingEvidence(NO_LOST_WRITES, info.coverage) === undefined;
+  const hasNoWrites = isObserved && info.gaps === 0 && rule?.isBeyondCoverage === true;
+  return noneLostIf(rule?.verdict === 'holds' || hasNoWrites);
+}
+
+function listWritesOnNoDisk({ lost = [] }: RunAudit): NonNullable<RunAudit['lost']> {
+  return lost.filter(({ holders }) => holders === 0);
+}

@@ -1,0 +1,66 @@
+/** Tests what the result of a run says about its disks, its downtime and the reason for a failure. */
+import { afterAll, expect, it } from 'vitest';
+import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
+import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
+import { formatScenarioResult } from '../../../src-main/cli/format-scenario-result.ts';
+import type { RunAudit } from '../../../src-main/scenarios/check-finished-run.ts';
+import { evaluateScenario } from '../../../src-main/scenarios/evaluate-scenario.ts';
+import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
+import { simulate } from '../report/report-helpers.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+/** Simulates a leader that is paused for 1.5 s and not replaced, and evaluates the run with the given audit. */
+async function evaluate(audit: Partial<RunAudit>, expectations: object[] = []) {
+  const options = { electionTimeoutMs: { min: 60_000, max: 60_000 } };
+  const traceFile = await simulate(folder, {
+    cluster: { nodes: 3, profile: 'raft-paper', awaitLeader: false, options },
+    steps: [
+      ...[{ campaign: 'n1' }, { wait: 'n1 is leader' }, { workload: { clients: 1, perSecond: 100 } }],
+      ...[
+        { after: '100ms', pause: 'n1', for: '1500ms' },
+        { after: '1700ms', end: 'run' },
+      ],
+    ],
+    expect: expectations,
+  });
+  const scenario = parseScenario(
+    'run.yaml',
+    withTrace(traceFile, (trace) => trace.query('info', {}).scenario ?? ''),
+  );
+  const result = await evaluateScenario(
+    { scenario, traceFile, engine: 'simulation', failure: null, interrupted: false, met: [], named: {} },
+    () => ({ acknowledgedNs: [], contestedTerms: [], isWhole: true, lost: [], disks: [], ...audit }),
+  );
+  return {
+    result,
+    text: formatScenarioResult(scenario, result),
+    check: toRunVerdict(await checkTrace(traceFile)),
+  };
+}
+
+it('gives the downtime without an election, and does not call a write on one disk lost', async () => {
+  const lost = [{ operation: 'c1/1', index: 2, holders: 1 }];
+  const { result, text, check } = await evaluate({ lost }, [{ acknowledgedWritesLost: 0 }]);
+  expect(result.elections).toHaveLength(1);
+  expect(result.longestDowntime?.ms).toBeGreaterThan(1_480);
+  expect(result.longestDowntime?.ms).toBeLessThan(1_520);
+  expect(text).toMatch(/^downtime +1,\d+ ms from/m);
+  expect(result).toMatchObject({ ok: false, violations: 0, operations: { lost: 0, underReplicated: 1 } });
+  expect(text).toMatch(/NOT MET.*0 lost, and 1 on fewer disks than a quorum/);
+  expect(check.ok).toBe(true);
+});
+
+it('counts what the disks show as violations, as a later check does, and names the unexpected ones', async () => {
+  const disk = { node: 'n2', snapshot: null, compacted: 0, last: 9, applied: 9, stateFlaw: 'n2 lacks x' };
+  const audit = { disks: [disk], lost: [{ operation: 'c1/1', index: 2, holders: 0 }] };
+  const { result, text, check } = await evaluate(audit, [{ finding: 'state-machine-safety' }]);
+  expect(result).toMatchObject({ ok: false, violations: 2, operations: { lost: 1, underReplicated: 0 } });
+  expect(text).toMatch(/NOT MET +no unexpected findings: acknowledged-never-lost$/m);
+  expect(text).toMatch(/2 violated/);
+  expect(check.findings.map(({ text: one, origin }) => [one, origin])).toEqual(
+    result.findings.map(({ text: one }) => [one, 'disks']),
+  );
+});
