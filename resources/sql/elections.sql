@@ -47,7 +47,7 @@ in_order AS MATERIALIZED (
   SELECT o.*, row_number() OVER by_term AS number, lag(leader) OVER by_term AS previous_leader, lag(term, 1, 0) OVER by_term AS previous_term,
     min(elected_ns) OVER (ORDER BY term DESC GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS replaced_ns,
     (SELECT e.at_ns FROM ending e WHERE e.node = o.leader AND e.pos > o.pos ORDER BY e.pos LIMIT 1) AS ended_ns,
-    (SELECT iif(coalesce(l.back_pos, 9e15) < o.pos, NULL, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos AND x.at_ns < o.elected_ns), l.at_ns))
+    (SELECT iif(coalesce(l.back_pos, 9e15) < o.pos, NULL, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos AND x.at_ns < o.elected_ns), l.since_ns))
      FROM loss l WHERE l.pos < o.pos ORDER BY l.pos DESC LIMIT 1) AS lost_ns
   FROM office o WINDOW by_term AS (ORDER BY term, pos)
 ),

@@ -1,6 +1,6 @@
 WITH
 since AS MATERIALIZED (
-  SELECT l.*, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos), l.at_ns) AS from_ns,
+  SELECT l.*, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos), l.since_ns) AS from_ns,
     (SELECT count(*) FROM office o WHERE o.pos > l.pos AND o.pos <= coalesce(l.back_pos, 9e15)) AS elections,
     (SELECT max(o.elected_ns) FROM office o WHERE o.leader = l.leader AND o.elected_ns <= l.at_ns) AS elected_ns
   FROM loss l
@@ -31,7 +31,7 @@ period AS (
 ),
 ranked AS ( -- keep the last of several periods with the same start; a loss before a new leader's first commit belongs to its election
   SELECT *, row_number() OVER (PARTITION BY from_ns ORDER BY election DESC NULLS FIRST) AS place,
-    max(iif(election IS NULL, NULL, to_ns)) OVER (ORDER BY from_ns GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS election_to_ns
+    max(iif(election IS NULL, NULL, coalesce(to_ns, 9e15))) OVER (ORDER BY from_ns GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS election_to_ns
   FROM period
 )
 SELECT from_ns, to_ns, leader, ended_by, election FROM ranked

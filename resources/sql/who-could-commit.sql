@@ -109,16 +109,49 @@ SELECT pos, at_ns, leader FROM latest l WHERE NOT EXISTS (
   )
 );
 
+-- The entries that leaders created or, in Paxos, proposed again.
+CREATE TEMP TABLE proposal AS
+SELECT source, at_ns, seq, step, body ->> '$.last' AS last, body ->> '$.ballot' AS ballot FROM event
+WHERE kind = 'accept' OR (kind = 'append' AND body ->> '$.entries' IS NOT NULL);
+CREATE INDEX temp.proposal_by_source ON proposal (source, at_ns, seq);
+
 -- When a leader was lost, which one it was, when a leader could commit again, and when one was lost next.
 CREATE TEMP TABLE loss AS
 WITH switch AS (
   SELECT * FROM (SELECT *, lag(leader) OVER (ORDER BY pos) AS before FROM able) WHERE (leader IS NULL) <> (before IS NULL)
 )
-SELECT pos, at_ns, leader, back_pos, back_ns, next_ns FROM (
-  SELECT pos, at_ns, before AS leader, lead(pos) OVER later AS back_pos, lead(at_ns) OVER later AS back_ns, lead(at_ns, 2) OVER later AS next_ns
+SELECT pos, at_ns, at_ns AS since_ns, leader, able_ns, back_pos, back_ns, next_ns FROM (
+  SELECT pos, at_ns, before AS leader, lag(at_ns) OVER later AS able_ns, lead(pos) OVER later AS back_pos, lead(at_ns) OVER later AS back_ns, lead(at_ns, 2) OVER later AS next_ns
   FROM switch WINDOW later AS (ORDER BY pos)
 ) WHERE leader IS NOT NULL;
 CREATE INDEX temp.loss_by_pos ON loss (pos);
+
+-- A leader that stepped down or was deposed after it had waited for a commit for more than one heartbeat
+-- interval was lost when that wait began, or with a fault that began within one interval of it.
+WITH deposed AS MATERIALIZED (
+  SELECT l.*, (SELECT options ->> '$.heartbeatMs' FROM run) * 1e6 AS heartbeat_ns,
+    (SELECT max(elected_ns) FROM office o WHERE o.leader = l.leader AND o.elected_ns <= l.at_ns) AS elected_ns
+  FROM loss l JOIN change c ON c.pos = l.pos WHERE c.kind IN ('role', 'term')
+),
+progress AS MATERIALIZED (
+  SELECT d.*, coalesce(c.at_ns, 0) AS committed_ns, coalesce(c.body ->> '$.to', 0) AS committed FROM deposed d LEFT JOIN event c ON c.key = (
+    SELECT key FROM event e INDEXED BY event_by_kind
+    WHERE e.kind = 'commit' AND e.at_ns BETWEEN d.elected_ns AND d.at_ns AND e.source = d.leader
+      AND (SELECT (e.at_ns, e.source, e.seq) < (x.at_ns, x.source, x.seq) FROM change x WHERE x.pos = d.pos)
+    ORDER BY e.at_ns DESC, e.seq DESC LIMIT 1
+  )
+),
+waiting AS MATERIALIZED (
+  SELECT pos, at_ns, heartbeat_ns, max(able_ns, committed_ns, (
+    SELECT min(p.at_ns) FROM proposal p WHERE p.source = leader AND p.at_ns BETWEEN elected_ns AND progress.at_ns AND p.last > committed
+  ), ( -- a transfer of leadership ends the wait
+    SELECT coalesce(max(t.at_ns), 0) FROM event t INDEXED BY event_by_kind
+    WHERE t.kind = 'transfer' AND t.at_ns BETWEEN elected_ns AND progress.at_ns AND t.source = leader AND t.body ->> '$.stage' = 'timeout-now'
+  )) AS from_ns FROM progress
+)
+UPDATE loss SET since_ns = coalesce((
+  SELECT min(f.at_ns) FROM change f WHERE f.kind = 'fault-started' AND f.at_ns BETWEEN w.from_ns AND w.from_ns + w.heartbeat_ns
+), w.from_ns) FROM waiting w WHERE w.pos = loss.pos AND w.at_ns - w.from_ns > w.heartbeat_ns;
 
 -- Commits after a loss, caused by replies already in flight. They count until a node resumes, a fault ends or
 -- a message is released.
@@ -131,12 +164,6 @@ SELECT l.pos, c.at_ns FROM (
 ) l CROSS JOIN event c ON c.kind = 'commit' AND c.at_ns >= l.at_ns AND c.at_ns < l.until_ns
 WHERE (SELECT (c.at_ns, c.seq) < (left_ns, left_seq) FROM office WHERE leader = c.source AND elected_ns <= c.at_ns ORDER BY elected_ns DESC, pos DESC LIMIT 1);
 CREATE INDEX temp.late_by_loss ON late (pos, at_ns);
-
--- The entries that leaders created or, in Paxos, proposed again.
-CREATE TEMP TABLE proposal AS
-SELECT source, at_ns, seq, step, body ->> '$.last' AS last, body ->> '$.ballot' AS ballot FROM event
-WHERE kind = 'accept' OR (kind = 'append' AND body ->> '$.entries' IS NOT NULL);
-CREATE INDEX temp.proposal_by_source ON proposal (source, at_ns, seq);
 
 -- After each invocation or completion: how many writes are in flight, and for how long any operation has been in flight so far.
 CREATE TEMP TABLE invoked (operation TEXT PRIMARY KEY, is_write INTEGER);

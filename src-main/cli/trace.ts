@@ -35,7 +35,12 @@ import {
   parseIntegerFlag,
 } from './output.ts';
 import { formatMeasure, type RunMetricName } from '../trace/model/certainty.ts';
-import { describeMissingCoverage, hasServerClocks, isClientHistory } from '../trace/model/coverage.ts';
+import {
+  describeMissingCoverage,
+  hasServerClocks,
+  isClientHistory,
+  OUTDATED_ELECTIONS_NOTE,
+} from '../trace/model/coverage.ts';
 
 /**
  * The subcommands that write a YAML file from a trace. Their code is loaded on demand, because it takes
@@ -257,6 +262,7 @@ async function info(
       ...(isLeaderlessProtocol(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),
       ['faults', shown('faults', found.faults)],
       ['schema', `version ${found.schemaVersion}`],
+      ...(found.hasOutdatedElections ? [['warning', OUTDATED_ELECTIONS_NOTE]] : []),
       [
         'verified',
         verified === null

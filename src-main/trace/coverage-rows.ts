@@ -29,6 +29,18 @@ export function readCoverageTable(database: SqliteDatabase): Coverage {
   });
 }
 
+/**
+ * Records that a migration could not recompute the tables `election` and `leaderless`. The row is not part of
+ * `Coverage`, because an import computes these tables again.
+ */
+export function markElectionsOutdated(database: SqliteDatabase): void {
+  database.exec("INSERT OR REPLACE INTO coverage (aspect, extent) VALUES ('elections', 'outdated')");
+}
+
+export function hasOutdatedElections(database: SqliteDatabase): boolean {
+  return database.prepare("SELECT 1 FROM coverage WHERE aspect = 'elections'").get() !== undefined;
+}
+
 function parseJson(text: unknown): unknown {
   try {
     return typeof text === 'string' ? JSON.parse(text) : undefined;

@@ -3,7 +3,13 @@
  * trace.
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { ELECTION_EVENT_KINDS, ElectionDetector, findFailoverPeriod } from '../../trace/model/elections.ts';
+import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
+import {
+  ELECTION_EVENT_KINDS,
+  ElectionDetector,
+  findElectionOfPeriod,
+  findFailoverPeriod,
+} from '../../trace/model/elections.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { QuorumSizes } from '../../trace/model/quorums.ts';
 import type { ElectionRow } from '../../trace/model/rows.ts';
@@ -28,8 +34,8 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
 
-  constructor(quorums: QuorumSizes) {
-    this.#detector = new ElectionDetector(undefined, quorums);
+  constructor(quorums: QuorumSizes, heartbeatNs?: Nanoseconds) {
+    this.#detector = new ElectionDetector(undefined, quorums, FULL_COVERAGE, heartbeatNs);
   }
 
   feed(event: TraceEvent): void {
@@ -46,7 +52,7 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
 
   /**
    * Returns the duration of the last leaderless period caused by a fault, and of each phase of the election
-   * that ended it. If the trial ended during that period, the duration is reported as a lower bound.
+   * in it. A duration that was incomplete when the trial ended is reported as a lower bound.
    */
   read(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasuredValue> {
     const period = findFailoverPeriod(
@@ -58,14 +64,15 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     const lasted = { atLeast: (endNs - fromNs) / 1e6 };
     const leaderless = toNs === null ? lasted : (toNs - fromNs) / 1e6;
     const rows = this.#detector.elections();
-    const at = rows.findIndex(({ number }) => number === period.election);
-    const row = rows[at];
-    if (row !== undefined)
-      return { leaderless, ...partsOf(row), ...this.#contested(rows[at - 1]?.term ?? 0, row.term) };
+    const row = findElectionOfPeriod(period, rows);
+    const waitedMs = this.#detector.waitedMs(endNs);
+    const downtime = row?.downtimeMs ?? (toNs === null && waitedMs > 0 ? { atLeast: waitedMs } : null);
+    if (row !== undefined) {
+      const contested = this.#contested(rows[row.number - 2]?.term ?? 0, row.term);
+      return { leaderless, downtime, ...partsOf(row), ...contested };
+    }
     if (toNs !== null) return { ...NOTHING, leaderless };
     const contested = this.#contested(rows.at(-1)?.term ?? 0, Infinity);
-    const waitedMs = this.#detector.waitedMs(endNs);
-    const downtime = waitedMs > 0 ? { atLeast: waitedMs } : null;
     return { ...NOTHING, leaderless, election: lasted, downtime, ...contested };
   }
 
@@ -82,12 +89,11 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
   }
 }
 
-function partsOf({ detectionMs, campaignMs, firstCommitMs, downtimeMs }: ElectionRow) {
+function partsOf({ detectionMs, campaignMs, firstCommitMs }: ElectionRow) {
   return {
     election: detectionMs + campaignMs,
     detection: detectionMs,
     campaign: campaignMs,
     firstCommit: firstCommitMs,
-    downtime: downtimeMs,
   };
 }

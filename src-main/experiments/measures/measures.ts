@@ -5,6 +5,7 @@
 import { parseRecordedCommand } from '../../trace/model/parse-recorded-command.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
+import { readHeartbeatNs } from '../../trace/model/pending-entries.ts';
 import { readQuorums, type QuorumSizes } from '../../trace/model/quorums.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
@@ -41,7 +42,7 @@ export interface MeasureDefinition {
    * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded
    * and the measure is computed from its trace with SQL.
    */
-  readonly gauge?: new (quorums: QuorumSizes) => IncrementalMetricCollector;
+  readonly gauge?: new (quorums: QuorumSizes, heartbeatNs: Nanoseconds) => IncrementalMetricCollector;
 }
 
 const LEADER_CHANGE = { missing: checkScenarioDisruptsLeader, needsLeader: true } as const;
@@ -220,7 +221,7 @@ export class MeasureCollector {
       ids.map((id) => MEASURES_BY_ID.get(id)?.gauge).filter((kind) => kind !== undefined),
     );
     const quorums = readQuorums(options);
-    this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums));
+    this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums, readHeartbeatNs(options)));
   }
 
   /** The event kinds that must be passed to `feed`. */

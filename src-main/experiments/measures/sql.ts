@@ -4,6 +4,7 @@ import {
   CHAIN_START_KINDS,
   IS_ACKNOWLEDGED_WRITE,
   IS_LOG_CHANGE_OR_WRITE,
+  IS_MESSAGE_OF_ELECTION,
 } from '../../trace/reader/queries/cost-sql.ts';
 
 /**
@@ -16,7 +17,9 @@ export const MEASURE_VIEWS_SQL = `CREATE TEMP VIEW trial_time AS SELECT
 FROM event WHERE kind IN ('operator', 'fault-started');
 CREATE TEMP VIEW trial AS SELECT * FROM event WHERE at_ns <= (SELECT end_ns FROM trial_time);
 CREATE TEMP VIEW loss AS SELECT from_ns AS lost_ns, iif(to_ns <= end_ns, to_ns, NULL) AS to_ns, number
-FROM trial_time JOIN leaderless ON from_ns <= end_ns LEFT JOIN election ON number = election AND elected_ns <= end_ns;
+FROM trial_time JOIN leaderless ON from_ns <= end_ns LEFT JOIN (
+  SELECT started_ns, max(number) AS number FROM election, trial_time WHERE number > 1 AND elected_ns <= end_ns GROUP BY started_ns
+) ON started_ns = from_ns;
 CREATE TEMP VIEW decisive AS SELECT * FROM loss, (
   SELECT coalesce(max(at_ns), 0) AS fault_ns FROM trial WHERE kind = 'fault-started' AND at_ns <= (SELECT max(lost_ns) FROM loss)
 )
@@ -38,8 +41,25 @@ FROM event;`;
  */
 export const MEASURE_QUERIES: readonly string[] = [
   `SELECT (to_ns - lost_ns) / 1e6 AS leaderless, (end_ns - lost_ns) / 1e6 AS leaderlessAtLeast FROM decisive, trial_time`,
-  `SELECT detection_ms + campaign_ms AS election, detection_ms AS detection, campaign_ms AS campaign FROM replacing`,
-  `SELECT first_commit_ms AS firstCommit, downtime_ms AS downtime FROM replacing`,
+  `SELECT detection_ms + campaign_ms AS election, detection_ms AS detection, campaign_ms AS campaign,
+  iif(to_ns IS NULL, (end_ns - decisive.lost_ns) / 1e6, NULL) AS electionAtLeast
+FROM decisive JOIN trial_time LEFT JOIN replacing USING (number)`,
+  `WITH served AS MATERIALIZED (
+  SELECT end_ns, (SELECT coalesce(max(completed_ns), 0) FROM operation WHERE outcome = 'ok' AND completed_ns <= end_ns) AS served_ns
+  FROM trial_time
+),
+in_flight AS ( -- since the last acknowledgement
+  SELECT max(invoked_ns, served_ns) AS from_ns, min(coalesce(completed_ns, end_ns), end_ns) AS to_ns FROM served, operation
+  WHERE invoked_ns <= end_ns AND coalesce(completed_ns, end_ns) > served_ns
+),
+waited AS (
+  SELECT to_ns - max(from_ns, coalesce(max(to_ns) OVER (ORDER BY from_ns ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0)) AS ns
+  FROM in_flight
+)
+SELECT iif(first_commit_ns <= end_ns, first_commit_ms, NULL) AS firstCommit,
+  iif(served_ns > coalesce(first_commit_ns, elected_ns), downtime_ms, NULL) AS downtime,
+  iif(to_ns IS NULL, (SELECT sum(ns) FROM waited WHERE ns > 0) / 1e6, NULL) AS downtimeAtLeast
+FROM decisive JOIN served LEFT JOIN replacing USING (number)`,
   `SELECT (min(completed_ns) - lost_ns) / 1e6 AS outage, (end_ns - lost_ns) / 1e6 AS outageAtLeast
 FROM (
   SELECT lost_ns FROM decisive UNION ALL SELECT max(at_ns) FROM trial, led WHERE kind = 'fault-started' AND NOT is_led
@@ -49,7 +69,11 @@ WHERE lost_ns IS NOT NULL`,
   SELECT term, count(DISTINCT source) AS candidates FROM trial
   WHERE kind = 'role' AND body ->> '$.to' = 'candidate' GROUP BY term
 ),
-won AS MATERIALIZED (SELECT term, (SELECT coalesce(max(term), 0) FROM election WHERE term < r.term) AS earlier FROM replacing r)
+won AS MATERIALIZED ( -- while there is no winner, all terms since the last leader count
+  SELECT term, previous_term AS earlier FROM replacing
+  UNION ALL SELECT 9e15, (SELECT max(term) FROM election, trial_time WHERE elected_ns <= end_ns) FROM decisive
+  WHERE number IS NULL AND to_ns IS NULL
+)
 SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.candidates > 1) AS splitVotes
 FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term
 GROUP BY won.term`,
@@ -153,14 +177,11 @@ FROM message, trial_time, (
 WHERE sent_ns <= end_ns`,
   `SELECT count(m.id) AS messagesPerElection, sum(m.bytes) AS bytesPerElection
 FROM replacing e
-LEFT JOIN message m ON m.rank = 0 AND m.term <= e.term AND m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time)
-  AND (m.granted IS NOT 1 OR m.term > e.previous_term) -- not a late vote for the previous leader
+LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND ${IS_MESSAGE_OF_ELECTION}
 GROUP BY e.number`,
   `SELECT count(m.id) AS messagesPerLeaderChange, sum(m.bytes) AS bytesPerLeaderChange
 FROM replacing e
-LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND ((
-  m.rank = 0 AND m.term <= e.term AND (m.granted IS NOT 1 OR m.term > e.previous_term)
-) OR (
+LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND (${IS_MESSAGE_OF_ELECTION} OR (
   m.type IN ${CATCH_UP_TYPES} AND e.leader IN (m.sender, m.receiver) AND m.sent_ns <= e.elected_ns
 ))
 GROUP BY e.number`,

@@ -6,6 +6,7 @@ import { SCHEMA_V2, migrateFromVersion2 } from './from-2.ts';
 import { SCHEMA_V3, migrateFromVersion3 } from './from-3.ts';
 import { SCHEMA_V4, migrateFromVersion4 } from './from-4.ts';
 import { SCHEMA_V5, migrateFromVersion5 } from './from-5.ts';
+import { migrateFromVersion6 } from './from-6.ts';
 import { SCHEMA_V1 } from './version-1.ts';
 
 /** The schema of each version. A file's statements must match exactly. */
@@ -15,16 +16,18 @@ const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [3, SCHEMA_V3],
   [4, SCHEMA_V4],
   [5, SCHEMA_V5],
+  [6, SCHEMA_STATEMENTS],
   [SCHEMA_VERSION, SCHEMA_STATEMENTS],
 ]);
 
-/** Maps each version to the steps that migrate it to the current one. */
-const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => void)[]> = new Map([
-  [1, [migrateFromVersion1, migrateFromVersion3, migrateFromVersion4, migrateFromVersion5]],
-  [2, [migrateFromVersion2, migrateFromVersion3, migrateFromVersion4, migrateFromVersion5]],
-  [3, [migrateFromVersion3, migrateFromVersion4, migrateFromVersion5]],
-  [4, [migrateFromVersion4, migrateFromVersion5]],
-  [5, [migrateFromVersion5]],
+/** Maps each earlier version to the step that migrates it, and the version that results. */
+const MIGRATIONS: ReadonlyMap<number, { step: (database: SqliteDatabase) => void; to: number }> = new Map([
+  [1, { step: migrateFromVersion1, to: 3 }],
+  [2, { step: migrateFromVersion2, to: 3 }],
+  [3, { step: migrateFromVersion3, to: 4 }],
+  [4, { step: migrateFromVersion4, to: 5 }],
+  [5, { step: migrateFromVersion5, to: 6 }],
+  [6, { step: migrateFromVersion6, to: 7 }],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
@@ -48,7 +51,8 @@ export function migrateTraceDatabase(database: SqliteDatabase): boolean {
   if (getSchemaForVersion(version) === undefined) throw new Error(`unknown trace version ${version}`);
   database
     .transaction(() => {
-      for (const step of MIGRATIONS.get(version) ?? []) step(database);
+      for (let next = MIGRATIONS.get(version); next !== undefined; next = MIGRATIONS.get(next.to))
+        next.step(database);
       database.pragma(`user_version = ${SCHEMA_VERSION}`);
     })
     .exclusive();

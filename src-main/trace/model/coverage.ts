@@ -166,6 +166,9 @@ export function formatAspectList(aspects: readonly CoverageAspect[], conjunction
   return formatList(names, conjunction);
 }
 
+export const OUTDATED_ELECTIONS_NOTE =
+  'The elections were not recomputed, because the trace is damaged. Elections and leaderless periods follow the definitions of an earlier version, and may be missing.';
+
 const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {
   exact: [],
   approximate: ['Times are approximate.'],

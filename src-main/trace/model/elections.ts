@@ -138,10 +138,11 @@ export class ElectionDetector {
     { elections, leaderless, beforeNs }: StoredElectionRows = NO_STORED_ROWS,
     quorums: QuorumSizes = MAJORITY_QUORUMS,
     coverage: Coverage = FULL_COVERAGE,
+    heartbeatNs: Nanoseconds = Infinity,
   ) {
     this.#coverage = coverage;
     this.#quorums = quorums;
-    this.#leaderless = new LeaderlessTimeTracker(quorums.accept);
+    this.#leaderless = new LeaderlessTimeTracker(quorums.accept, heartbeatNs);
     this.#finalized = new Map(elections.map((row) => [row.term, row]));
     this.#periods = new LeaderlessPeriods(leaderless, beforeNs);
   }
@@ -436,4 +437,15 @@ export function findFailoverPeriod(
 ): LeaderlessPeriodRow | undefined {
   const faultNs = getLastFaultNs(periods.at(-1)?.fromNs ?? 0);
   return periods.find(({ fromNs }) => fromNs >= faultNs);
+}
+
+/**
+ * Finds the latest election of a leaderless period. The period itself does not name an election whose winner
+ * is unable to commit, because that election has not ended it.
+ */
+export function findElectionOfPeriod(
+  { fromNs }: LeaderlessPeriodRow,
+  elections: readonly ElectionRow[],
+): ElectionRow | undefined {
+  return elections.findLast(({ number, startedNs }) => number > 1 && startedNs === fromNs);
 }

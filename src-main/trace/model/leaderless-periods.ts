@@ -54,9 +54,7 @@ export class LeaderlessPeriods {
     const madeOf = [elections, interruptions.length, sinceNs, isCommitPending];
     if (madeOf.some((part, at) => part !== this.#madeOf[at])) {
       this.#madeOf = madeOf;
-      this.#rows = this.#join(elections, clock);
-      const last = this.#rows.at(-1);
-      if (isCommitPending && last?.election === elections.length) Object.assign(last, STILL_OPEN);
+      this.#rows = this.#join(elections, clock, isCommitPending);
     }
     return this.#rows;
   }
@@ -64,8 +62,11 @@ export class LeaderlessPeriods {
   #join(
     elections: readonly ElectionRow[],
     { interruptions, sinceNs, lost }: LeaderlessTimeTracker,
+    isCommitPending: boolean,
   ): LeaderlessPeriodRow[] {
     const ended = elections.slice(1).map(periodEndedBy);
+    const last = ended.at(-1);
+    if (isCommitPending && last !== undefined) Object.assign(last, STILL_OPEN);
     const knownNs = this.#stored.at(-1)?.toNs ?? 0;
     const others: LeaderlessPeriodRow[] = interruptions
       .filter(({ fromNs, toNs }) => fromNs >= knownNs && (toNs ?? Infinity) >= this.#beforeNs)

@@ -7,6 +7,7 @@
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
 import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-ability.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from './events.ts';
+import { PendingEntryTracker } from './pending-entries.ts';
 import type { LeaderlessPeriodRow } from './rows.ts';
 
 /** The kinds of events that occur in steady state: client operations, appends and commits. */
@@ -26,6 +27,7 @@ export const LEADERLESS_TIME_EVENT_KINDS: readonly EventKind[] = [
   ...COMMIT_ABILITY_EVENT_KINDS,
   ...STEADY_STATE_EVENT_KINDS,
   'release',
+  'transfer',
   'forgotten',
 ];
 
@@ -59,9 +61,7 @@ export class LeaderlessTimeTracker {
    * quorum.
    */
   #isReleased = false;
-  /** The index of the last entry that the leader created. `#committed` is the leader's commit index. */
-  #created: LogIndex = 0;
-  #committed: LogIndex = 0;
+  readonly #entries: PendingEntryTracker;
   /** The writes that clients are waiting for. */
   readonly #waiting = new Set<OperationId>();
   readonly #interruptions: LeaderlessPeriodWithoutElection[] = [];
@@ -70,8 +70,10 @@ export class LeaderlessTimeTracker {
    * Creates a tracker for a run that has no leader yet.
    *
    * @param quorum How many voters must store an entry to commit it. 0 means a majority.
+   * @param heartbeatNs The heartbeat interval, which tells a stalled leader from one with an entry in flight.
    */
-  constructor(quorum = 0) {
+  constructor(quorum: number, heartbeatNs: Nanoseconds) {
+    this.#entries = new PendingEntryTracker(heartbeatNs);
     this.#ability = new CommitAbilityTracker(quorum);
   }
 
@@ -111,18 +113,22 @@ export class LeaderlessTimeTracker {
         // A `forgotten` event marks a time range whose events were discarded. The writes and entries in
         // flight may have completed in that range, so stop tracking them.
         this.#waiting.clear();
-        this.#created = 0;
-        this.#committed = 0;
+        this.#entries.clear();
         return;
       case 'append':
-        if (event.entries !== undefined && this.#ability.leads(event.source)) this.#created = event.last;
+        if (event.entries !== undefined && this.#ability.leads(event.source))
+          this.#entries.create(event.source, event.last, event.atNs);
         return;
       case 'accept':
         // A Paxos leader also re-proposes values from earlier ballots.
-        if (this.#ability.leads(event.source)) this.#created = Math.max(this.#created, event.last);
+        if (this.#ability.leads(event.source)) this.#entries.create(event.source, event.last, event.atNs);
         return;
       case 'commit':
-        if (this.#ability.leads(event.source)) this.#commit(event.to, event.atNs);
+        if (this.#ability.leads(event.source)) this.#commit(event.source, event.to, event.atNs);
+        return;
+      case 'transfer':
+        // A leader that hands over its role is lost through the transfer, not through an earlier stall.
+        if (event.stage === 'timeout-now') this.#entries.restartWait(event.source, event.atNs);
         return;
       default:
         this.#change(event);
@@ -134,11 +140,26 @@ export class LeaderlessTimeTracker {
     this.#ability.feed(event);
     const now = this.#ability.leader;
     if (RELEASING.has(event.kind)) this.#isReleased = true;
-    if (event.kind === 'role' && event.to === 'leader') this.#elect();
+    if (event.kind === 'fault-started') this.#entries.noteFault(event.atNs);
+    if (event.kind === 'role' && event.to === 'leader') this.#elect(event.source);
     if (now === before) return;
-    if (now === null) this.#lose(before, event.atNs);
-    else if (now === this.#lost) this.#regain(event.atNs);
+    if (now === null) {
+      this.#lose(before, this.#findLossNs(before, event));
+      return;
+    }
+    this.#entries.restartWait(now, event.atNs);
+    if (now === this.#lost) this.#regain(now, event.atNs);
     else this.#sinceNs = null;
+  }
+
+  /**
+   * Returns the time from which a leader could no longer commit. A slow disk or a slow link does not block it
+   * outright, so its loss shows only when it steps down or is deposed. The loss then dates from the start of
+   * the stall.
+   */
+  #findLossNs(leader: NodeId | null, { kind, atNs }: TraceEvent): Nanoseconds {
+    if (leader === null || (kind !== 'role' && kind !== 'term')) return atNs;
+    return this.#entries.findStallStartNs(leader, atNs) ?? atNs;
   }
 
   #lose(leader: NodeId | null, atNs: Nanoseconds): void {
@@ -153,21 +174,20 @@ export class LeaderlessTimeTracker {
    * Handles the election of a leader. The next commit counts as the end of this election, even if the
    * previous leader makes that commit.
    */
-  #elect(): void {
+  #elect(leader: NodeId): void {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#lost = null;
     this.#regainedNs = null;
-    this.#created = 0;
-    this.#committed = 0;
+    this.#entries.clear(leader);
   }
 
-  #regain(atNs: Nanoseconds): void {
-    if (this.#created > this.#committed || this.isAwaited) this.#regainedNs = atNs;
+  #regain(leader: NodeId, atNs: Nanoseconds): void {
+    if (this.#entries.hasPending(leader) || this.isAwaited) this.#regainedNs = atNs;
     else this.#interrupted(atNs, 'quorum');
   }
 
-  #commit(to: LogIndex, atNs: Nanoseconds): void {
-    this.#committed = Math.max(this.#committed, to);
+  #commit(leader: NodeId, to: LogIndex, atNs: Nanoseconds): void {
+    this.#entries.commit(leader, to, atNs);
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
     // After a leader loses its quorum, replies that were already in flight can still let it commit, so move

@@ -55,6 +55,8 @@ export type TraceStatus = 'complete' | 'recording' | 'truncated';
 export interface TraceInfo {
   /** Set if the nodes run a user's program, and no term or role has been inferred from its messages. */
   hasNoRaft?: true;
+  /** Set if damage kept a migration from recomputing the elections and leaderless periods. */
+  hasOutdatedElections?: true;
   runId: string;
   title: string;
   status: TraceStatus;

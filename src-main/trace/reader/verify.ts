@@ -5,37 +5,13 @@ import type { VerificationScope } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { TraceConnection } from './connection.ts';
 import { findOversizedValue, listTables } from './check-external-trace.ts';
+import { MALFORMED_ROW_CONDITIONS } from './malformed-rows.ts';
 import { buildOversizedValueCondition } from './value-size.ts';
 
 const PROBLEMS_MAX = 8;
 /** Each large table's share of the progress bar. The other tables take almost no time. */
 const SHARES: Readonly<Record<string, number>> = { event: 0.8, message: 0.15, entry: 0.05 };
 const CHUNK_ROWS = 50_000;
-
-/**
- * SQL conditions that match malformed rows: those with invalid JSON, or with invalid values in the columns
- * used for sorting. SQLite's own integrity check does not detect such rows.
- */
-const MALFORMED_ROW_CONDITIONS: Readonly<Record<string, string>> = {
-  event: `typeof(source) <> 'text' OR ${notACount('incarnation')} OR ${notACount('seq')} OR ${notACount('at_ns')}
-    OR ${notACount('step')} OR (term IS NOT NULL AND ${notACount('term')}) OR typeof(kind) <> 'text' OR NOT json_valid(body)`,
-  keyframe: 'NOT json_valid(state)',
-  entry:
-    "typeof(first) <> 'integer' OR typeof(last) <> 'integer' OR (commands IS NOT NULL AND NOT json_valid(commands))",
-  message:
-    "typeof(id) <> 'text' OR typeof(coalesce(sent_ns, 0)) <> 'integer' OR typeof(coalesce(ended_ns, 0)) <> 'integer'",
-  fault: 'NOT json_valid(targets) OR NOT json_valid(parameters)',
-  election: 'NOT json_valid(candidates) OR NOT json_valid(voters)',
-};
-
-/**
- * Returns an SQL condition that matches if the column is not a number between 0 and
- * `Number.MAX_SAFE_INTEGER`. Text and blobs match too, because SQLite sorts them after all numbers. Fractions
- * are not detected, but they are harmless.
- */
-function notACount(column: string): string {
-  return `(${column} BETWEEN 0 AND ${Number.MAX_SAFE_INTEGER}) IS NOT TRUE`;
-}
 
 /**
  * The numeric columns of each table that are not checked for oversized values. Checking them would take

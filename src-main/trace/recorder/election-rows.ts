@@ -6,11 +6,12 @@ import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { ELECTION_EVENT_KINDS, ElectionDetector } from '../model/elections.ts';
 import { STEADY_STATE_EVENT_KINDS } from '../model/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections.ts';
-import type { QuorumSizes } from '../model/quorums.ts';
+import { readHeartbeatNs } from '../model/pending-entries.ts';
+import { readQuorums, type QuorumSizes } from '../model/quorums.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../model/rows.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { readElections, readEventsOfKinds, readLeaderlessPeriods } from '../reader/rows.ts';
-import { readRunQuorums } from '../run-row.ts';
+import { readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
 import { compareEvents } from './spool-folder.ts';
@@ -27,7 +28,8 @@ const CHANGING_ROWS = 8;
 export class ElectionTableWriter {
   readonly #quorums: QuorumSizes;
   readonly #coverage: Coverage;
-  #detector: ElectionDetector;
+  readonly #heartbeatNs: Nanoseconds;
+  #detector = new ElectionDetector();
   #last: TraceEvent | undefined;
   /** The time of the earliest event that arrived out of order. */
   #lateNs = Infinity;
@@ -45,12 +47,17 @@ export class ElectionTableWriter {
   readonly #insertPeriod: SqliteStatement;
   readonly #removePeriods: SqliteStatement;
 
-  /** Resumes from the events that an earlier recorder wrote to the same file. */
-  constructor(database: SqliteDatabase) {
+  /**
+   * Resumes from the events that an earlier recorder wrote to the same file.
+   *
+   * @param deferDetection Leaves the reading of those events to `finish`, for a caller that adds none.
+   */
+  constructor(database: SqliteDatabase, { deferDetection = false }: { deferDetection?: boolean } = {}) {
     this.#database = database;
-    this.#quorums = readRunQuorums(database);
+    const options = readRunOptions(database);
+    this.#quorums = readQuorums(options);
+    this.#heartbeatNs = readHeartbeatNs(options);
     this.#coverage = readCoverageTable(database);
-    this.#detector = new ElectionDetector(undefined, this.#quorums, this.#coverage);
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
     this.#write = database.prepare(`INSERT OR REPLACE INTO election (${COLUMNS}) VALUES (${marks})`);
     this.#removeAbove = database.prepare('DELETE FROM election WHERE number > ?');
@@ -58,7 +65,8 @@ export class ElectionTableWriter {
       'INSERT INTO leaderless (from_ns, to_ns, leader, ended_by, election) VALUES (?, ?, ?, ?, ?)',
     );
     this.#removePeriods = database.prepare('DELETE FROM leaderless WHERE from_ns >= ?');
-    this.#detecting.run();
+    if (deferDetection) this.#lateNs = 0;
+    else this.#detecting.run();
   }
 
   /** Returns the elections so far, in term order. */
@@ -164,7 +172,12 @@ export class ElectionTableWriter {
   }
 
   #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_EVENT_KINDS)): void {
-    this.#detector = new ElectionDetector(this.#readStoredRows(), this.#quorums, this.#coverage);
+    this.#detector = new ElectionDetector(
+      this.#readStoredRows(),
+      this.#quorums,
+      this.#coverage,
+      this.#heartbeatNs,
+    );
     for (const event of events) {
       this.#detector.feed(event);
       this.#last = event;

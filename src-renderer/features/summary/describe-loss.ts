@@ -113,7 +113,7 @@ function titleOwnOutage(own: readonly FaultRow[], leader: string): string {
 
 /** Describes a loss that the start of a fault does not explain. */
 function describeUnpromptedLoss(
-  { period, events }: LossOfLeader,
+  { period, events, won }: LossOfLeader,
   election: ElectionRow | undefined,
   info: TraceInfo,
 ): string {
@@ -125,7 +125,12 @@ function describeUnpromptedLoss(
     return `${leader} stepped down at ${when}: ${words.reason(steppedDown.reason)}.`;
   if (election && election.firstCandidacyNs <= period.fromNs)
     return `Another node ${words.stood} at ${formatRunTime(info, election.firstCandidacyNs)}, while ${leader} was still the leader.`;
-  return `From ${when}, ${leader} could not reach a quorum.`;
+  const [next] = events;
+  const stepDown =
+    next?.kind === 'role' && next.term === won?.term && next.atNs <= (period.toNs ?? Infinity)
+      ? ` It stepped down at ${formatRunTime(info, next.atNs)}: ${words.reason(next.reason)}.`
+      : '';
+  return `From ${when}, ${leader} could not reach a quorum.${stepDown}`;
 }
 
 /** Names the faults that were already active, without claiming that they caused the loss. */

@@ -4,6 +4,7 @@ import {
   getNamedSystem,
   hasServerClocks,
   isInferredFault,
+  OUTDATED_ELECTIONS_NOTE,
   readImportSummary,
 } from '../../../src-main/api/index.ts';
 import type { FaultRow, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
@@ -29,6 +30,7 @@ export function listUnknowns(
     status === 'truncated' &&
       `The recording is truncated${statusReason === null ? '' : `: ${statusReason}`}.`,
     status === 'recording' && 'The run is still being recorded.',
+    info.hasOutdatedElections === true && OUTDATED_ELECTIONS_NOTE,
     gaps > 0 &&
       `The recording has ${pluralize(gaps, 'gap')}. Verdicts and counts that depend on the missing events are uncertain.`,
     forgotten.length > 0 &&

@@ -299,3 +299,56 @@ describe('a leaderless period in a run whose old events are discarded', () => {
     expect(detector.leaderless()).toEqual([pause(200, 260), pause(4_000, 6_000)]);
   });
 });
+
+describe('a leader with an entry that it never commits', () => {
+  const up = [runs(1, 'n1', 'n2', 'n3'), starts(2, 'n1'), starts(3, 'n2'), starts(4, 'n3'), ...first];
+  const creates = (ms: number, last: number): Happening => [
+    ms,
+    'n1',
+    { kind: 'append', first: last, last, term: 1, hash: 1, entries: [{ data: 'x' }] },
+  ];
+  const slowed = (ms: number): Happening => [
+    ms,
+    'lab',
+    { kind: 'fault-started', fault: 'f2', type: 'slow-disk', targets: ['n1'], parameters: {} },
+  ];
+  const stepsDown = steps(2_000, 'n1', 1);
+
+  it.each<[string, number, Happening[]]>([
+    ['when it created the oldest such entry', 1_000, [creates(1_000, 2), creates(1_500, 3), stepsDown]],
+    [
+      'at its last commit, if that is later',
+      1_200,
+      [creates(1_000, 2), creates(1_001, 3), commits(1_200, 'n1', 2), stepsDown],
+    ],
+    [
+      'with the fault that began while the entry was in flight',
+      1_001,
+      [creates(1_000, 2), slowed(1_001), stepsDown],
+    ],
+    ['before a fault that began long into the stall', 1_000, [creates(1_000, 2), slowed(1_500), stepsDown]],
+    ['when it steps down, if the entry was only in flight', 2_000, [creates(1_950, 2), stepsDown]],
+    [
+      'when it steps down, if it has transferred its leadership',
+      2_000,
+      [
+        creates(1_000, 2),
+        [1_990, 'n1', { kind: 'transfer', stage: 'timeout-now', to: 'n2', reason: '' }],
+        stepsDown,
+      ],
+    ],
+    ['when it is killed', 2_000, [creates(1_000, 2), kills(2_000, 'n1')]],
+  ])('is lost %s', (_, lostMs, happenings) => {
+    const detector = new ElectionDetector(undefined, undefined, undefined, 100e6);
+    fed(detector, ...up, ...happenings, campaigns(2_300, 'n2', 2), wins(2_310, 'n2', 2));
+    expect(detector.elections()[1]).toMatchObject({ lostNs: lostMs * 1e6, detectionMs: 2_300 - lostMs });
+    expect(detector.leaderless()).toMatchObject([{ leader: 'n1', fromNs: lostMs * 1e6, election: 2 }]);
+  });
+
+  it('is lost from the start of its stall if the followers depose it', () => {
+    const detector = new ElectionDetector(undefined, undefined, undefined, 100e6);
+    const votes: Happening = [2_301, 'n3', { kind: 'term', from: 1, to: 2, reason: '' }];
+    fed(detector, ...up, creates(1_000, 2), campaigns(2_300, 'n2', 2), votes, wins(2_310, 'n2', 2));
+    expect(detector.elections()[1]).toMatchObject({ lostNs: 1_000e6, detectionMs: 1_300 });
+  });
+});

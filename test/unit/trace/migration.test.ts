@@ -13,8 +13,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { unpackTrace } from '../../../src-main/exchange/qlab/unpack-trace.ts';
 import { migrateTraceDatabase, getSchemaForVersion } from '../../../src-main/trace/migrate/migrate.ts';
+import { ElectionDetector } from '../../../src-main/trace/model/elections.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import type { LaneSegment } from '../../../src-main/trace/model/timeline-rows.ts';
 import type { ElectionRow } from '../../../src-main/trace/model/rows.ts';
@@ -43,6 +45,7 @@ beforeEach(() => {
   copyFileSync(join(GOLDEN, 'v1.qlab'), file);
 });
 afterEach(() => {
+  vi.restoreAllMocks();
   chmodSync(folder, 0o700);
   rmSync(folder, { recursive: true });
 });
@@ -191,18 +194,60 @@ describe('a trace of version 6', () => {
   });
 });
 
-describe('a trace of version 5', () => {
+describe.each([5, 6])('a trace of version %i', (version) => {
   it.each([
     ["UPDATE event SET body = '{oops' WHERE kind = 'commit'"],
     ["UPDATE event SET body = json_remove(body, '$.parameters') WHERE kind = 'fault-started'"],
-  ])('still opens with a damaged event: %s', (damage) => {
-    copyFileSync(join(GOLDEN, 'v5.qlab'), file);
-    openDatabase(file).exec(damage).close();
+    ["UPDATE event SET body = json_remove(body, '$.nodes') WHERE kind = 'run-started'"],
+  ])('still opens with a damaged event, and says that its elections are outdated: %s', (damage) => {
+    copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
+    openDatabase(file).exec(`UPDATE leaderless SET from_ns = 1; ${damage}`).close();
     const trace = openTrace(file);
-    expect(trace.query('elections', {}).elections).toHaveLength(2);
+    expect(trace.query('leaderless', {}).leaderless).toMatchObject([{ fromNs: 1 }]);
+    expect(trace.query('info', {}).hasOutdatedElections).toBe(true);
     trace.close();
   });
 
+  it('stays at its version if the detection of elections fails without any damage', () => {
+    copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
+    vi.spyOn(ElectionDetector.prototype, 'feed').mockImplementation(() => {
+      throw new TypeError('a bug in the detector');
+    });
+    const database = openDatabase(file);
+    expect(() => migrateTraceDatabase(database)).toThrow('a bug in the detector');
+    expect(database.pragma('user_version', { simple: true })).toBe(version);
+    database.close();
+  });
+
+  it('has its elections detected once', () => {
+    copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
+    const feed = vi.spyOn(ElectionDetector.prototype, 'feed');
+    const trace = openTrace(file);
+    expect(feed.mock.calls.filter(([{ kind }]) => kind === 'run-started')).toHaveLength(1);
+    expect(trace.query('info', {})).not.toHaveProperty('hasOutdatedElections');
+    trace.close();
+  });
+});
+
+describe('a trace whose leader stalled on its disk', () => {
+  it.each(['v6-stall.qlab.gz', 'v7.qlab.gz'])(
+    'counts the election from the start of the stall: %s',
+    async (name) => {
+      const out = join(folder, 'unpacked.qlab');
+      await unpackTrace({ file: join(GOLDEN, name), name, out, part: `${out}.part` }, () => undefined);
+      const trace = openTrace(out);
+      // Version 6 stored a detection time of 0.
+      expect(trace.query('elections', {}).elections[1]).toMatchObject({
+        lostNs: 395_237_382,
+        detectionMs: 119.478331,
+      });
+      trace.close();
+      expectSqlToAgree(out);
+    },
+  );
+});
+
+describe('a trace of version 5', () => {
   it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
     copyFileSync(join(GOLDEN, 'v5.qlab'), file);
     const rows = (sql: string): unknown[] => {

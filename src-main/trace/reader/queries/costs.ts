@@ -3,7 +3,7 @@
  * same metrics, but this implementation scales to traces of any length.
  */
 import { getMeasureCertainty, COST_MEASURES } from '../../model/certainty.ts';
-import { findFailoverPeriod } from '../../model/elections.ts';
+import { findElectionOfPeriod, findFailoverPeriod } from '../../model/elections.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { PaxosSlotRange } from '../../model/ballot-progress.ts';
 import type { ConsensusCosts } from '../../model/run-metrics.ts';
@@ -15,7 +15,7 @@ import type { QueryableTrace } from '../queryable-trace.ts';
 import { readElections, readLeaderlessPeriods } from '../rows.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
-import { CATCH_UP_TYPES } from './cost-sql.ts';
+import { CATCH_UP_TYPES, IS_MESSAGE_OF_ELECTION } from './cost-sql.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
 import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findSlotsRecoveredByNewLeader } from './recovered-slots.ts';
@@ -116,12 +116,12 @@ function findFailover(
     )
     .pluck();
   const period = findFailoverPeriod(lost, (untilNs) => lastFault.get(untilNs) as Nanoseconds);
-  return elections.find(({ number }) => number === period?.election);
+  return period && findElectionOfPeriod(period, elections);
 }
 
 /**
  * Counts the messages of a leader change: the votes or promises since the old leader was lost, and the
- * messages that bring the new leader up to date. Late votes for the old leader are excluded.
+ * messages that bring the new leader up to date. Late replies from the previous election are excluded.
  */
 function leaderChangeCosts(
   trace: QueryableTrace,
@@ -131,9 +131,10 @@ function leaderChangeCosts(
   return trace
     .statement(
       `SELECT count(*) AS changeMessages, coalesce(sum(bytes), 0) AS changeBytes FROM (
-        SELECT bytes FROM message INDEXED BY message_by_rank
-        WHERE rank = ${MESSAGE_PRIORITY_ELECTION} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @endNs AND term <= @term
-          AND (granted IS NOT 1 OR term > (SELECT term FROM election WHERE number = @number - 1))
+        SELECT bytes FROM (
+          SELECT @term AS term, @lostNs AS lost_ns, term AS previous_term FROM election WHERE number = @number - 1
+        ) e CROSS JOIN message m INDEXED BY message_by_rank
+        WHERE span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @endNs AND ${IS_MESSAGE_OF_ELECTION}
         UNION ALL
         SELECT bytes FROM message INDEXED BY message_by_rank
         WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @electedNs

@@ -1,4 +1,5 @@
 /** Implements the queries about a run as a whole. */
+import { hasOutdatedElections } from '../../coverage-rows.ts';
 import { parseForkPoint } from '../../model/parse-recorded-command.ts';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
@@ -69,6 +70,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     machine: JSON.parse(row.machine) as TraceInfo['machine'],
     coverage: trace.coverage,
     ...(isUserProgram(system) && !hasRaftEvents(trace) && { hasNoRaft: true as const }),
+    ...(hasOutdatedElections(trace.database) && { hasOutdatedElections: true as const }),
     forgotten: forgotten(trace),
     forkedFrom: forkedFrom(trace),
     ...simulated(trace),

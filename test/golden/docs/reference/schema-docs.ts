@@ -41,9 +41,9 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
   coverage: {
     says: 'One row per aspect of the run, stating how completely the trace records that aspect. See [Coverage](checks.md#what-does-a-trace-record).',
     columns: {
-      aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')}, \`times\`, \`alignment\`, \`subject\` or \`excludedRules\``,
+      aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')}, \`times\`, \`alignment\`, \`subject\`, \`excludedRules\` or \`elections\``,
       extent:
-        '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`; for `alignment`, which is present only if a history is not aligned with its server logs: `estimated`, `unknown` or `order-only`; for `subject`, which is present only for a user’s own program: `program`; for `excludedRules`, which is present only for other systems: a JSON object that maps rule ids to reasons',
+        '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`; for `alignment`, which is present only if a history is not aligned with its server logs: `estimated`, `unknown` or `order-only`; for `subject`, which is present only for a user’s own program: `program`; for `excludedRules`, which is present only for other systems: a JSON object that maps rule ids to reasons; for `elections`, which is present only if damage kept a migration from recomputing them: `outdated`',
     },
   },
   event: {
