@@ -77,15 +77,14 @@ export function exportTrace(
         throw new ExchangeError(
           `${traceFile} contains only time windows of its run, but ${format} needs the whole run. Share the trace file itself, or export it as csv, perfetto or shiviz.`,
         );
-      const { protocol } = queryTraceInfo(trace);
+      const info = queryTraceInfo(trace);
+      const { protocol } = info;
       if (!formatSupportsProtocol(format, protocol))
         throw new ExchangeError(
           `${traceFile} is a ${getProtocolName(protocol)} run, but ${format} supports only Raft. Export it as ndjson, csv, perfetto or shiviz.`,
         );
       const writer = format === 'csv' ? createCsvWriter(table) : WRITERS[format];
-      const redaction = redact
-        ? new TraceRedactor(new NodeAliases(trace, aliasPrefix), trace.coverage)
-        : undefined;
+      const redaction = redact ? new TraceRedactor(new NodeAliases(trace, aliasPrefix), info) : undefined;
       const from = createTraceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
         progress({ phase: 'writing', done, total }),
       );

@@ -61,7 +61,8 @@ export function createTraceSource(
     info: known,
     header: redaction?.header(header, redactedId) ?? header,
     status: known.status,
-    reason: reason === null ? null : (redaction?.sentence(reason) ?? reason),
+    reason:
+      reason === null || redaction === undefined ? reason : redactReason(reason, known.status, redaction),
     nodes: redaction === undefined ? known.nodes : known.nodes.map((node) => redaction.node(node)),
     redaction,
     *events() {
@@ -73,6 +74,11 @@ export function createTraceSource(
       progress(known.events, known.events);
     },
   };
+}
+
+/** The reason why a complete run stopped may quote a step that failed. The lab words that of a truncated one. */
+function redactReason(reason: string, status: TraceStatus, redaction: TraceRedactor): string {
+  return status === 'complete' ? redaction.diagnostic(reason) : redaction.sentence(reason);
 }
 
 /**

@@ -119,17 +119,14 @@ const SAFE_COLUMNS: ReadonlySet<string> = new Set([
   'created_at',
   'extent',
   'fate',
-  'file',
   'kind',
   'outcome',
-  'profile',
   'protocol',
   'role',
   'rule',
   'run_id',
   'started_at',
   'status',
-  'type',
 ]);
 const NODE_COLUMNS: ReadonlySet<string> = new Set([
   'leader',
@@ -139,11 +136,6 @@ const NODE_COLUMNS: ReadonlySet<string> = new Set([
   'sender',
   'source',
 ]);
-/**
- * The `id` columns that hold fault or bookmark ids, which need no redaction. The other `id` columns identify
- * operations or clients.
- */
-const OWN_IDS: ReadonlySet<string> = new Set(['fault.id', 'bookmark.id']);
 const LISTS: Readonly<Record<string, string>> = {
   'run.nodes': 'nodes',
   'fault.targets': 'targets',
@@ -168,7 +160,9 @@ function redactCell(table: string, column: string, cell: Value, redaction: Trace
   const place = `${table}.${column}`;
   if (isEventId(cell)) return redaction.eventId(cell);
   if (NODE_COLUMNS.has(column)) return redaction.node(cell);
-  if (SAFE_COLUMNS.has(column) || OWN_IDS.has(place)) return cell;
+  if (SAFE_COLUMNS.has(column) || place === 'bookmark.id') return cell;
+  if (column === 'type' || place === 'fault.id') return redaction.name(cell);
+  if (column === 'profile') return redaction.profile(cell);
   if (place === 'operation.id') return redaction.operation(cell);
   if (place === 'operation.client') return redaction.client(cell);
   if (place === 'message.reason') return redaction.sentence(cell);

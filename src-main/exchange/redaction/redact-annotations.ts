@@ -36,7 +36,7 @@ const REDACTED_FINDING =
 const NOTE_ABOUT_SERVERS =
   /^(?:The clock of|The log of|No log was provided for|These servers do not log|The logs contradict each other:) /;
 /** The fields of `options.imported` that hold counts or an importer's fixed words. */
-const FIXED_IMPORT_FIELDS = ['format', 'lines', 'times', 'startedAt', 'unknown', 'workedOut', 'written'];
+const FIXED_IMPORT_FIELDS = ['format', 'lines', 'times', 'startedAt', 'unknown', 'workedOut'];
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -46,13 +46,14 @@ export function redactImportDescription(imported: Fields, redaction: TraceRedact
     if (Array.isArray(value)) return value.map(redact);
     if (typeof value !== 'string') return redaction.tree(value);
     // The name of this library looks like a path.
-    return value === 'hashicorp/raft'
-      ? value
-      : redaction.withoutAddresses(value.replace(/ v?\d+\.\d+\.\S+$/, ''));
+    return value === 'hashicorp/raft' ? value : redaction.withoutAddresses(value);
   };
+  // Each item is the name of a system and then its version, which can be any text.
+  const systems = [imported['written']].flat().map((item) => String(item).split(' ')[0]);
   const kept = FIXED_IMPORT_FIELDS.filter((name) => name in imported);
   return {
     ...Object.fromEntries(kept.map((name) => [name, redact(imported[name])])),
+    ...('written' in imported && { written: redact(systems) }),
     ...('remarks' in imported && {
       remarks: listNotesAboutServers(imported).map((note) => redaction.sentence(note)),
     }),

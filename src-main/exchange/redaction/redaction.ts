@@ -18,21 +18,25 @@ import {
 import type { ChainHash, NodeId } from '../../consensus/replica.ts';
 import { getResourceFolder } from '../../runtime/resources.ts';
 import { isRecord } from '../../text/records.ts';
-import { hasImportedHistory, type Coverage } from '../../trace/model/coverage.ts';
+import { hasImportedHistory } from '../../trace/model/coverage.ts';
 import { splitEventId, type EventId, type EventPayload, type TraceEvent } from '../../trace/model/events.ts';
 import { isInferredFault } from '../../trace/model/faults/inferred.ts';
 import { parseRecordedFault } from '../../trace/model/faults/recorded-fault.ts';
+import type { TraceInfo } from '../../trace/model/queries.ts';
+import { isUserProgram, readRunSystem, toSystemVersions } from '../../trace/model/run-system.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import { EVENT_FIELD_SCHEMAS } from '../common/event-field-schemas.ts';
 import { validateFields, isEventId, redactFields } from '../common/field-schema.ts';
 import type { NodeAliases } from './node-aliases.ts';
 import { redactImportDescription } from './redact-annotations.ts';
+import { keepStandardWords } from './standard-names.ts';
 
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;
 /** Matches the client names that Quorum Lab generates. */
 const OWN_CLIENT = /^(c\d{1,6}|console|probe|load|system)$/;
 const REDACTED_TITLE = 'Redacted trace';
+const REDACTED_PROGRAM = 'program';
 const FAULT_ID = /^[a-z]\d{1,9}$/;
 /** Matches a word that looks like a path, a mail address, a host name, or an IP address. */
 const ADDRESS =
@@ -50,6 +54,8 @@ const OWN_DIAGNOSTIC = new RegExp(
     'no response(?: for (?:\\d+ ms|too long))?',
     'its log stops with no shutdown message',
     'the scenario finished',
+    'stopped by the user',
+    'imported',
     'the schedule has ended',
     'end of the (?:logs|history)',
   ].join('|')})$`,
@@ -121,11 +127,20 @@ export class TraceRedactor {
   readonly #key = randomBytes(32);
   readonly #aliases: NodeAliases;
   readonly #hasHistory: boolean;
+  readonly #isProgram: boolean;
 
   /** Creates a redactor with a new random hash key. */
-  constructor(aliases: NodeAliases, coverage: Coverage) {
+  constructor(aliases: NodeAliases, { coverage, system }: Pick<TraceInfo, 'coverage' | 'system'>) {
     this.#aliases = aliases;
     this.#hasHistory = hasImportedHistory(coverage);
+    this.#isProgram = isUserProgram(system);
+  }
+
+  /** Redacts the type of a message or fault, or a fault's id. In a history or a program, a user chooses these. */
+  name(text: string): string {
+    return this.#hasHistory || this.#isProgram
+      ? keepStandardWords(text, (rest) => this.hash(rest).replace('#', 'x'))
+      : text;
   }
 
   /** Redacts a node name. Names that Quorum Lab generated, such as `n1`, are kept. */
@@ -158,6 +173,11 @@ export class TraceRedactor {
   /** Redacts the hash of a log prefix, with which a recipient could otherwise test guesses of its commands. */
   chainHash(hash: ChainHash): ChainHash {
     return hash === EMPTY_LOG_HASH ? hash : Number.parseInt(this.hash(String(hash)).slice(1, 14), 16);
+  }
+
+  /** Redacts the name of a profile, unless it is built in. */
+  profile(name: string): string {
+    return isBuiltInProfile(name) ? name : 'custom';
   }
 
   /** Redacts a client name. Names that Quorum Lab generated, such as `c1`, are kept. */
@@ -246,7 +266,7 @@ export class TraceRedactor {
 
   payload(payload: EventPayload): EventPayload {
     const { kind, ...fields }: EventPayload & { sourceLines?: unknown } = withoutOwnLine(
-      this.#withoutNemesisFields(payload),
+      this.#withoutUserNames(payload),
     );
     delete fields.sourceLines;
     const forms = EVENT_FIELD_SCHEMAS[kind];
@@ -275,34 +295,66 @@ export class TraceRedactor {
       runId,
       title: REDACTED_TITLE,
       nodes: header.nodes.map((node) => this.node(node)),
-      profile: isBuiltInProfile(header.profile) ? header.profile : 'custom',
+      profile: this.profile(header.profile),
       options: {
         ...(this.tree(options) as object),
         ...(typeof imported === 'object' &&
           imported !== null && { imported: redactImportDescription({ ...imported }, this) }),
       },
       scenario: null,
-      versions: Object.fromEntries(
-        Object.entries(header.versions).map(([name, version]) => [
-          name,
-          /^[\w.+-]{1,40}$/.test(version) ? version : this.hash(version),
-        ]),
-      ),
+      versions: this.#versions(header.versions),
       machine: { os: 'unknown', cpu: 'unknown', cores: 0 },
     };
   }
 
-  /**
-   * Collapses the parameters of a fault from an imported history into one value. A nemesis chooses their
-   * names, so even the names may be hosts.
-   */
-  #withoutNemesisFields(payload: EventPayload): EventPayload {
-    if (!this.#hasHistory || payload.kind !== 'fault-started') return payload;
-    const { type, targets, parameters } = payload;
-    const isOwn = isInferredFault(payload) || parseRecordedFault(type, targets, parameters) !== undefined;
-    return isOwn || Object.keys(parameters).length === 0
-      ? payload
-      : { ...payload, parameters: { value: JSON.stringify(parameters) } };
+  #versions(versions: RunHeader['versions']): RunHeader['versions'] {
+    const system = readRunSystem(versions);
+    // The version of a user's program is its file name, and a private build may add a name to its number.
+    const version = isUserProgram(system) ? REDACTED_PROGRAM : /^[\d.]*\d/.exec(system?.version ?? '')?.[0];
+    return Object.fromEntries(
+      Object.entries({
+        ...versions,
+        ...toSystemVersions(system && { ...system, version: version ?? 'unknown' }),
+      }).map(([name, text]) => [name, /^[\w.+-]{1,40}$/.test(text) ? text : this.hash(text)]),
+    );
+  }
+
+  /** Redacts the fields that hold keywords in other runs, but a user's names in a history or a program. */
+  #withoutUserNames(payload: EventPayload): EventPayload {
+    if (this.#isProgram) {
+      if (payload.kind === 'fault-started') return payload;
+      if ('type' in payload) return { ...payload, type: this.name(payload.type) };
+      // The rest of such a notice lists the program's field names.
+      if (payload.kind === 'notice' && payload.about.endsWith('-raft'))
+        return { ...payload, text: payload.text.split('. ')[0] ?? '' };
+    }
+    if (!this.#hasHistory) return payload;
+    switch (payload.kind) {
+      case 'fault-started': {
+        const { fault, type } = payload;
+        return {
+          ...payload,
+          fault: this.name(fault),
+          type: this.name(type),
+          parameters: collapseParameters(payload),
+        };
+      }
+      case 'fault-ended':
+        return { ...payload, fault: this.name(payload.fault) };
+      case 'operator': {
+        const { command, origin } = payload;
+        const kind = 'kind' in command ? { kind: this.name(String(command.kind)) } : {};
+        return { ...payload, command: { ...command, ...kind }, origin: this.name(origin) };
+      }
+      case 'invoke': {
+        const { written } = payload;
+        return written === undefined
+          ? payload
+          : { ...payload, written: { ...written, f: this.name(written.f) } };
+      }
+      default:
+        return payload;
+    }
   }
 
   #leaf(text: string, name: string): string {
@@ -315,6 +367,18 @@ export class TraceRedactor {
     if (EVENT_FIELDS.has(name) && isEventId(text)) return this.eventId(text);
     return this.hash(text);
   }
+}
+
+/**
+ * Collapses the parameters of a fault from an imported history into one value. A nemesis chooses their names, so
+ * even the names may be hosts.
+ */
+function collapseParameters(fault: Extract<EventPayload, { kind: 'fault-started' }>): object {
+  const { type, targets, parameters } = fault;
+  const count = Object.keys(parameters).length;
+  const isOwn =
+    (count === 1 && isInferredFault(fault)) || parseRecordedFault(type, targets, parameters) !== undefined;
+  return isOwn || count === 0 ? parameters : { value: JSON.stringify(parameters) };
 }
 
 /** Removes the line that a user's program wrote from a `send` event. */

@@ -193,7 +193,10 @@ describe('a leader that changes an entry', () => {
   it('gets the same verdicts after redaction, which keeps nothing that the program wrote', () => {
     const same = (name: string): string => name;
     const aliases = { of: same, find: () => undefined, replaceIn: same } as unknown as NodeAliases;
-    const redactor = new TraceRedactor(aliases, RAFT_COVERAGE);
+    const redactor = new TraceRedactor(aliases, {
+      coverage: RAFT_COVERAGE,
+      system: { id: 'program', version: 'node.py' },
+    });
     const redacted = run.events.map((event) => redactor.event(event));
     const texts = [JSON.stringify(redacted), redactor.sentence(run.findings.join())].join();
     expect(texts.replaceAll(/#[\da-f]{16}/g, '')).not.toMatch(/secret|4711|write|"own"/);
