@@ -151,8 +151,24 @@ export class ExerciseService {
   /** Throws if the student has not found the run's planted bug yet. */
   async assertFound(runId: RunId): Promise<void> {
     const attempt = await this.attempt(runId);
-    if (attempt?.asksForEvent === true && !attempt.graded.solved)
-      throw new Error('This would reveal the bug. Find it first.');
+    const isHidden =
+      attempt === null
+        ? await this.#isStoppedBugSetup(runId)
+        : attempt.asksForEvent && !attempt.graded.solved;
+    if (isHidden) throw new Error('This would reveal the bug. Find it first.');
+  }
+
+  /**
+   * True if the run is an exercise with a planted bug that was stopped during its setup. Such a trace does not
+   * name its exercise, but it has the exercise's title and, unlike a scenario's run, no scenario text.
+   */
+  async #isStoppedBugSetup(runId: RunId): Promise<boolean> {
+    // This is the recorded title, which does not change when the user renames the run.
+    const { title, scenario, options } = await this.#runs.queryFunctionFor(runId)('info', {});
+    if (scenario !== null || !('bug' in options)) return false;
+    return this.#courses.current.exercises.some(
+      (exercise) => exercise.bugs !== undefined && title.startsWith(exercise.title),
+    );
   }
 
   /**

@@ -101,6 +101,15 @@ describe('runSql', () => {
     expect(await run()).toBe('This would reveal the bug. Find it first.');
   });
 
+  it('is refused for such an exercise that was stopped during its setup', async () => {
+    const lab = openLab();
+    const { runId } = (await lab.call('startExercise', { name: 'planted-bug' })) as { runId: string };
+    await lab.call('stopRun', { runId });
+    await lab.call('renameRun', { runId, title: 'Mine' });
+    expect(await lab.call('exerciseAttempt', { runId })).toEqual({ attempt: null });
+    await expect(lab.call('runSql', { runId, sql: 'SELECT * FROM run' })).rejects.toThrow('reveal the bug');
+  });
+
   it('reads a live run, and does not keep it from stopping', async () => {
     const lab = openLab();
     const { runId } = (await lab.call('startRun', { nodes: 1, profile: 'raft-paper' })) as { runId: string };
