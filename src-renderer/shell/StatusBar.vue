@@ -11,6 +11,7 @@ import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 import { bytes, formatCount, pluralize } from '../wording/format.ts';
 import { formatImplementation } from '../wording/systems.ts';
+import { describeTraceStatus } from '../wording/trace-status.ts';
 import ChecksBadge from './ChecksBadge.vue';
 
 const run = useRunStore();
@@ -65,10 +66,7 @@ const ending = computed(() => {
     const late = displayed.snapshot?.timerLatenessMsMax ?? null;
     return late === null ? '' : `timers up to ${formatMilliseconds(late)} late`;
   }
-  if (run.info?.status === 'complete')
-    return run.info.forgotten.length > 0 ? 'only some time ranges were kept in detail' : 'complete trace';
-  if (run.info?.status === 'recording') return 'being recorded by another process';
-  return run.info ? (run.info.statusReason ?? 'truncated') : '';
+  return run.info ? describeTraceStatus(run.info) : '';
 });
 /**
  * True if the status bar describes the open run. In the Experiments view, it describes the experiment results
