@@ -10,7 +10,6 @@ export interface ElectionSummary {
    * election.
    */
   readonly medianLeaderlessMs: number | null;
-  readonly downtimeMaxMs: number | null;
   readonly splitVotes: number;
 }
 
@@ -18,11 +17,9 @@ export function summarizeElections(
   elections: readonly ElectionRow[],
   leaderless: readonly LeaderlessPeriodRow[],
 ): ElectionSummary {
-  const downtimes = elections.flatMap((row) => (row.downtimeMs === null ? [] : [row.downtimeMs]));
   return {
     elections: elections.length,
     medianLeaderlessMs: median(listLeaderlessDurationsMs(leaderless)),
-    downtimeMaxMs: downtimes.length > 0 ? Math.max(...downtimes) : null,
     splitVotes: elections.reduce((sum, row) => sum + row.splitVotes, 0),
   };
 }

@@ -12,6 +12,7 @@ import type {
   FaultRow,
   LeaderlessPeriodRow,
   ConsensusCosts,
+  RunHighlights,
   RunMetrics,
   RunId,
   TraceInfo,
@@ -32,6 +33,7 @@ export interface ComparedRunData {
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
   readonly figures: RunMetrics;
+  readonly unanswered: RunHighlights['unanswered'];
   readonly ballots: readonly BallotOutcomeCounts[] | undefined;
 }
 
@@ -74,13 +76,14 @@ export function useComparedRuns(
   let searchGeneration = 0;
 
   async function loadRun(runId: RunId): Promise<ComparedRunData> {
-    const [info, elections, leaderless, faults, bookmarks, figures] = await Promise.all([
+    const [info, elections, leaderless, faults, bookmarks, figures, { unanswered }] = await Promise.all([
       queryTrace(bridge, runId, 'info', {}),
       queryTrace(bridge, runId, 'elections', {}),
       queryTrace(bridge, runId, 'leaderless', {}),
       queryTrace(bridge, runId, 'faults', {}),
       queryTrace(bridge, runId, 'bookmarks', {}),
       queryTrace(bridge, runId, 'figures', {}),
+      queryTrace(bridge, runId, 'keyMoments', {}),
     ]);
     const totals = isLeaderlessProtocol(info.protocol) ? await queryTrace(bridge, runId, 'totals', {}) : null;
     return {
@@ -91,6 +94,7 @@ export function useComparedRuns(
       faults: faults.faults,
       bookmarks: bookmarks.bookmarks,
       figures,
+      unanswered,
       ballots: totals?.ballots,
     };
   }

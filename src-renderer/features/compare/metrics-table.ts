@@ -14,6 +14,7 @@ import type {
   OperationMetrics,
   ProtocolVocabulary,
   ConsensusCosts,
+  RunHighlights,
   RunMetrics,
   RunMetricName,
   TraceInfo,
@@ -22,12 +23,14 @@ import { median } from '../../components/charts/statistics.ts';
 import { listLeaderlessDurationsMs } from '../../components/charts/distribution-metrics.ts';
 import { formatLabelledElectionTerm } from '../../wording/election-times.ts';
 import { formatCount } from '../../wording/format.ts';
+import { getLongestDowntimeMs } from '../latency/longest-downtime.ts';
 
 export interface RunMetricsInput {
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
   readonly figures: RunMetrics;
+  readonly unanswered: RunHighlights['unanswered'];
   /** The ballot counts. Only present for basic Paxos. */
   readonly ballots?: readonly BallotOutcomeCounts[] | undefined;
   /** Null until the cost metrics have loaded. */
@@ -139,12 +142,6 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
               row('median detection', medianPhase('detectionMs'), 'ms', 'detection'),
               row('median campaign', medianPhase('campaignMs'), 'ms', 'campaign'),
               row('median first commit', medianPhase('firstCommitMs'), 'ms', 'firstCommit'),
-              row(
-                'longest client downtime',
-                ({ elections }) => maximum(elections.map((one) => one.downtimeMs)),
-                'ms',
-                'downtime',
-              ),
             ],
           },
         ]
@@ -152,7 +149,10 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     ...electionGroups(a, b),
     {
       title: 'Operations',
-      rows: operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
+      rows: [
+        ...operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
+        downtimeRow(a, b),
+      ],
     },
     { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },
   ];
@@ -265,6 +265,16 @@ function operationRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
       { name: `${name}, p99`, a: inA?.p99Ms ?? null, b: inB?.p99Ms ?? null, unit: 'ms' },
     ];
   });
+}
+
+function downtimeRow(runA: RunMetricsInput, runB: RunMetricsInput): MetricRow {
+  const [a, b] = [runA, runB].map(({ info, unanswered }) => getLongestDowntimeMs(info, unanswered));
+  const valueOf = (ms: typeof a): number | null => (typeof ms === 'number' ? ms : null);
+  const certaintyOf = (ms: typeof a): MeasureCertainty => (ms === 'unknown' ? ms : 'exact');
+  const row = { name: 'longest client downtime', a: valueOf(a), b: valueOf(b), unit: 'ms' } as const;
+  return a === 'unknown' || b === 'unknown'
+    ? { ...row, certainty: { a: certaintyOf(a), b: certaintyOf(b) } }
+    : row;
 }
 
 function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {

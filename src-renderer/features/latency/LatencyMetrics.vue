@@ -10,15 +10,42 @@ import {
 import { summarizeElections } from '../../components/charts/statistics.ts';
 import type { DistributionMetric } from '../../components/charts/distribution-metrics.ts';
 import MetricStrip from '../../components/MetricStrip.vue';
+import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../wording/format.ts';
 import type { LatencyData } from './latency-data.ts';
-import { useShowLatencySample } from './latency-samples.ts';
+import { useShowLatencySample, useShowPeriod } from './latency-samples.ts';
+import { getLongestDowntimeMs } from './longest-downtime.ts';
 
-/** The key metrics of a run. Each duration links to the operation or election that it was measured from. */
+/** The key metrics of a run. Each duration links to the operation, election or period that it was measured from. */
 const props = defineProps<{ data: LatencyData | null }>();
 const run = useRunStore();
 const show = useShowLatencySample(() => props.data);
+const showPeriod = useShowPeriod();
+
+/** The query reads every operation, so in a long live run it may use only a tenth of the reader's time. */
+const LIVE_INTERVAL_FACTOR = 10;
+const { answer: highlights } = useLoader(
+  () => props.data?.endNs ?? null,
+  async () => {
+    const startedMs = performance.now();
+    const { unanswered } = await run.query('keyMoments', {});
+    return { unanswered, tookMs: performance.now() - startedMs };
+  },
+  {
+    again: () => run.live,
+    minIntervalMs: (): number => (run.live ? LIVE_INTERVAL_FACTOR * (highlights.value?.tookMs ?? 0) : 0),
+    showsOutdated: true,
+  },
+);
+const downtime = computed(() => {
+  const name = 'longest client downtime';
+  const period = highlights.value?.unanswered ?? null;
+  const ms = run.info && getLongestDowntimeMs(run.info, period);
+  if (period === null || typeof ms !== 'number')
+    return { name, value: ms === 'unknown' ? ms : '–', unit: '' };
+  return { name, value: formatMillisecondsValue(ms), unit: 'ms', go: () => showPeriod(period) };
+});
 const figures = computed(() => {
   const found = summarizeElections(props.data?.elections ?? [], props.data?.leaderless ?? []);
   const whole = props.data?.whole;
@@ -47,9 +74,8 @@ const figures = computed(() => {
       unit: found.splitVotes > 0 ? `${formatCount(found.splitVotes)} ${run.words.split}` : '',
     },
     { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless', 'leaderless') },
-    { name: 'longest client downtime', ...ms(found.downtimeMaxMs, 'downtime', 'downtime') },
   ];
-  const contests = run.words.isLed ? elections : ballots;
+  const contests = [...(run.words.isLed ? elections : ballots), downtime.value];
   if (!run.hasClients) return contests;
   return [
     ...contests,

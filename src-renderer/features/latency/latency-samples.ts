@@ -54,6 +54,19 @@ export function findPeriodWithClosestDuration(
   return election && { atNs: election.startedNs, select: `election:${election.number}` };
 }
 
+/** Returns a function that shows a time range in the Timeline, with the cursor at its start. */
+export function useShowPeriod(): (period: { readonly fromNs: number; readonly toNs: number }) => void {
+  const cursor = useCursorStore();
+  const timeline = useTimelineStore();
+  const view = useViewStore();
+  return ({ fromNs, toNs }) => {
+    cursor.pause();
+    timeline.show(fromNs, toNs);
+    cursor.seek(fromNs);
+    view.show('timeline');
+  };
+}
+
 /**
  * Returns a function that finds an election or operation in the open run that took about `ms` milliseconds,
  * and shows it in the Timeline.
@@ -67,6 +80,7 @@ export function useShowLatencySample(
   const timeline = useTimelineStore();
   const view = useViewStore();
   const announcer = useAnnouncer();
+  const showPeriod = useShowPeriod();
 
   async function showOperation(ms: number): Promise<void> {
     const classes = data()?.classes ?? [];
@@ -87,14 +101,8 @@ export function useShowLatencySample(
 
   function showLeaderlessPeriod({ fromNs, toNs, election }: LeaderlessPeriodRow): void {
     const row = data()?.elections.find(({ number }) => number === election);
-    if (row) {
-      timeline.showElection(row);
-      return;
-    }
-    cursor.pause();
-    timeline.show(fromNs, toNs ?? fromNs);
-    cursor.seek(fromNs);
-    view.show('timeline');
+    if (row) timeline.showElection(row);
+    else showPeriod({ fromNs, toNs: toNs ?? fromNs });
   }
 
   return async (subject, ms) => {

@@ -116,10 +116,12 @@ describe('the table of metrics', () => {
       faults: 1,
       findings: 0,
       gaps: 0,
+      forgotten: [],
     } as unknown as RunMetricsInput['info'],
     elections,
     leaderless,
     figures: { termMax: 3, messages: [], operations: [], ...figures },
+    unanswered: null,
     costs: null,
   });
   const rows = (a: RunMetricsInput, b: RunMetricsInput, title: RegExp): Record<string, MetricRow> =>
@@ -141,6 +143,17 @@ describe('the table of metrics', () => {
     expect(shown(/^Election 1/, 'detection')).toEqual(['150', '≥ 150', '–']);
     expect(shown(/^Run$/, 'faults')).toEqual(['1', '≥ 1', '–']);
     expect(shown(/^Operations$/, 'acknowledged')).toEqual(['0', 'unknown', '–']);
+  });
+
+  it('shows the longest client downtime of the whole run, not that of an election', () => {
+    const unanswered = { fromNs: 1e9, toNs: 2.498e9, operation: null };
+    const a = { ...run([election(1, { downtimeMs: 400 })]), unanswered };
+    const windowsOnly = { ...a, info: { ...a.info, forgotten: [{ fromNs: 0, toNs: 1e9 }] } };
+    expect(rows(a, windowsOnly, /./)['longest client downtime']).toMatchObject({
+      a: 1_498,
+      b: null,
+      certainty: { a: 'exact', b: 'unknown' },
+    });
   });
 
   it('pairs elections in order, and shows no values for a missing one', () => {

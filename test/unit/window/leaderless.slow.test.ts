@@ -101,7 +101,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   const ms = result.leaderless[0]?.ms ?? NaN;
   expect(measured['leaderless']).toBeCloseTo(ms, 6);
   expect(summarizeElections(elections, [period]).medianLeaderlessMs).toBeCloseTo(ms, 6);
-  const side = { info, elections, leaderless: [period], figures, costs: null };
+  const side = { info, elections, leaderless: [period], figures, unanswered: null, costs: null };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
   expect(compared.find(({ name }) => name === 'median leaderless time')?.a).toBeCloseTo(ms, 6);
   const election = elections.find(({ number }) => number === period.election);

@@ -21,13 +21,13 @@ describe('the election metrics of a run', () => {
       ...{ leader: 'n1', fromNs: 1e9, toNs: ms === null ? null : 1e9 + ms * 1e6 },
       ...{ endedBy: ms === null ? null : 'commit', election: null },
     });
-    const elections = [election({ splitVotes: 1 }), election({ downtimeMs: 700 })];
+    const elections = [election({ splitVotes: 1 }), election({})];
     const figures = summarizeElections(elections, [115, 215, 910, null].map(period));
-    expect(figures).toEqual({ elections: 2, medianLeaderlessMs: 215, downtimeMaxMs: 700, splitVotes: 1 });
+    expect(figures).toEqual({ elections: 2, medianLeaderlessMs: 215, splitVotes: 1 });
   });
 
   it('are null, not zero, if there was no election', () => {
-    expect(summarizeElections([], [])).toMatchObject({ medianLeaderlessMs: null, downtimeMaxMs: null });
+    expect(summarizeElections([], [])).toMatchObject({ medianLeaderlessMs: null });
     expect(median([])).toBeNull();
   });
 });

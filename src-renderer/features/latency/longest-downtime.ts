@@ -1,0 +1,14 @@
+import { getMeasureCertainty } from '../../../src-main/api/index.ts';
+import type { RunHighlights, TraceInfo } from '../../../src-main/api/index.ts';
+
+/**
+ * Returns the longest client downtime of a whole run, whether or not there was an election. Returns null if no
+ * client waited.
+ */
+export function getLongestDowntimeMs(
+  { coverage, forgotten }: Pick<TraceInfo, 'coverage' | 'forgotten'>,
+  unanswered: RunHighlights['unanswered'],
+): number | 'unknown' | null {
+  if (forgotten.length > 0 || getMeasureCertainty('latency', coverage) === 'unknown') return 'unknown';
+  return unanswered && (unanswered.toNs - unanswered.fromNs) / 1e6;
+}
