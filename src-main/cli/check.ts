@@ -1,7 +1,7 @@
 /** `quorum-lab check`: checks every rule on a trace, and whether its client history is linearizable. */
 import path from 'node:path';
 import type { Command } from 'commander';
-import { formatUtcTimestamp } from '../api/utc-time.ts';
+import { formatUtcTimestamp } from '../text/utc-time.ts';
 import {
   describeOmittedFindings,
   groupFindings,

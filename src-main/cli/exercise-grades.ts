@@ -8,7 +8,7 @@ import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { toOwnExerciseId } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
-import { findExerciseId, gradeTrace, type TraceQueryFunction } from '../exercises/graded-trace.ts';
+import { findExerciseId, gradeTrace } from '../exercises/graded-trace.ts';
 import type { AttemptGrade, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
 import {
   buildStudentResultRows,
@@ -24,6 +24,7 @@ import { addBomIfNeeded, toTerminalSafeCsv } from '../text/csv.ts';
 import { isTraceName } from '../exchange/model/exchange-formats.ts';
 import { readDeclaredFormat } from '../text/file-formats.ts';
 import { formatTimestamp } from '../text/time-format.ts';
+import type { TraceQueryFunction } from '../trace/model/query-function.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
 import { withTraceFile } from './trace-file.ts';
 

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { formatUtcTimestamp, toUtcTimestamp } from '../api/utc-time.ts';
+import { formatUtcTimestamp, toUtcTimestamp } from '../text/utc-time.ts';
 import { pluralizePlain } from '../text/words.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';

@@ -1,15 +1,9 @@
 /** Grades an exercise attempt from its trace. The caller supplies the function that queries the trace. */
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
-import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
+import type { TraceQueryFunction } from '../trace/model/query-function.ts';
 import type { Exercise } from './exercise.ts';
 import { Grader } from './grader.ts';
 import type { AttemptGrade, ExerciseButtonResult, StepGuidance } from './model/graded.ts';
-
-/** A function that queries one trace. */
-export type TraceQueryFunction = <Q extends QueryName>(
-  query: Q,
-  params: QueryParams<Q>,
-) => Promise<QueryResult<Q>>;
 
 const EVENTS_AT_ONCE = 5_000;
 const END_NS = Number.MAX_SAFE_INTEGER;

@@ -34,9 +34,10 @@ import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.t
 import { PROTOCOL_IDS, getProtocolName } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
-import { createScenarioFromRecording, type SingleTraceQueryFunction } from './recorded-scenario.ts';
+import { createScenarioFromRecording } from './recorded-scenario.ts';
 import { describeSetup, findSystemToRun, type RunPlan } from './run-plans.ts';
 import { getAbilities } from '../trace/model/abilities.ts';
+import type { TraceQueryFunction } from '../trace/model/query-function.ts';
 
 /** A rerun that is ready to start, together with the preview that the user sees before starting it. */
 export interface PreparedRerun extends RerunPlan {
@@ -64,7 +65,7 @@ interface RerunSettings {
  * of the run's commands.
  */
 export async function prepareRerun(
-  ask: SingleTraceQueryFunction,
+  ask: TraceQueryFunction,
   asked: RerunRequest,
   title?: string,
   program?: UserProgram,
@@ -95,7 +96,7 @@ export async function prepareRerun(
 }
 
 async function ofScenario(
-  ask: SingleTraceQueryFunction,
+  ask: TraceQueryFunction,
   info: TraceInfo,
   replay: Extract<ReplaySource, { kind: 'scenario' }> | undefined,
   from: ProtocolId,

@@ -7,13 +7,7 @@ import { readSystem } from '../scenarios/system-setup.ts';
 import type { System } from '../systems/system.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { formatEventId } from '../trace/model/events.ts';
-import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
-
-/** Runs a query on one trace. */
-export type SingleTraceQueryFunction = <Q extends QueryName>(
-  query: Q,
-  params: QueryParams<Q>,
-) => Promise<QueryResult<Q>>;
+import type { TraceQueryFunction } from '../trace/model/query-function.ts';
 
 const EVENTS_AT_ONCE = 5_000;
 
@@ -23,7 +17,7 @@ const EVENTS_AT_ONCE = 5_000;
  * @param instead The protocol and system to use instead of the run's own.
  */
 export async function createScenarioFromRecording(
-  ask: SingleTraceQueryFunction,
+  ask: TraceQueryFunction,
   title?: string,
   instead?: { readonly protocol: ProtocolId; readonly system: System },
 ): Promise<string> {
@@ -60,7 +54,7 @@ export function toScenarioFileName(title: string | undefined): string {
   return `${name || 'run'}.yaml`;
 }
 
-async function eventsOf(ask: SingleTraceQueryFunction): Promise<TraceEvent[]> {
+async function eventsOf(ask: TraceQueryFunction): Promise<TraceEvent[]> {
   const found = new Map<string, TraceEvent>();
   for (let fromNs = 0; ;) {
     const { events } = await ask('events', {

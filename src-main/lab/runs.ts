@@ -3,9 +3,9 @@ import type { RunId, RunSummary, StreamSnapshot } from '../api/contract.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
+import type { TraceQueryFunction } from '../trace/model/query-function.ts';
 import type { DataRoot } from './data-root.ts';
 import { LiveRuns, type LiveRunsEvents } from './live-runs.ts';
-import type { SingleTraceQueryFunction } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 import { SavedRuns } from './saved-runs.ts';
 import type { CheckableTrace } from './trace-checks.ts';
@@ -75,7 +75,7 @@ export class RunManager {
   }
 
   /** Returns a function that queries the run's trace. */
-  queryFunctionFor(runId: RunId): SingleTraceQueryFunction {
+  queryFunctionFor(runId: RunId): TraceQueryFunction {
     const live = this.live.get(runId);
     return (query, params) =>
       live

@@ -6,7 +6,7 @@ import { TOUR_NODE_PARTS, TOUR_VIEWS, type Tour, type TourHighlight, type TourPa
 import { parseDuration } from '../scenarios/duration.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import { readStoredYaml } from '../scenarios/yaml-file.ts';
-import type { SingleTraceQueryFunction } from './recorded-scenario.ts';
+import type { TraceQueryFunction } from '../trace/model/query-function.ts';
 
 const STEPS_MAX = 100;
 const PARTS = [...TOUR_NODE_PARTS, 'legend'] as const;
@@ -105,10 +105,7 @@ export function parseTour(file: string, text: string): Tour {
  *
  * @param title Defaults to the title stored in the trace.
  */
-export async function createTourFromBookmarks(
-  ask: SingleTraceQueryFunction,
-  title?: string,
-): Promise<string> {
+export async function createTourFromBookmarks(ask: TraceQueryFunction, title?: string): Promise<string> {
   const [info, { bookmarks }] = await Promise.all([ask('info', {}), ask('bookmarks', {})]);
   if (bookmarks.length === 0)
     throw new Error(

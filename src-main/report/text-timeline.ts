@@ -1,8 +1,7 @@
 /** Draws the Timeline in plain text, because pasted Markdown cannot carry an image. */
 import { formatRunTime } from '../../src-renderer/drawing/ruler.ts';
 import type { Viewport } from '../../src-renderer/drawing/viewport.ts';
-import type { TraceQueryFunction } from '../../src-renderer/features/timeline/picture/load-timeline.ts';
-import type { LaneSegment, TraceInfo } from '../api/index.ts';
+import type { LaneSegment, TraceInfo, TraceQueryFunction } from '../api/index.ts';
 
 const COLUMNS = 64;
 const FAULTS_ROW = 'faults';

@@ -2,7 +2,7 @@ import { computed, shallowReactive, shallowRef } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 import { isHandledByFocusedElement, toShortcutName } from './keys.ts';
 
 /** The command groups, in the order in which the command palette and Help list them. */
@@ -139,7 +139,7 @@ export function runCommand(id: string): boolean {
   void Promise.resolve()
     .then(() => definition.run())
     .catch((error: unknown) => {
-      useAnnouncer().announce(getErrorMessage(error));
+      useAnnouncer().announce(formatError(error));
     });
   return true;
 }

@@ -1,5 +1,5 @@
 import { ref, type Ref } from 'vue';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 
 export interface ActionRunner {
@@ -23,7 +23,7 @@ export function useActionWithError(): ActionRunner {
       await work();
       return true;
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
       announcer.announce(error.value);
       return false;
     }

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import { formatDuration, getAbilities } from '../../src-main/api/index.ts';
 import type { Ability, Command, CommandResult } from '../../src-main/api/index.ts';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useBridge, useConnectionStore } from './bridge.ts';
 import { useCursorStore } from './cursor.ts';
@@ -67,7 +67,7 @@ export const useClusterControlStore = defineStore('control', () => {
       announcer.announce(result.text);
       return result;
     } catch (cause) {
-      if (shownBy === 'all') error.value = getErrorMessage(cause);
+      if (shownBy === 'all') error.value = formatError(cause);
       throw cause;
     } finally {
       pending.value--;
@@ -83,7 +83,7 @@ export const useClusterControlStore = defineStore('control', () => {
       error.value = null;
       announcer.announce('The run has stopped and its trace is complete.');
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
     } finally {
       stopping.value = false;
     }
@@ -91,7 +91,7 @@ export const useClusterControlStore = defineStore('control', () => {
 
   /** Shows an error in the shared error bar, for callers that have nowhere else to show it. */
   function show(cause: unknown): void {
-    error.value = getErrorMessage(cause);
+    error.value = formatError(cause);
   }
 
   function dismiss(): void {

@@ -1,6 +1,6 @@
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { ComputedRef, Ref, ShallowRef } from 'vue';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 import { useRunStore } from './run.ts';
 
 export interface LoaderOptions<Answer> {
@@ -99,7 +99,7 @@ export function useLoader<Params, Answer>(
         onAnswer?.(loaded);
       }
     } catch (cause) {
-      if (isUsed()) error.value = getErrorMessage(cause);
+      if (isUsed()) error.value = formatError(cause);
     }
     for (const resolve of served) resolve();
     if (isAbandoned()) return;

@@ -18,7 +18,7 @@ import {
   hasServerClocks,
   toShownInfo,
 } from '../../src-main/api/index.ts';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
@@ -104,7 +104,7 @@ export const useRunStore = defineStore('run', () => {
         error.value = null;
       }
     } catch (cause) {
-      if (runId.value === id) error.value = getErrorMessage(cause);
+      if (runId.value === id) error.value = formatError(cause);
     }
   }
 

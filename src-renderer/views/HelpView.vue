@@ -5,7 +5,7 @@ import { useHelpStore } from '../features/help/help-store.ts';
 import MarkdownPage from '../features/help/MarkdownPage.vue';
 import { useBridge } from '../stores/bridge.ts';
 import { useViewStore } from '../stores/view.ts';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 
 /** The Help view: the bundled manual and the list of keyboard shortcuts. */
 const COMMANDS = 'commands';
@@ -49,7 +49,7 @@ async function show(name: string, at?: string): Promise<void> {
       markdown.value = page.markdown;
       pageError.value = null;
     } catch (cause) {
-      pageError.value = getErrorMessage(cause);
+      pageError.value = formatError(cause);
       return;
     }
   }
@@ -61,7 +61,7 @@ async function prepare(): Promise<void> {
   try {
     await help.prepare();
   } catch (cause) {
-    pageError.value = getErrorMessage(cause);
+    pageError.value = formatError(cause);
   }
 }
 

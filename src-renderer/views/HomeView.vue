@@ -10,7 +10,7 @@ import OpenTrace from '../features/runs/OpenTrace.vue';
 import RunsTable from '../features/runs/RunsTable.vue';
 import ScenarioList from '../features/runs/ScenarioList.vue';
 import { useRunsStore } from '../stores/runs.ts';
-import { getErrorMessage } from '../wording/format.ts';
+import { formatError } from '../wording/format.ts';
 
 /** The Home view: the tour, the recorded runs, the scenarios, and the form for starting a cluster. */
 const runs = useRunsStore();
@@ -20,7 +20,7 @@ const wanted = ref('');
 const choicesError = ref<string | null>(null);
 
 runs.loadChoices().catch((cause: unknown) => {
-  choicesError.value = getErrorMessage(cause);
+  choicesError.value = formatError(cause);
 });
 
 const firstRun = computed(() => runs.loaded && runs.runs.length === 0);

@@ -2,7 +2,7 @@
  * Formats numbers for the UI, with their units. Numbers of similar magnitude get the same number of digits,
  * so that text does not jump as values change.
  */
-import { replaceUnprintable } from '../../src-main/api/index.ts';
+import { replaceUnprintable, getErrorMessage } from '../../src-main/api/index.ts';
 
 export { capitalize, formatList, formatSize as bytes, pluralize } from '../../src-main/api/index.ts';
 
@@ -39,7 +39,7 @@ export function formatDateTime(iso: string): string {
   }).format(date);
 }
 
-/** Returns the message of a thrown value. */
-export function getErrorMessage(cause: unknown): string {
-  return replaceUnprintable(cause instanceof Error ? cause.message : String(cause));
+/** Formats the message of a thrown value for display. It may quote an untrusted file. */
+export function formatError(cause: unknown): string {
+  return replaceUnprintable(getErrorMessage(cause));
 }

@@ -57,6 +57,7 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   checks: ['checks/model'],
   experiments: ['experiments/figure', 'experiments/statistics', 'experiments/model'],
   exercises: ['exercises/model'],
+  runtime: ['runtime/error-message.ts'],
   consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts'],
 };
 
@@ -170,6 +171,7 @@ export const layers: readonly Layer[] = [
     mayImport: [main('trace/model'), main('text'), main('consensus'), main('consensus/members.ts')],
     packages: [],
   },
+  { path: main('runtime/error-message.ts'), mayImport: [], packages: [] },
   { path: main('experiments/statistics'), mayImport: [], packages: [] },
   { path: main('experiments/model'), mayImport: [], packages: [] },
   {
@@ -190,6 +192,7 @@ export const layers: readonly Layer[] = [
       main('experiments/model'),
       main('experiments/figure'),
       main('exercises/model'),
+      main('runtime/error-message.ts'),
       main('consensus'),
       main('consensus/members.ts'),
     ],
@@ -216,6 +219,7 @@ const loadedByWindow = new Set([
   main('experiments/model'),
   main('experiments/figure'),
   main('exercises/model'),
+  main('runtime/error-message.ts'),
   main('consensus'),
   main('consensus/members.ts'),
   main('consensus/unsupported-commands.ts'),

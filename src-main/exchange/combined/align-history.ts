@@ -1,7 +1,7 @@
 /** Decides where a history belongs on the time axis of the server logs. This module does no I/O. */
 import type { HistoryAlignment } from '../../trace/model/coverage.ts';
 import type { HistoryTimes } from '../history/history-times.ts';
-import { formatUtcTime } from '../server-logs/clocks.ts';
+import { formatUtcTime } from '../../text/utc-time.ts';
 import type { TestTimes } from './test-times.ts';
 
 /** A time range in microseconds since 1970. */

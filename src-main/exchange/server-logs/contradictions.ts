@@ -4,7 +4,7 @@
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import { UNKNOWN_TERM } from '../etcd/etcd-log.ts';
-import { formatUtcTime } from './clocks.ts';
+import { formatUtcTime } from '../../text/utc-time.ts';
 import { findFollowings } from './followings.ts';
 import type { ImportNote } from './import-notes.ts';
 import type { ServerFacts } from './leaderships.ts';

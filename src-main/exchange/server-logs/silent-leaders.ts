@@ -1,5 +1,6 @@
 /** Finds leaders that were replaced while their own logs were silent, because they had stalled or exited. */
-import { formatUtcTime, toCommonClock } from './clocks.ts';
+import { formatUtcTime } from '../../text/utc-time.ts';
+import { toCommonClock } from './clocks.ts';
 import type { ClusterLogSummary } from './cluster-survey.ts';
 import type { LeadershipPeriod } from './leaderships.ts';
 import type { ServerLogSummary, SilentInterval } from './log-survey.ts';

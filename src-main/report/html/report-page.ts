@@ -15,7 +15,8 @@ import { bytes, formatCount, pluralize } from '../../../src-renderer/wording/for
 import { LIGHT_TOKENS } from '../light-tokens.ts';
 import { html, Markup } from './markup.ts';
 import { renderChecksSection } from './report-checks.ts';
-import { describeReportOrigin, formatUtcSeconds, type ReportData } from '../report-data.ts';
+import { describeReportOrigin, type ReportData } from '../report-data.ts';
+import { formatUtcTime } from '../../text/utc-time.ts';
 import { renderBookmarksSection } from './report-bookmarks.ts';
 import {
   renderIncidentDetails,
@@ -87,7 +88,7 @@ function facts({ info, figures: run, elections: held }: ReportData): Markup {
   const system = getNamedSystem(info);
   const rows: [string, string, wide?: boolean][] = [
     ...(system ? [['system', formatSystem(system)] as [string, string]] : []),
-    ['started', coverage.times === 'none' ? 'unknown' : formatUtcSeconds(info.startedAt)],
+    ['started', coverage.times === 'none' ? 'unknown' : formatUtcTime(info.startedAt)],
     ['duration', formatMeasure('duration', coverage, info.durationNs, (ns) => formatTimestamp(ns))],
     ['nodes', formatWithCertainty(info.nodes.join(', '), getMeasureCertainty('nodes', coverage))],
     ...(hasSetup

@@ -9,7 +9,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 
 /** A new or edited bookmark that has not been saved to the trace yet. */
 export interface BookmarkDraft {
@@ -42,7 +42,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
       const answer = await run.query('bookmarks', {});
       if (run.runId === runId) bookmarks.value = answer.bookmarks;
     } catch (cause) {
-      if (run.runId === runId) error.value = getErrorMessage(cause);
+      if (run.runId === runId) error.value = formatError(cause);
     }
   }
 

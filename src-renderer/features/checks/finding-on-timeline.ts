@@ -4,7 +4,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import type { FindingListItem } from './check-rows.ts';
 import { getSelectionForFinding } from './check-rows.ts';
 import { useChecksStore } from './checks-store.ts';
@@ -74,7 +74,7 @@ export function useShowFirstFinding(): () => Promise<void> {
         first ? 'This is the first finding.' : 'The checks found no violation in this trace.',
       );
     } catch (cause) {
-      if (run.runId === runId) announcer.announce(getErrorMessage(cause));
+      if (run.runId === runId) announcer.announce(formatError(cause));
     }
   };
 }

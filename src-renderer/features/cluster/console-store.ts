@@ -5,7 +5,7 @@ import { formatMilliseconds } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatCount, getErrorMessage } from '../../wording/format.ts';
+import { formatCount, formatError } from '../../wording/format.ts';
 import { parseConsoleLine, CONSOLE_USAGE } from './console-line.ts';
 import type { ConsoleCommand } from './console-line.ts';
 
@@ -87,7 +87,7 @@ export const useConsoleStore = defineStore('console', () => {
       printResult(command, await control.execute(command));
     } catch (cause) {
       control.dismiss();
-      print('fail', 'fail', getErrorMessage(cause));
+      print('fail', 'fail', formatError(cause));
     } finally {
       busy.value = false;
     }

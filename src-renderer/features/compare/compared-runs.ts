@@ -19,7 +19,7 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { findDivergence, isLeaderlessProtocol, queryTrace } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { listAlignmentChoices } from './alignment.ts';
 import type { useCompareStore } from './compare-store.ts';
 import type { ComparisonSide } from './linked-sides.ts';
@@ -115,7 +115,7 @@ export function useComparedRuns(
       both.value = { a, b };
       void loadCosts(number, ids);
     } catch (cause) {
-      if (number === loadGeneration) error.value = getErrorMessage(cause);
+      if (number === loadGeneration) error.value = formatError(cause);
     }
   }
 
@@ -128,7 +128,7 @@ export function useComparedRuns(
     const of = (side: ComparisonSide): Promise<ConsensusCosts | null> =>
       queryTrace(bridge, ids[side], 'costs', {}).catch((cause: unknown) => {
         problems.push(
-          `Could not compute the cost metrics of run ${side.toUpperCase()}: ${getErrorMessage(cause)}`,
+          `Could not compute the cost metrics of run ${side.toUpperCase()}: ${formatError(cause)}`,
         );
         return null;
       });
@@ -163,7 +163,7 @@ export function useComparedRuns(
       });
       if (number === searchGeneration) divergence.value = found;
     } catch (cause) {
-      if (number === searchGeneration) error.value = getErrorMessage(cause);
+      if (number === searchGeneration) error.value = formatError(cause);
     } finally {
       if (number === searchGeneration) searched.value = null;
     }

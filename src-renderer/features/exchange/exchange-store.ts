@@ -14,7 +14,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { EXPORT_FORMAT_DESCRIPTIONS } from '../../wording/export-options.ts';
 import type { RunExportMethod } from '../../wording/export-options.ts';
-import { bytes, formatCount, getErrorMessage } from '../../wording/format.ts';
+import { bytes, formatCount, formatError } from '../../wording/format.ts';
 
 const SHOWN_AFTER_MS = 300;
 
@@ -129,7 +129,7 @@ export const useImportExportStore = defineStore('exchange', () => {
   }
 
   function fail(cause: unknown): void {
-    error.value = getErrorMessage(cause);
+    error.value = formatError(cause);
     announcer.announce(error.value);
   }
 

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { ClaimListItem } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { parseClaimResultsId } from './claim-results.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { useOpenTrialTrace } from './trial-trace.ts';
@@ -46,7 +46,7 @@ export const useClaimsStore = defineStore('claims', () => {
       claims.value = (await bridge.call('listClaims', {})).claims;
       error.value = null;
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
     }
     loaded.value = true;
   }
@@ -59,7 +59,7 @@ export const useClaimsStore = defineStore('claims', () => {
       const { runId } = await bridge.call('openClaimTrace', { claim, trace });
       await showTrace(runId);
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
       announcer.announce(error.value);
     } finally {
       opening.value = null;

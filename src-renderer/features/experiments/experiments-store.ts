@@ -16,7 +16,7 @@ import { useBridge } from '../../stores/bridge.ts';
 import { makeStoreAppWide } from '../../stores/scope.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 
 /**
  * A UTF-8 file has at least as many bytes as characters, so this byte limit also enforces the character
@@ -101,7 +101,7 @@ export const useExperimentsStore = makeStoreAppWide(
         chosenName.value = experiment.name;
         announcer.announce(`“${experiment.title}” is ready to run.`);
       } catch (cause) {
-        fileError.value = getErrorMessage(cause);
+        fileError.value = formatError(cause);
         announcer.announce(fileError.value);
       }
     }

@@ -7,7 +7,7 @@ import type { ChartSelection } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useLoader } from '../../stores/loader.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { filterTrialsBySelection, toggleGridPointVisibility, buildTrialRows } from './grid-points.ts';
 import { useOpenTrialTrace } from './trial-trace.ts';
@@ -178,7 +178,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
       const { runId } = await bridge.call('openTrial', { resultsId, point, trial });
       await showTrace(runId);
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
       announcer.announce(error.value);
     } finally {
       opening.value = null;

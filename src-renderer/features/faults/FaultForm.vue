@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue';
 import type { FaultType } from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import AboutFault from './AboutFault.vue';
 import { findFaultCatalogueEntry, hasConfigurableDuration } from './catalogue.ts';
 import type { FaultFormResult, FaultParameters } from './draft.ts';
@@ -71,7 +71,7 @@ async function begin(): Promise<void> {
     await faults.inject(fault, seconds.value === '' ? undefined : seconds.value * 1_000);
     emit('begun');
   } catch (cause) {
-    refusal.value = foreseen ?? getErrorMessage(cause);
+    refusal.value = foreseen ?? formatError(cause);
   } finally {
     busy.value = false;
   }

@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { formatFaultTargets } from '../../wording/targets.ts';
 import AboutFault from './AboutFault.vue';
 import { useFaultsStore } from './faults-store.ts';
@@ -66,7 +66,7 @@ async function divide(): Promise<void> {
     await faults.divide(cut.value);
     faults.partitionOpen = false;
   } catch (cause) {
-    refusal.value = getErrorMessage(cause);
+    refusal.value = formatError(cause);
   } finally {
     busy.value = false;
   }

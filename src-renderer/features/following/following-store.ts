@@ -8,7 +8,7 @@ import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { capitalize, getErrorMessage } from '../../wording/format.ts';
+import { capitalize, formatError } from '../../wording/format.ts';
 import type { FollowTarget } from './follow-target.ts';
 import { formatFollowTarget } from './follow-target.ts';
 import type { FollowedItem, FollowedStep } from './followed-item.ts';
@@ -102,7 +102,7 @@ export const useFollowedItemStore = defineStore('following', () => {
       }
     } catch (cause) {
       // Keep the previous result, because the next refresh may succeed.
-      if (number === requestId && followed.value === null) fail(getErrorMessage(cause));
+      if (number === requestId && followed.value === null) fail(formatError(cause));
     } finally {
       refreshesInFlight--;
     }
@@ -185,7 +185,7 @@ export const useFollowedItemStore = defineStore('following', () => {
       else selection.select('event', detail.id);
       announcer.announce(`${when.value(detail.event.atNs)}: ${detail.text}`);
     } catch (cause) {
-      announcer.announce(getErrorMessage(cause));
+      announcer.announce(formatError(cause));
     }
   }
 

@@ -8,7 +8,7 @@ import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import {
   getChangedTimerOptions,
@@ -105,7 +105,7 @@ export const useForkStore = defineStore('fork', () => {
         ...(forked.live ? {} : { atNs: wanted.atNs }),
       });
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
       announcer.announce(error.value);
     } finally {
       busy.value = false;

@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue';
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { makeStoreAppWide } from '../../stores/scope.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { searchSections, indexSections, type HelpSearchResult, type HelpIndex } from './search-index.ts';
 import { splitIntoSections } from './sections.ts';
 
@@ -24,7 +24,7 @@ export const useHelpStore = makeStoreAppWide(
         ({ pages: pages.value } = answer);
       })
       .catch((cause: unknown) => {
-        error.value = getErrorMessage(cause);
+        error.value = formatError(cause);
       });
 
     /** Loads all pages and builds the search index, unless it already exists. */

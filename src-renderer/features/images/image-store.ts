@@ -12,7 +12,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { REPLAY_LEAD_IN_NS, useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { getChunkWidthNs, loadMessageChunk, type MessageChunk } from '../cluster/messages-in-flight.ts';
 import {
   getAnimatedMessagesAtTime,
@@ -159,7 +159,7 @@ export const useImageExportStore = defineStore('images', () => {
       announcer.announce(`Exported ${name}.`);
       isOpen.value = false;
     } catch (cause) {
-      if (!signal.aborted) error.value = `Cannot export the image: ${getErrorMessage(cause)}`;
+      if (!signal.aborted) error.value = `Cannot export the image: ${formatError(cause)}`;
     } finally {
       if (!signal.aborted) progress.value = null;
     }

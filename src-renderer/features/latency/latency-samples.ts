@@ -11,7 +11,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import type { LatencyData } from './latency-data.ts';
 
 /** Returns the election whose metric `part` is closest to `ms`. */
@@ -107,7 +107,7 @@ export function useShowLatencySample(
 
   return async (subject, ms) => {
     if (subject === 'operation') {
-      await showOperation(ms).catch((cause: unknown) => announcer.announce(getErrorMessage(cause)));
+      await showOperation(ms).catch((cause: unknown) => announcer.announce(formatError(cause)));
       return;
     }
     if (subject === 'leaderless') {

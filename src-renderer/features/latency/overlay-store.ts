@@ -10,7 +10,7 @@ import type {
 import { queryTrace } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 
 /** The latency data of another run that is overlaid on the open run. */
 export interface OverlaidRun {
@@ -59,7 +59,7 @@ export const useOverlaidCurvesStore = defineStore('overlay', () => {
       if (runs.value.some((other) => other.runId === runId)) return;
       runs.value = [...runs.value, { runId, title, elections, leaderless, classes }];
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
     }
   }
 

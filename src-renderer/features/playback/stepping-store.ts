@@ -12,7 +12,7 @@ import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { getSelectionForFinding } from '../checks/check-rows.ts';
 
@@ -83,7 +83,7 @@ export const useSteppingStore = defineStore('stepping', () => {
       else selection.select('ballot', String(answer.ballot));
       announcer.announce(`${when.value(answer.atNs)}: ${answer.text}`);
     } catch (cause) {
-      announcer.announce(getErrorMessage(cause));
+      announcer.announce(formatError(cause));
     } finally {
       isStepping = false;
     }

@@ -8,7 +8,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { suggestChart, type ChartChoice } from './chart-data.ts';
 import { addToHistory, parseHistory, serializeHistory } from './query-history.ts';
 import type { RowTarget } from './row-target.ts';
@@ -51,7 +51,7 @@ export const useQueryStore = defineStore('query', () => {
       const answer = await bridge.call('describeSql', { runId });
       if (run.runId === runId) description.value = answer;
     } catch (cause) {
-      if (run.runId === runId) error.value = getErrorMessage(cause);
+      if (run.runId === runId) error.value = formatError(cause);
     }
   }
 
@@ -75,7 +75,7 @@ export const useQueryStore = defineStore('query', () => {
     } catch (cause) {
       if (pending.value !== own) return;
       result.value = null;
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
     }
     pending.value = null;
   }

@@ -6,7 +6,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { describeImportExportProgress } from '../../wording/export-options.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { useImportExportStore } from '../exchange/exchange-store.ts';
 
 /** The options of the report dialog, and the progress of the report, which the lab writes. */
@@ -39,7 +39,7 @@ export const useReportStore = defineStore('report', () => {
       open.value = false;
       announcer.announce(`Saved the report as ${answer.name}.`);
     } catch (cause) {
-      if (open.value) error.value = getErrorMessage(cause);
+      if (open.value) error.value = formatError(cause);
     } finally {
       busy.value = false;
     }

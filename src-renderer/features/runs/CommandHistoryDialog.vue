@@ -6,7 +6,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import CommandHistory from './CommandHistory.vue';
 import { useRunLibraryStore } from './library-store.ts';
 
@@ -31,7 +31,7 @@ watch(
     try {
       scenario.value = await bridge.call('scenarioOfRun', { runId: run.runId });
     } catch (cause) {
-      error.value = getErrorMessage(cause);
+      error.value = formatError(cause);
     }
   },
 );

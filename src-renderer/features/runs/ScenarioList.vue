@@ -9,7 +9,7 @@ import {
 } from '../../../src-main/api/index.ts';
 import { useBridge, useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { getErrorMessage, pluralize } from '../../wording/format.ts';
+import { formatError, pluralize } from '../../wording/format.ts';
 import { formatSystemChoice } from '../../wording/systems.ts';
 import { useRunLibraryStore } from './library-store.ts';
 import ProgramField from './ProgramField.vue';
@@ -40,7 +40,7 @@ watch(systemId, async (system) => {
     const { reasons } = await bridge.call('listUnsupportedScenarios', { system });
     if (systemId.value === system) unsupported.value = reasons;
   } catch (cause) {
-    listError.value = getErrorMessage(cause);
+    listError.value = formatError(cause);
   }
 });
 const showsUnsupported = ref(false);

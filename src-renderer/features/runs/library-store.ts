@@ -16,7 +16,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
@@ -58,7 +58,7 @@ export const useRunLibraryStore = defineStore('library', () => {
     try {
       return await work();
     } catch (cause) {
-      error.value = { task, text: getErrorMessage(cause) };
+      error.value = { task, text: formatError(cause) };
       announcer.announce(error.value.text);
       return undefined;
     } finally {

@@ -9,7 +9,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/format.ts';
+import { formatError } from '../../wording/format.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
@@ -111,7 +111,7 @@ export const useRerunStore = defineStore('again', () => {
       const answer = await bridge.call('planAgain', asked.value);
       if (number === planGeneration) plan.value = answer;
     } catch (cause) {
-      if (number === planGeneration) problem.value = getErrorMessage(cause);
+      if (number === planGeneration) problem.value = formatError(cause);
     }
   }
   watch(() => JSON.stringify(asked.value), loadPlan);
@@ -141,7 +141,7 @@ export const useRerunStore = defineStore('again', () => {
       await (live ? place.go({ runId: second, view: 'cluster' }) : show(pair));
     } catch (cause) {
       if (!isOpen()) return;
-      problem.value = getErrorMessage(cause);
+      problem.value = formatError(cause);
       announcer.announce(problem.value);
     } finally {
       if (starting.value === started) starting.value = null;

@@ -8,9 +8,9 @@ import type {
   NodeId,
   TraceEvent,
   TraceInfo,
+  TraceQueryFunction,
 } from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
-import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
 
 const PROCESS_KINDS: EventKind[] = ['process-exited', 'process-paused', 'process-resumed', 'node-started'];
 const FAULT_KINDS: EventKind[] = ['fault-started', 'fault-ended'];

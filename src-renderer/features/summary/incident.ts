@@ -9,12 +9,17 @@ import {
   isInferredFault,
   toUtcTimestamp,
 } from '../../../src-main/api/index.ts';
-import type { ClientImpact, Incident, LeaderlessPeriodRow, TraceInfo } from '../../../src-main/api/index.ts';
+import type {
+  ClientImpact,
+  Incident,
+  LeaderlessPeriodRow,
+  TraceInfo,
+  TraceQueryFunction,
+} from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
 import { describeLeaderlessTime } from '../../wording/election-times.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { CLIENT_DOWNTIME_NS_MIN } from '../ending/describe-key-events.ts';
-import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
 import { describeLoss, describeRecovery, type LossDescription, type RunRows } from './describe-loss.ts';
 import {
   describeFaultDurations,

@@ -17,14 +17,19 @@ import {
   readImportSummary,
   toShownInfo,
 } from '../../../src-main/api/index.ts';
-import type { Incident, IncidentSummary, TraceCheckResult, TraceInfo } from '../../../src-main/api/index.ts';
+import type {
+  Incident,
+  IncidentSummary,
+  TraceCheckResult,
+  TraceInfo,
+  TraceQueryFunction,
+} from '../../../src-main/api/index.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
 import { describeLeaderlessTime } from '../../wording/election-times.ts';
 import { formatCount, formatList, pluralize } from '../../wording/format.ts';
 import { getRuleName } from '../../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../checks/check-rows.ts';
 import { CLIENT_DOWNTIME_NS_MIN } from '../ending/describe-key-events.ts';
-import type { TraceQueryFunction } from '../timeline/picture/load-timeline.ts';
 import type { RunRows } from './describe-loss.ts';
 import { loadEvidence } from './evidence.ts';
 import { findIncidents, sumLeaderlessNs, type IncidentRows } from './find-incidents.ts';

@@ -5,10 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RerunRequest } from '../../../src-main/api/contract.ts';
 import { prepareRerun, type PreparedRerun } from '../../../src-main/lab/prepare-rerun.ts';
-import {
-  createScenarioFromRecording,
-  type SingleTraceQueryFunction,
-} from '../../../src-main/lab/recorded-scenario.ts';
+import { createScenarioFromRecording } from '../../../src-main/lab/recorded-scenario.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { prepareFork } from '../../../src-main/scenarios/fork.ts';
 import { simulateFromStart } from '../../../src-main/scenarios/forking/simulate-from-start.ts';
@@ -25,6 +22,7 @@ import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { createFaultAction, MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { elect, sampleHeader, SampleRun, startNode } from '../trace/sample-run.ts';
 import { addSystems } from '../../add-systems.ts';
+import type { TraceQueryFunction } from '../../../src-main/trace/model/query-function.ts';
 import { TOY_SYSTEMS } from './toy-system.ts';
 
 addSystems(...TOY_SYSTEMS);
@@ -49,7 +47,7 @@ function open(trace: string): TraceHandle {
 
 function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<PreparedRerun> {
   const trace = open(file);
-  const ask: SingleTraceQueryFunction = (query, params) => Promise.resolve(trace.query(query, params));
+  const ask: TraceQueryFunction = (query, params) => Promise.resolve(trace.query(query, params));
   return prepareRerun(ask, { runId: '', ...asked }, title);
 }
 

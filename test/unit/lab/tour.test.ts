@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import type { SingleTraceQueryFunction } from '../../../src-main/lab/recorded-scenario.ts';
 import { createTourFromBookmarks, parseTour } from '../../../src-main/lab/tour-file.ts';
 import { openTour } from '../../../src-main/lab/tours.ts';
 import type { TraceInfo } from '../../../src-main/trace/model/queries.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
+import type { TraceQueryFunction } from '../../../src-main/trace/model/query-function.ts';
 
 const RUN = '01a2b1d8-a8f6-75aa-ada7-64f495377c47';
 const INFO = {
@@ -21,7 +21,7 @@ const V1 = readFileSync(path.resolve(import.meta.dirname, '../../golden/tours/v1
 const open = (text: string) =>
   openTour({ file: 'tour.yaml', text }, (runId) => Promise.resolve(runId === RUN ? INFO : undefined));
 const withBookmarks = (bookmarks: object[]) =>
-  ((query: string) => Promise.resolve(query === 'info' ? INFO : { bookmarks })) as SingleTraceQueryFunction;
+  ((query: string) => Promise.resolve(query === 'info' ? INFO : { bookmarks })) as TraceQueryFunction;
 
 it.each([
   ['LF', V1],

@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { REPORT_SECTION_NAMES, escapeMarkup } from '../../../src-main/api/index.ts';
-import type { BookmarkRow, QueryName, ReportSection, RunMetrics } from '../../../src-main/api/index.ts';
+import type {
+  BookmarkRow,
+  QueryName,
+  ReportSection,
+  RunMetrics,
+  TraceQueryFunction,
+} from '../../../src-main/api/index.ts';
 import { html } from '../../../src-main/report/html/markup.ts';
 import { renderReportPage } from '../../../src-main/report/html/report-page.ts';
 import { gatherReportData, type ReportCheckResult } from '../../../src-main/report/report-data.ts';
-import type { TraceQueryFunction } from '../../../src-renderer/features/timeline/picture/load-timeline.ts';
 import { rule, staleRead, traceCheck } from './check-fixtures.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';

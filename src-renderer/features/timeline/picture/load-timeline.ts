@@ -16,9 +16,8 @@ import type {
   OperationBucket,
   OperationRow,
   QueryResult,
-  QueryName,
-  QueryParams,
   TimelineFilter,
+  TraceQueryFunction,
 } from '../../../../src-main/api/index.ts';
 import { columnsToRows } from '../../../../src-main/api/index.ts';
 import { endedWithoutElection } from '../../../drawing/spans.ts';
@@ -95,11 +94,6 @@ export interface TimelineData extends WholeRunAnnotations {
   readonly contests: readonly SlotBallotSummary[];
   readonly logs: LogActivity;
 }
-
-export type TraceQueryFunction = <Q extends QueryName>(
-  name: Q,
-  params: QueryParams<Q>,
-) => Promise<QueryResult<Q>>;
 
 export interface TimelineRequest {
   readonly view: Viewport;

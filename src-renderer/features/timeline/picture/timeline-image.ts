@@ -1,5 +1,5 @@
 /** Draws a time range of the Timeline as an SVG image, in the window or outside it. */
-import type { TraceInfo } from '../../../../src-main/api/index.ts';
+import type { TraceInfo, TraceQueryFunction } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { formatRunTime, formatTimeAtZoom, getDefaultTimeScale } from '../../../drawing/ruler.ts';
 import { assignSpansToRows } from '../../../drawing/spans.ts';
@@ -9,7 +9,7 @@ import { clampViewport, getViewportDurationNs } from '../../../drawing/viewport.
 import { buildGutterLabels, drawGutter } from './draw-gutter.ts';
 import { drawCursor } from './draw-overlay.ts';
 import { layoutTimeline, ROW_LABEL_WIDTH_PX } from './layout.ts';
-import { loadTimelineData, loadWholeRunAnnotations, type TraceQueryFunction } from './load-timeline.ts';
+import { loadTimelineData, loadWholeRunAnnotations } from './load-timeline.ts';
 import { layoutTimelineDrawing, paintTimeline } from './paint.ts';
 
 const WIDTH_PX = 896;

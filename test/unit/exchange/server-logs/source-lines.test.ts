@@ -12,7 +12,7 @@ import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import { EXPORT_FORMATS, type TextFormat } from '../../../../src-main/exchange/model/exchange-formats.ts';
 import { readImportSummary } from '../../../../src-main/exchange/model/import-summary.ts';
 import { readSourceLines, SOURCE_LINES_MAX } from '../../../../src-main/trace/model/source-lines.ts';
-import { toUtcTimestamp } from '../../../../src-main/api/utc-time.ts';
+import { toUtcTimestamp } from '../../../../src-main/text/utc-time.ts';
 import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange-helpers.ts';
 import { etcdLog } from './written-logs.ts';
 
