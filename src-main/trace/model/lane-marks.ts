@@ -2,15 +2,18 @@
 import type { EventKind, TraceEvent } from './events.ts';
 import type { TimelineMarkerKind } from './timeline-rows.ts';
 
-/** Lines of standard error also get markers. They are too numerous to be read one by one, so they are not listed here. */
-export const TIMELINE_MARKER_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+/** The kinds of event that get a marker, apart from ballots and lines of standard error. */
+export const TIMELINE_MARKER_EVENT_KINDS = [
   'configuration',
   'snapshot',
   'transfer',
   'lease',
   'mistake',
   'notice',
-]);
+] as const satisfies readonly EventKind[];
+
+/** Lines of standard error also get markers. They are too numerous to be read one by one. */
+export const OUTPUT_EVENT_KIND = 'said' satisfies EventKind;
 
 /** How much of an event's description a marker keeps. */
 export const MARKER_TEXT_LENGTH_MAX = 300;
@@ -38,21 +41,25 @@ export type BallotOutcomeMarker = (typeof BALLOT_OUTCOME_MARKERS)[number];
 export function getTimelineMarkerKind(
   event: TraceEvent,
 ): TimelineMarkerKind | BallotOutcomeMarker | undefined {
+  if (event.kind === 'ballot') return BALLOT_OUTCOME_MARKERS.find((mark) => mark === `ballot-${event.stage}`);
+  if (event.kind === OUTPUT_EVENT_KIND) return 'output';
+  if (!hasMarkerKind(event)) return undefined;
   switch (event.kind) {
-    case 'ballot':
-      return BALLOT_OUTCOME_MARKERS.find((mark) => mark === `ballot-${event.stage}`);
     case 'configuration':
     case 'snapshot':
     case 'transfer':
       return MARKS[`${event.kind} ${event.stage}`];
-    case 'said':
-      return 'output';
     case 'mistake':
     case 'notice':
       return event.kind;
     case 'lease':
       return event.held ? undefined : 'lease-lost';
-    default:
-      return undefined;
   }
+}
+
+function hasMarkerKind(
+  event: TraceEvent,
+): event is Extract<TraceEvent, { kind: (typeof TIMELINE_MARKER_EVENT_KINDS)[number] }> {
+  const kinds: readonly EventKind[] = TIMELINE_MARKER_EVENT_KINDS;
+  return kinds.includes(event.kind);
 }

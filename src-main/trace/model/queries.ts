@@ -217,9 +217,7 @@ export interface TraceQueries {
    * entries, then all others. With a filter, the rows are sampled evenly if there are too many.
    * `heartbeats: false` omits empty AppendEntries and their replies.
    *
-   * `total` lets a view report how many messages it omits. It is exact up to a few thousand messages. Beyond
-   * that, it counts the messages sent in a slightly different range, whose boundaries may be off by 1/40 of
-   * the requested range's length.
+   * `total` lets a view report how many messages it omits.
    */
   messages: {
     params: {
@@ -305,8 +303,8 @@ export interface TraceQueries {
   leaderless: { params: object; answer: { leaderless: LeaderlessPeriodRow[] } };
   /**
    * Returns the basic Paxos ballots that overlap the time range. If there are more than `limit`, the query
-   * returns the first ones or, if `buckets` is set, only the counts per time bucket (in `crowds`). `total` is
-   * approximate.
+   * returns the first ones or, if `buckets` is set, only the counts per time bucket (in `crowds`). `total`
+   * then counts the ballots that were chosen or preempted in the range.
    */
   ballots: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; buckets?: number };
@@ -326,9 +324,9 @@ export interface TraceQueries {
   /**
    * Returns operation statistics per time bucket. They are exact for up to a few thousand operations. Beyond
    * that, they are computed from stored aggregates over fixed time intervals, and percentiles are within
-   * 2.2%. Counts remain exact if the bucket width is a round number (1, 2 or 5 times a power of ten, at least
-   * 10 ms) and buckets start at a multiple of it. Otherwise, each stored interval is assigned to the bucket
-   * that contains its midpoint.
+   * 2.2%. The counts over all buckets are always exact. Those of one bucket are exact if its width is a round
+   * number (1, 2 or 5 times a power of ten) and it starts at a multiple of it. Otherwise, a stored interval that
+   * crosses a bucket boundary is assigned to the bucket that contains its midpoint.
    */
   operationBuckets: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };

@@ -4,6 +4,7 @@
  */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { describeEvent } from '../wording/describe.ts';
+import { COUNTED_KINDS, countsTowards } from '../model/counted-kinds.ts';
 import { formatEventId } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { getLatencyBucketIndex } from '../model/latency.ts';
@@ -60,12 +61,19 @@ export class EventDensityWriter {
     this.#protocol = readRunProtocol(database);
   }
 
-  /** Counts an event. Messages are counted when they are sent, and operations when they complete. */
+  /** Adds an event to the event counts, the log progress and the timeline markers. */
+  feed(event: TraceEvent): void {
+    this.count(event.kind, event.atNs);
+    if (countsTowards('appended', event)) this.appended(event.source, event.atNs, event.last);
+    else if (countsTowards('committed', event)) this.committed(event.source, event.atNs, event.to);
+    else this.mark(event);
+  }
+
   count(kind: EventKind, atNs: Nanoseconds): void {
     const counts = this.#counts.at(atNs);
     counts.events++;
-    if (kind === 'send') counts.messages++;
-    else if (kind === 'complete') counts.operations++;
+    if (COUNTED_KINDS.messages.some((one) => one === kind)) counts.messages++;
+    else if (COUNTED_KINDS.operations.some((one) => one === kind)) counts.operations++;
   }
 
   appended(node: NodeId, atNs: Nanoseconds, last: LogIndex): void {

@@ -36,7 +36,7 @@ export class DerivedTables {
 
   /** Processes an event. For a `send` event, returns the message's row. */
   feed(event: TraceEvent): TrackedMessage | undefined {
-    this.#density.count(event.kind, event.atNs);
+    this.#density.feed(event);
     switch (event.kind) {
       case 'send':
         return this.messages.send(formatEventId(event), event);
@@ -66,30 +66,9 @@ export class DerivedTables {
       case 'complete':
         this.operations.complete(event);
         break;
-      case 'commit':
-        this.#density.committed(event.source, event.atNs, event.to);
-        break;
-      case 'ballot':
-      case 'configuration':
-      case 'transfer':
-      case 'lease':
-      case 'said':
-      case 'mistake':
-      case 'notice':
-        this.#density.mark(event);
-        break;
       case 'snapshot':
-        this.#density.mark(event);
-        this.#entries.feed(event);
-        break;
       case 'append':
-        this.#density.appended(event.source, event.atNs, event.last);
-        this.#entries.feed(event);
-        break;
       case 'accept':
-        this.#density.appended(event.source, event.atNs, event.last);
-        this.#entries.feed(event);
-        break;
       case 'choose':
       case 'truncate':
       case 'compact':

@@ -89,6 +89,11 @@ function comparable(query: QueryName, answer: unknown): unknown {
       toMs.toPrecision(12),
       count,
     ]);
+  // Earlier versions left out some of the lost messages.
+  if (query === 'traffic') {
+    const traffic = answer as QueryResult<'traffic'>;
+    return { ...traffic, haze: traffic.haze.map((link) => ({ ...link, lost: [] })) };
+  }
   if (query === 'info') return { ...(answer as object), schemaVersion: 0, fileBytes: 0 };
   if (query !== 'lanes') return answer;
   const { segments } = answer as { segments: LaneSegment[] };

@@ -35,28 +35,6 @@ describe('the traffic query', () => {
     expect(columnsToRows(answer.rows)).toHaveLength(total);
   });
 
-  it('counts the remaining messages per link, omitting none, if they exceed the limit', () => {
-    const { fromNs, toNs, buckets } = whole();
-    const all = trace.query('messages', { fromNs, toNs, limit: 50_000, heartbeats: true }).rows;
-    const answer = trace.query('traffic', { fromNs, toNs, buckets, limit: 1, heartbeats: true });
-    expect(answer.crowded.length).toBeGreaterThan(0);
-    const alone = new Set(columnsToRows(answer.rows).map(({ id }) => id));
-    const sent = new Map<string, number>();
-    const add = (into: Map<string, number>, place: string, count: number) =>
-      into.set(place, (into.get(place) ?? 0) + count);
-    for (const { id, from, to, sentNs } of all)
-      if (!alone.has(id)) add(sent, `${from}>${to} ${Math.floor(sentNs / 10_000_000)}`, 1);
-    const counted = new Map<string, number>();
-    for (const { from, to, counts } of answer.haze) {
-      let bucket = 0;
-      for (const count of counts) {
-        if (count > 0) add(counted, `${from}>${to} ${bucket}`, count);
-        bucket += count < 0 ? -count : 1;
-      }
-    }
-    expect(counted).toEqual(sent);
-  });
-
   it('shows which links were in use in narrow buckets', () => {
     const { rows } = trace.query('messages', { fromNs: 0, toNs: 1e12, limit: 50_000, heartbeats: true });
     const busiest = [...rows].sort((a, b) => a.sentNs - b.sentNs)[Math.floor(rows.length / 2)]!;

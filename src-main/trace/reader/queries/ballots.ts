@@ -18,21 +18,24 @@ import { BALLOT_OUTCOME_MARKERS } from '../../model/lane-marks.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import {
+  buildEventSelectionSql,
   getBucketForTimeSlot,
+  getBucketWidthNs,
   hasAtMostRows,
   overlapsDiscardedRange,
-  selectTimeSlots,
+  splitTimeRange,
 } from './time-slots.ts';
-import type { BucketedRange } from './time-slots.ts';
+import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 import { getTraceEndNs, getClusterStateAt } from './state-at.ts';
 
-/** The number of events per ballot: begun, proposed and ended. */
-const EVENTS_PER_BALLOT = 3;
+/** The maximum number of ballot events to count individually. Above this limit, the query uses time slots. */
+const EVENTS_MAX = 400;
 /**
  * The maximum number of events after the queried time range to search for the end of a ballot that is still
  * in progress.
@@ -40,22 +43,25 @@ const EVENTS_PER_BALLOT = 3;
 const LOOKAHEAD_MAX = 5_000;
 
 const MARKS = BALLOT_OUTCOME_MARKERS.map((kind) => `'${kind}'`).join(', ');
-const OF_BALLOTS = `FROM event INDEXED BY event_by_kind WHERE kind = 'ballot' AND at_ns >= ? AND at_ns < ?`;
+const OF_BALLOTS = buildEventSelectionSql(['ballot']);
+const BEGUN = `${OF_BALLOTS} AND body ->> '$.stage' = 'begun'`;
 
-export function queryBallots(trace: QueryableTrace, params: QueryParams<'ballots'>): QueryResult<'ballots'> {
+/** Implements the `ballots` query. It counts from time slots if the range has more than `rowsMax` ballot events. */
+export function queryBallots(
+  trace: QueryableTrace,
+  params: QueryParams<'ballots'>,
+  rowsMax = EVENTS_MAX,
+): QueryResult<'ballots'> {
   const { fromNs, toNs, limit, buckets } = params;
   if (!isLeaderlessProtocol(trace.protocol) || toNs <= fromNs) return { ballots: [], crowds: [], total: 0 };
-  const isMany = !hasAtMostRows(trace, OF_BALLOTS, [fromNs, toNs], limit * EVENTS_PER_BALLOT);
-  if (buckets !== undefined) {
-    const cut = { fromNs, toNs, buckets };
-    const slots = selectTimeSlots(cut, COARSE_SLOT_WIDTHS_NS);
-    if (isMany || (slots !== undefined && overlapsDiscardedRange(trace, params, slots.slotNs))) {
-      const crowds = slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots);
-      return { ballots: [], crowds, total: totalOf(crowds) };
-    }
+  const isMany = !hasAtMostRows(trace, BEGUN, [fromNs, toNs], limit);
+  if (buckets !== undefined && (isMany || overlapsDiscardedRange(trace, params))) {
+    const crowds = countOutcomes(trace, { fromNs, toNs, buckets }, rowsMax);
+    return { ballots: [], crowds, total: totalOf(crowds) };
   }
-  const rows = ballotsIn(trace, params, limit);
-  return { ballots: rows, crowds: [], total: isMany ? countIn(trace, params) : rows.length };
+  const ballots = ballotsIn(trace, params, isMany ? limit : Infinity);
+  const ended = isMany ? totalOf(countOutcomes(trace, { fromNs, toNs, buckets: 1 }, rowsMax)) : 0;
+  return { ballots: ballots.slice(0, limit), crowds: [], total: Math.max(ballots.length, ended) };
 }
 
 /** Counts each node's ballots over the whole run, using the precomputed counts in the `mark` table. */
@@ -85,7 +91,7 @@ export function readBallot(
   return fold.rows.find((row) => row.ballot === ballot);
 }
 
-function ballotsIn(trace: QueryableTrace, { fromNs, toNs }: Window, limit: number): BallotRow[] {
+function ballotsIn(trace: QueryableTrace, { fromNs, toNs }: TimeInterval, limit: number): BallotRow[] {
   const fold = new BallotTracker((proposal) => valueOf(trace, proposal));
   for (const event of before(trace, fromNs)) fold.feed(event);
   let hasRoom = true;
@@ -106,8 +112,6 @@ function ballotsIn(trace: QueryableTrace, { fromNs, toNs }: Window, limit: numbe
   }
   return fold.rows.sort((a, b) => a.begunNs - b.begunNs || compareNodeIds(a.proposer, b.proposer));
 }
-
-type Window = Pick<BucketedRange, 'fromNs' | 'toNs'>;
 
 /**
  * Returns the events before `fromNs` of the ballots that are still in progress at that time, or whose
@@ -144,7 +148,7 @@ function* eventsBetween(
 function rowsOf(
   trace: QueryableTrace,
   kinds: string,
-  { fromNs, toNs, node }: Window & { readonly node: NodeId | undefined },
+  { fromNs, toNs, node }: TimeInterval & { readonly node: NodeId | undefined },
 ): Iterable<EventRow> {
   const ofNode = node === undefined ? '' : "AND (source = ? OR body ->> '$.node' = ?)";
   return trace.database
@@ -186,73 +190,63 @@ function commandOf(trace: QueryableTrace, slot: LogIndex, term: Term): string | 
   return command === undefined ? null : describeCommand(command);
 }
 
-/**
- * Counts the ballots in a time range. Uses the counts that the recorder precomputed for fixed intervals or,
- * if the range is too short for those, the individual events.
- */
-function countIn(trace: QueryableTrace, { fromNs, toNs }: Window): number {
-  const cut = { fromNs, toNs, buckets: 1 };
-  const slots = selectTimeSlots(cut, COARSE_SLOT_WIDTHS_NS);
-  return totalOf(slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots));
-}
-
 function totalOf(crowds: readonly BallotOutcomeBucket[]): number {
   return crowds.reduce((sum, { chosen, outbid }) => sum + chosen + outbid, 0);
 }
 
-interface Counted {
+interface OutcomeCount {
+  readonly bucket: number;
   readonly node: NodeId;
   readonly kind: string;
   readonly count: number;
 }
 
-function crowdsBySlots(
-  trace: QueryableTrace,
-  cut: BucketedRange,
-  { slotNs, first, end }: NonNullable<ReturnType<typeof selectTimeSlots>>,
-): BallotOutcomeBucket[] {
-  const rows = trace
-    .statement(
-      `SELECT slot, node, kind, count FROM mark
-      WHERE slot_ns = ? AND slot >= ? AND slot < ? AND kind IN (${MARKS}) ORDER BY slot`,
-    )
-    .all(slotNs, first, end) as (Counted & { slot: number })[];
-  return crowdsOf(
-    cut,
-    rows.map((row) => ({ ...row, bucket: getBucketForTimeSlot(row.slot, slotNs, cut) })),
-  );
-}
-
-/**
- * Counts the ballots in each chart bucket from the individual events. Used if the buckets are shorter than
- * the intervals for which counts are precomputed.
- */
-function crowdsExactly(trace: QueryableTrace, cut: BucketedRange): BallotOutcomeBucket[] {
-  const { fromNs, toNs, buckets } = cut;
-  const rows = trace
-    .statement(
-      `SELECT CAST((at_ns - ?) / ? AS INTEGER) AS bucket, source AS node, 'ballot-' || (body ->> '$.stage') AS kind, count(*) AS count
-      ${OF_BALLOTS} GROUP BY 1, 2, 3 ORDER BY 1`,
-    )
-    .all(fromNs, (toNs - fromNs) / buckets, fromNs, toNs) as (Counted & { bucket: number })[];
-  return crowdsOf(cut, rows);
-}
-
-function crowdsOf(
-  { fromNs, toNs, buckets }: BucketedRange,
-  rows: readonly (Counted & { readonly bucket: number })[],
-): BallotOutcomeBucket[] {
-  const widthNs = (toNs - fromNs) / buckets;
+/** Counts the ballots that were chosen or preempted in each bucket, by proposer. */
+function countOutcomes(trace: QueryableTrace, range: BucketedRange, rowsMax: number): BallotOutcomeBucket[] {
+  const { slots, rows } = splitTimeRange(trace, range, {
+    widthsNs: COARSE_SLOT_WIDTHS_NS,
+    hasFewRows: () => hasAtMostRows(trace, OF_BALLOTS, [range.fromNs, range.toNs], rowsMax),
+  });
+  const counts = [
+    ...slots.flatMap((part) => readSlots(trace, range, part)),
+    ...rows.flatMap((part) => readRows(trace, range, part)),
+  ].sort((a, b) => a.bucket - b.bucket || compareNodeIds(a.node, b.node));
+  const widthNs = getBucketWidthNs(range);
   const crowds = new Map<string, BallotOutcomeBucket>();
-  for (const { bucket, node, kind, count } of rows) {
-    const isChosen = kind === 'ballot-chosen';
-    if (!isChosen && kind !== 'ballot-outbid') continue;
+  for (const { bucket, node, kind, count } of counts) {
     const key = `${node} ${bucket}`;
-    const start = fromNs + bucket * widthNs;
+    const start = range.fromNs + bucket * widthNs;
     const crowd = crowds.get(key) ?? { node, fromNs: start, toNs: start + widthNs, chosen: 0, outbid: 0 };
-    if (isChosen) crowd.chosen += count;
+    if (kind === 'ballot-chosen') crowd.chosen += count;
     else crowd.outbid += count;
     crowds.set(key, crowd);
   }
   return [...crowds.values()];
+}
+
+function readSlots(
+  trace: QueryableTrace,
+  range: BucketedRange,
+  { slotNs, first, end }: TimeSlotRange,
+): OutcomeCount[] {
+  const rows = trace
+    .statement(
+      `SELECT slot, node, kind, count FROM mark WHERE slot_ns = ? AND slot >= ? AND slot < ? AND kind IN (${MARKS})`,
+    )
+    .all(slotNs, first, end) as (Omit<OutcomeCount, 'bucket'> & { slot: number })[];
+  return rows.map((row) => ({ ...row, bucket: getBucketForTimeSlot(row.slot, slotNs, range) }));
+}
+
+function readRows(
+  trace: QueryableTrace,
+  range: BucketedRange,
+  { fromNs, toNs }: TimeInterval,
+): OutcomeCount[] {
+  const marker = `'ballot-' || (body ->> '$.stage')`;
+  return trace
+    .statement(
+      `SELECT CAST((at_ns - ?) / ? AS INTEGER) AS bucket, source AS node, ${marker} AS kind, count(*) AS count
+      ${OF_BALLOTS} AND ${marker} IN (${MARKS}) GROUP BY 1, 2, 3`,
+    )
+    .all(range.fromNs, getBucketWidthNs(range), fromNs, toNs) as OutcomeCount[];
 }

@@ -1,57 +1,55 @@
+import { COUNTED_KINDS } from '../../model/counted-kinds.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
 import { DENSITY_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildJsonArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
+  buildEventSelectionSql,
+  getBucketAt,
   getBucketForTimeSlot,
+  getBucketWidthNs,
   hasAtMostRows,
-  overlapsDiscardedRange,
-  selectTimeSlots,
+  splitTimeRange,
 } from './time-slots.ts';
 import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 /**
- * The maximum number of events of one kind to read individually. Above this limit, the query uses values
+ * The maximum number of commits, or of appends, to read individually. Above this limit, the query uses values
  * precomputed for fixed time intervals, which is four times faster.
  */
 const EVENTS_MAX = 400;
-const KINDS = ['commit', 'append'] as const;
-const [FINEST_NS = 0] = DENSITY_SLOT_WIDTHS_NS;
 /**
  * The maximum number of chart buckets that one precomputed time interval may cover when there are many
  * commits. Each of those buckets gets the interval's value.
  */
 const BUCKETS_PER_SLOT_MAX = 2;
 
-const WHERE = 'FROM event INDEXED BY event_by_kind WHERE kind = ? AND at_ns >= ? AND at_ns < ?';
+const COMMITS = buildEventSelectionSql(COUNTED_KINDS.committed);
+const APPENDS = buildEventSelectionSql(COUNTED_KINDS.appended);
 
 /**
  * Implements the `commits` query. Returns each node's commit index per time bucket, and the buckets in which
- * the node appended entries.
+ * the node appended entries. It reads time slots if the range has more than `rowsMax` commits or appends.
  */
-export function queryCommits(trace: QueryableTrace, params: QueryParams<'commits'>): QueryResult<'commits'> {
+export function queryCommits(
+  trace: QueryableTrace,
+  params: QueryParams<'commits'>,
+  rowsMax = EVENTS_MAX,
+): QueryResult<'commits'> {
   const { fromNs, toNs } = params;
   const progress = new LogProgressBuckets(params.buckets);
-  if (toNs > fromNs) {
-    const slots = selectTimeSlots(params) ?? slotsOverBuckets(params);
-    const isMany =
-      slots !== undefined &&
-      KINDS.some((kind) => !hasAtMostRows(trace, WHERE, [kind, fromNs, toNs], EVENTS_MAX));
-    if (slots === undefined || !(isMany || overlapsDiscardedRange(trace, params, slots.slotNs)))
-      exactly(trace, params, progress);
-    else bySlots(trace, params, slots, progress);
-  }
+  if (toNs <= fromNs) return progress.answer();
+  const { slots, rows } = splitTimeRange(trace, params, {
+    widthsNs: DENSITY_SLOT_WIDTHS_NS,
+    hasFewRows: () =>
+      [COMMITS, APPENDS].every((events) => hasAtMostRows(trace, events, [fromNs, toNs], rowsMax)),
+    bucketsPerSlotMax: BUCKETS_PER_SLOT_MAX,
+  });
+  for (const part of slots) addSlots(trace, params, part, progress);
+  for (const part of rows) addRows(trace, params, part, progress);
   return progress.answer();
-}
-
-/**
- * Returns the shortest precomputed time intervals that cover the range, or undefined if even those are much
- * longer than the requested buckets.
- */
-function slotsOverBuckets({ fromNs, toNs, buckets }: BucketedRange): TimeSlotRange | undefined {
-  if (FINEST_NS * buckets > (toNs - fromNs) * BUCKETS_PER_SLOT_MAX) return undefined;
-  return { slotNs: FINEST_NS, first: Math.floor(fromNs / FINEST_NS), end: Math.ceil(toNs / FINEST_NS) };
 }
 
 class LogProgressBuckets {
@@ -107,10 +105,13 @@ function encodeRuns(flags: Uint8Array): number[] {
   return runs;
 }
 
-function exactly(trace: QueryableTrace, params: QueryParams<'commits'>, progress: LogProgressBuckets): void {
-  const { fromNs, toNs, buckets } = params;
-  const bucketAt = (atNs = 0): number =>
-    Math.min(buckets - 1, Math.floor(((atNs - fromNs) / (toNs - fromNs)) * buckets));
+function addRows(
+  trace: QueryableTrace,
+  range: BucketedRange,
+  { fromNs, toNs }: TimeInterval,
+  progress: LogProgressBuckets,
+): void {
+  const bucketAt = (atNs = 0): number => getBucketAt(atNs, range);
   const [nodes = [], times = [], indexes = []] = readColumns(
     trace,
     [
@@ -118,23 +119,23 @@ function exactly(trace: QueryableTrace, params: QueryParams<'commits'>, progress
       buildValueArraySql('at_ns'),
       buildValueArraySql("json_extract(body, '$.to')"),
     ],
-    WHERE,
-    ['commit', fromNs, toNs],
+    COMMITS,
+    [fromNs, toNs],
   ) as [string[], number[], number[]];
   for (const [row, node] of nodes.entries())
     progress.committed(node, bucketAt(times[row]), indexes[row] ?? 0);
   const [growing = [], grownNs = []] = readColumns(
     trace,
     [buildValueArraySql('source'), buildValueArraySql('at_ns')],
-    WHERE,
-    ['append', fromNs, toNs],
+    APPENDS,
+    [fromNs, toNs],
   ) as [string[], number[]];
   for (const [row, node] of growing.entries()) progress.appended(node, bucketAt(grownNs[row]));
 }
 
-function bySlots(
+function addSlots(
   trace: QueryableTrace,
-  params: QueryParams<'commits'>,
+  range: BucketedRange,
   { slotNs, first, end }: TimeSlotRange,
   progress: LogProgressBuckets,
 ): void {
@@ -144,10 +145,9 @@ function bySlots(
     'FROM log_density WHERE slot_ns = ? AND slot >= ? AND slot < ?',
     [slotNs, first, end],
   ) as [number[], Record<string, number>[], Record<string, number>[]];
-  const widthNs = (params.toNs - params.fromNs) / params.buckets;
-  const covered = Math.max(1, Math.round(slotNs / widthNs));
+  const covered = Math.max(1, Math.round(slotNs / getBucketWidthNs(range)));
   for (const [row, slot] of slots.entries()) {
-    const last = getBucketForTimeSlot(slot, slotNs, params);
+    const last = getBucketForTimeSlot(slot, slotNs, range);
     const [indexes = {}, grown = {}] = [committed[row], appended[row]];
     for (let bucket = Math.max(0, last - covered + 1); bucket <= last; bucket++) {
       for (const node in indexes) progress.committed(node, bucket, indexes[node] ?? 0);

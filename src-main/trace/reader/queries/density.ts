@@ -1,33 +1,49 @@
+import { COUNTED_KINDS } from '../../model/counted-kinds.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
 import type { EventDensityBucket } from '../../model/timeline-rows.ts';
+import { DENSITY_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
-import { getBucketForTimeSlot, selectTimeSlots } from './time-slots.ts';
-import type { TimeSlotRange } from './time-slots.ts';
+import {
+  buildEventSelectionSql,
+  getBucketForTimeSlot,
+  getBucketWidthNs,
+  hasAtMostRows,
+  listBuckets,
+  splitTimeRange,
+} from './time-slots.ts';
+import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 import { getTraceEndNs } from './state-at.ts';
 
+const ROWS_MAX = 1_000;
+
+const SELECTIONS = {
+  events: 'FROM event INDEXED BY event_by_time WHERE at_ns >= ? AND at_ns < ?',
+  messages: buildEventSelectionSql(COUNTED_KINDS.messages),
+  operations: buildEventSelectionSql(COUNTED_KINDS.operations),
+};
+
+/** Implements the `density` query. It reads time slots if the range has more than `rowsMax` events. */
 export function queryEventDensity(
   trace: QueryableTrace,
   params: QueryParams<'density'>,
+  rowsMax = ROWS_MAX,
 ): QueryResult<'density'> {
   const { fromNs, toNs } = params;
   if (toNs <= fromNs) return { buckets: [], endNs: getTraceEndNs(trace) };
-  const widthNs = (toNs - fromNs) / params.buckets;
-  const buckets: EventDensityBucket[] = Array.from({ length: params.buckets }, (_, at) => ({
-    fromNs: Math.round(fromNs + at * widthNs),
-    toNs: Math.round(fromNs + (at + 1) * widthNs),
-    events: 0,
-    messages: 0,
-    operations: 0,
-  }));
-  const slots = selectTimeSlots(params);
-  if (slots === undefined) countEvents(trace, params, widthNs, buckets);
-  else addSlots(trace, params, slots, buckets);
+  const buckets = listBuckets(params).map((span) => ({ ...span, events: 0, messages: 0, operations: 0 }));
+  const { slots, rows } = splitTimeRange(trace, params, {
+    widthsNs: DENSITY_SLOT_WIDTHS_NS,
+    hasFewRows: () => hasAtMostRows(trace, SELECTIONS.events, [fromNs, toNs], rowsMax),
+  });
+  for (const part of slots) addSlots(trace, params, part, buckets);
+  for (const part of rows) addRows(trace, params, part, buckets);
   return { buckets, endNs: getTraceEndNs(trace) };
 }
 
 function addSlots(
   trace: QueryableTrace,
-  params: QueryParams<'density'>,
+  range: BucketedRange,
   { slotNs, first, end }: TimeSlotRange,
   buckets: EventDensityBucket[],
 ): void {
@@ -38,7 +54,7 @@ function addSlots(
     .raw();
   for (const row of rows.iterate(slotNs, first, end)) {
     const [slot, events, messages, operations] = row as [number, number, number, number];
-    const bucket = buckets[getBucketForTimeSlot(slot, slotNs, params)];
+    const bucket = buckets[getBucketForTimeSlot(slot, slotNs, range)];
     if (bucket === undefined) continue;
     bucket.events += events;
     bucket.messages += messages;
@@ -46,25 +62,21 @@ function addSlots(
   }
 }
 
-function countEvents(
+function addRows(
   trace: QueryableTrace,
-  { fromNs, toNs }: QueryParams<'density'>,
-  widthNs: number,
+  range: BucketedRange,
+  { fromNs, toNs }: TimeInterval,
   buckets: EventDensityBucket[],
 ): void {
-  const count = (what: 'events' | 'messages' | 'operations', index: string, where: string): void => {
+  for (const quantity of ['events', 'messages', 'operations'] as const) {
     const rows = trace
       .statement(
-        `SELECT CAST((at_ns - @fromNs) / @widthNs AS INTEGER) AS bucket, count(*) AS count FROM event INDEXED BY ${index}
-        WHERE ${where} at_ns >= @fromNs AND at_ns < @toNs GROUP BY bucket`,
+        `SELECT CAST((at_ns - ?) / ? AS INTEGER) AS bucket, count(*) AS count ${SELECTIONS[quantity]} GROUP BY bucket`,
       )
-      .all({ fromNs, toNs, widthNs });
+      .all(range.fromNs, getBucketWidthNs(range), fromNs, toNs);
     for (const row of rows as { bucket: number; count: number }[]) {
       const bucket = buckets[Math.min(row.bucket, buckets.length - 1)];
-      if (bucket) bucket[what] += row.count;
+      if (bucket) bucket[quantity] += row.count;
     }
-  };
-  count('events', 'event_by_time', '');
-  count('messages', 'event_by_kind', "kind = 'send' AND");
-  count('operations', 'event_by_kind', "kind = 'complete' AND");
+  }
 }

@@ -13,10 +13,15 @@ import { hasAtMostRows, overlapsDiscardedRange } from './time-slots.ts';
 const LOOKED_AT_MAX = 4_000;
 const ACKNOWLEDGED = `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= 0 AND outcome = 'ok'`;
 
-export function queryLatencies(trace: QueryableTrace): QueryResult<'latencies'> {
+/** Implements the `latencies` query. It reads time slots if more than `rowsMax` operations were acknowledged. */
+export function queryLatencies(
+  trace: QueryableTrace,
+  _params: QueryParams<'latencies'>,
+  rowsMax = LOOKED_AT_MAX,
+): QueryResult<'latencies'> {
   const isExact =
-    hasAtMostRows(trace, ACKNOWLEDGED, [], LOOKED_AT_MAX) &&
-    !overlapsDiscardedRange(trace, { fromNs: 0, toNs: Infinity }, Infinity);
+    hasAtMostRows(trace, ACKNOWLEDGED, [], rowsMax) &&
+    !overlapsDiscardedRange(trace, { fromNs: 0, toNs: Infinity });
   const counts = isExact ? oneByOne(trace) : bySlots(trace);
   return {
     classes: [...counts]

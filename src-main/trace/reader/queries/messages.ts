@@ -11,6 +11,7 @@ import type { QueryableTrace } from '../queryable-trace.ts';
 import { parseEventId } from './event-rows.ts';
 import { isFilterActive, buildMessageConditions } from './filter.ts';
 import { splitIntoSearchSlices } from './slices.ts';
+import { hasAtMostRows, splitTimeRange } from './time-slots.ts';
 
 const ROWS_MAX = 50_000;
 /** If there are too many messages to draw, the time range is sampled in this many intervals. */
@@ -64,11 +65,13 @@ export function readMessageBody(trace: QueryableTrace, id: MessageId): object {
 /**
  * Implements the `messages` query. Messages are returned by priority: election messages, then messages with
  * log entries, then heartbeats. If one of these groups exceeds the limit, it is sampled across the whole
- * range, so that a zoomed-out timeline is thinned evenly instead of stopping halfway.
+ * range, so that a zoomed-out timeline is thinned evenly instead of stopping halfway. The total comes from time
+ * slots if the range has more than `rowsMax` messages of one priority and delay class.
  */
 export function queryMessages(
   trace: QueryableTrace,
   params: QueryParams<'messages'>,
+  rowsMax = COUNTED_MAX,
 ): QueryResult<'messages'> {
   const { fromNs, toNs, filter } = params;
   const limit = Math.min(params.limit, ROWS_MAX);
@@ -77,7 +80,7 @@ export function queryMessages(
   const rows: StoredMessage[] = [];
   let total = 0;
   for (const rank of ranks) {
-    const count = countTouching(trace, rank, fromNs, toNs);
+    const count = countTouching(trace, rank, fromNs, toNs, rowsMax);
     const room = limit - rows.length;
     total += count;
     if (room <= 0 || count === 0) continue;
@@ -160,63 +163,42 @@ export const MESSAGE_OVERLAPS_SQL =
  * flight (`span`). Above this limit, the counts precomputed for fixed time intervals are used.
  */
 const COUNTED_MAX = 4_000;
-/**
- * The minimum number of precomputed time intervals that a range must span for its message count to be
- * estimated from them.
- */
-const SLOTS_MIN = 20;
 
-/**
- * Counts the messages that were in flight during a time range. Above a few thousand messages, the count is
- * estimated from the precomputed intervals whose midpoints are in the range.
- */
-function countTouching(trace: QueryableTrace, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
-  let count = 0;
-  for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
-    const counted = trace
-      .statement(
-        `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} LIMIT ?)`,
-      )
-      .pluck()
-      .get(rank, span, sentFromNs, toNs, fromNs, COUNTED_MAX) as number;
-    if (counted === COUNTED_MAX)
-      return countSent(trace, rank, fromNs, toNs) ?? countAll(trace, rank, fromNs, toNs);
-    count += counted;
-  }
-  return count;
-}
+const OVERLAPPING = `FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL}`;
 
-/**
- * Estimates the number of messages sent in a time range from the precomputed counts. Returns undefined if the
- * range is too short for an estimate.
- */
-function countSent(
+/** Counts the messages that were in flight at the start of a time range, or were sent during it. */
+function countTouching(
   trace: QueryableTrace,
   rank: number,
   fromNs: Nanoseconds,
   toNs: Nanoseconds,
-): number | undefined {
-  const slotNs = COARSE_SLOT_WIDTHS_NS.filter((one) => one * SLOTS_MIN <= toNs - fromNs).pop();
-  if (slotNs === undefined) return undefined;
-  const rows = trace
+  rowsMax = COUNTED_MAX,
+): number {
+  const delayClasses = getSendTimeBoundsByDelayClass(fromNs);
+  const countRows = trace.statement(`SELECT count(*) ${OVERLAPPING}`).pluck();
+  const isFew = delayClasses.every(({ span, sentFromNs }) =>
+    hasAtMostRows(trace, OVERLAPPING, [rank, span, sentFromNs, toNs, fromNs], rowsMax),
+  );
+  // Discarded messages cannot be listed, so a short list does not count them as omitted.
+  const { slots, rows } = isFew
+    ? { slots: [], rows: [{ fromNs, toNs }] }
+    : splitTimeRange(
+        trace,
+        { fromNs, toNs, buckets: 1 },
+        { widthsNs: COARSE_SLOT_WIDTHS_NS, hasFewRows: () => false },
+      );
+  let count = 0;
+  for (const { span, sentFromNs } of delayClasses)
+    for (const sent of [{ fromNs: sentFromNs, toNs: fromNs }, ...rows])
+      count += countRows.get(rank, span, sent.fromNs, sent.toNs, fromNs) as number;
+  const readSlots = trace
     .statement('SELECT links FROM link_density WHERE slot_ns = ? AND slot >= ? AND slot < ?')
     .pluck();
-  let count = 0;
-  for (const text of rows.iterate(slotNs, Math.round(fromNs / slotNs), Math.round(toNs / slotNs))) {
-    const links = JSON.parse(text as string) as Record<string, readonly number[]>;
-    for (const link in links) count += links[link]?.[rank] ?? 0;
-  }
-  return count;
-}
-
-function countAll(trace: QueryableTrace, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
-  let count = 0;
-  for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
-    count += trace
-      .statement(`SELECT count(*) FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL}`)
-      .pluck()
-      .get(rank, span, sentFromNs, toNs, fromNs) as number;
-  }
+  for (const { slotNs, first, end } of slots)
+    for (const text of readSlots.iterate(slotNs, first, end)) {
+      const links = JSON.parse(text as string) as Record<string, readonly number[]>;
+      for (const link in links) count += links[link]?.[rank] ?? 0;
+    }
   return count;
 }
 

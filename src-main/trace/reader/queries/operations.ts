@@ -1,5 +1,5 @@
 import type { Nanoseconds } from '../../model/events.ts';
-import { summarizeHistograms, summarizeOperations } from '../../model/latency.ts';
+import { getLatencyBucketIndex, summarizeHistograms, summarizeOperations } from '../../model/latency.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import type { OperationBucket } from '../../model/timeline-rows.ts';
@@ -8,12 +8,13 @@ import { COARSE_SLOT_WIDTHS_NS } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildKeyValueArraySql, readColumns, buildValueArraySql } from './columns.ts';
 import {
+  getBucketAt,
   getBucketForTimeSlot,
   hasAtMostRows,
-  overlapsDiscardedRange,
-  selectTimeSlots,
+  listBuckets,
+  splitTimeRange,
 } from './time-slots.ts';
-import type { TimeSlotRange } from './time-slots.ts';
+import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 const ROWS_MAX = 50_000;
 
@@ -102,73 +103,82 @@ export function maxOperationNs(trace: QueryableTrace): Nanoseconds {
 const LOOKED_AT_MAX = 4_000;
 const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
 
+/** The operations of one bucket. */
+interface OperationTally {
+  readonly counts: { invoked: number; failed: number; unknown: number };
+  /** The latencies of the acknowledged operations that were read as rows. */
+  readonly latenciesNs: Nanoseconds[];
+  /** The latency histograms of the time slots (see `summarizeHistograms`). */
+  readonly histograms: number[][];
+  maxNs: Nanoseconds;
+}
+
+/** Implements the `operationBuckets` query. It reads time slots if the range has more than `rowsMax` operations. */
 export function queryOperationBuckets(
   trace: QueryableTrace,
   params: QueryParams<'operationBuckets'>,
+  rowsMax = LOOKED_AT_MAX,
 ): { buckets: OperationBucket[] } {
   const { fromNs, toNs } = params;
   if (toNs <= fromNs) return { buckets: [] };
-  const slots = selectTimeSlots(params, COARSE_SLOT_WIDTHS_NS);
-  if (slots === undefined) return exactly(trace, params);
-  const isExact =
-    hasAtMostRows(trace, INVOKED, [fromNs, toNs], LOOKED_AT_MAX) &&
-    !overlapsDiscardedRange(trace, params, slots.slotNs);
-  return isExact ? exactly(trace, params) : bySlots(trace, params, slots);
+  const tallies = listBuckets(params).map((span) => ({ span, ...createTally() }));
+  const { slots, rows } = splitTimeRange(trace, params, {
+    widthsNs: COARSE_SLOT_WIDTHS_NS,
+    hasFewRows: () => hasAtMostRows(trace, INVOKED, [fromNs, toNs], rowsMax),
+  });
+  for (const part of slots) addSlots(trace, params, part, tallies);
+  for (const part of rows) addRows(trace, params, part, tallies);
+  return {
+    buckets: tallies.map(({ span, counts, latenciesNs, histograms, maxNs }) => {
+      if (histograms.length === 0) return summarizeOperations(span, counts, latenciesNs);
+      for (const ns of latenciesNs) histograms.push([getLatencyBucketIndex(ns), 1]);
+      return summarizeHistograms(span, counts, histograms, maxNs);
+    }),
+  };
 }
 
-function bySlots(
+function createTally(): OperationTally {
+  return { counts: { invoked: 0, failed: 0, unknown: 0 }, latenciesNs: [], histograms: [], maxNs: 0 };
+}
+
+function addSlots(
   trace: QueryableTrace,
-  params: QueryParams<'operationBuckets'>,
+  range: BucketedRange,
   { slotNs, first, end }: TimeSlotRange,
-): { buckets: OperationBucket[] } {
-  const { fromNs, toNs, buckets } = params;
-  const [at = [], invoked = [], failed = [], unknown = [], maxNs = [], classes = []] = readColumns(
+  tallies: readonly OperationTally[],
+): void {
+  const [slots = [], invoked = [], failed = [], unknown = [], maxNs = [], histograms = []] = readColumns(
     trace,
     [
       ...['slot', 'invoked', 'failed', 'unknown', 'max_ns'].map(buildValueArraySql),
       buildKeyValueArraySql('latencies'),
     ],
-    `FROM (SELECT * FROM operation_density WHERE slot_ns = ? AND slot >= ? AND slot < ? ORDER BY slot)`,
+    'FROM operation_density WHERE slot_ns = ? AND slot >= ? AND slot < ?',
     [slotNs, first, end],
   ) as [number[], number[], number[], number[], number[], number[][]];
-  const widthNs = (toNs - fromNs) / buckets;
-  let row = 0;
-  return {
-    buckets: Array.from({ length: buckets }, (_, bucket) => {
-      const counts = { invoked: 0, failed: 0, unknown: 0 };
-      let longestNs = 0;
-      const firstRow = row;
-      for (; row < at.length && getBucketForTimeSlot(at[row] ?? 0, slotNs, params) <= bucket; row++) {
-        counts.invoked += invoked[row] ?? 0;
-        counts.failed += failed[row] ?? 0;
-        counts.unknown += unknown[row] ?? 0;
-        longestNs = Math.max(longestNs, maxNs[row] ?? 0);
-      }
-      const span = {
-        fromNs: Math.round(fromNs + bucket * widthNs),
-        toNs: Math.round(fromNs + (bucket + 1) * widthNs),
-      };
-      return summarizeHistograms(span, counts, classes.slice(firstRow, row), longestNs);
-    }),
-  };
+  for (const [row, slot] of slots.entries()) {
+    const tally = tallies[getBucketForTimeSlot(slot, slotNs, range)];
+    if (tally === undefined) continue;
+    tally.counts.invoked += invoked[row] ?? 0;
+    tally.counts.failed += failed[row] ?? 0;
+    tally.counts.unknown += unknown[row] ?? 0;
+    tally.maxNs = Math.max(tally.maxNs, maxNs[row] ?? 0);
+    tally.histograms.push(histograms[row] ?? []);
+  }
 }
 
-function exactly(
+function addRows(
   trace: QueryableTrace,
-  { fromNs, toNs, buckets }: QueryParams<'operationBuckets'>,
-): { buckets: OperationBucket[] } {
-  const widthNs = (toNs - fromNs) / buckets;
-  const counts = Array.from({ length: buckets }, () => ({ invoked: 0, failed: 0, unknown: 0 }));
-  const latenciesNs: number[][] = Array.from({ length: buckets }, () => []);
-  const positionOf = (atNs: Nanoseconds): number =>
-    Math.min(buckets - 1, Math.floor((atNs - fromNs) / widthNs));
-
+  range: BucketedRange,
+  { fromNs, toNs }: TimeInterval,
+  tallies: readonly OperationTally[],
+): void {
   const [invoked = []] = readColumns(trace, [buildValueArraySql('invoked_ns')], INVOKED, [fromNs, toNs]) as [
     number[],
   ];
   for (const atNs of invoked) {
-    const bucket = counts[positionOf(atNs)];
-    if (bucket) bucket.invoked++;
+    const tally = tallies[getBucketAt(atNs, range)];
+    if (tally) tally.counts.invoked++;
   }
   const [completed = [], outcomes = [], began = []] = readColumns(
     trace,
@@ -177,19 +187,13 @@ function exactly(
     [fromNs, toNs],
   ) as [number[], string[], (number | null)[]];
   for (const [row, atNs] of completed.entries()) {
-    const at = positionOf(atNs);
-    const bucket = counts[at];
-    if (outcomes[row] === 'ok') latenciesNs[at]?.push(atNs - (began[row] ?? atNs));
-    else if (bucket && outcomes[row] === 'fail') bucket.failed++;
-    else if (bucket) bucket.unknown++;
+    const tally = tallies[getBucketAt(atNs, range)];
+    if (tally === undefined) continue;
+    if (outcomes[row] === 'ok') {
+      const latencyNs = atNs - (began[row] ?? atNs);
+      tally.latenciesNs.push(latencyNs);
+      tally.maxNs = Math.max(tally.maxNs, latencyNs);
+    } else if (outcomes[row] === 'fail') tally.counts.failed++;
+    else tally.counts.unknown++;
   }
-  return {
-    buckets: counts.map((count, at) => {
-      const span = {
-        fromNs: Math.round(fromNs + at * widthNs),
-        toNs: Math.round(fromNs + (at + 1) * widthNs),
-      };
-      return summarizeOperations(span, count, latenciesNs[at] ?? []);
-    }),
-  };
 }

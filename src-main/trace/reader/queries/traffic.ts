@@ -5,6 +5,7 @@
 import { rowsToColumns } from '../../model/columns.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
 import type { LinkTrafficCounts, MessageClass } from '../../model/timeline-rows.ts';
 import {
   MESSAGE_PRIORITY_ELECTION,
@@ -21,7 +22,14 @@ import {
   readOverlappingMessages,
 } from './messages.ts';
 import type { StoredMessage } from './messages.ts';
-import { overlapsDiscardedRange } from './time-slots.ts';
+import {
+  getBucketAt,
+  getBucketForTimeSlot,
+  hasAtMostRows,
+  overlapsDiscardedRange,
+  splitTimeRange,
+} from './time-slots.ts';
+import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 const CLASSES: readonly { rank: number; class: MessageClass }[] = [
   { rank: MESSAGE_PRIORITY_ELECTION, class: 'elections' },
@@ -49,77 +57,82 @@ const PASSAGE = [
 ];
 const SENT =
   'FROM message INDEXED BY message_by_rank WHERE rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ?';
+const ALL_SENT = `FROM message INDEXED BY message_by_rank WHERE rank IN (${CLASSES.map(({ rank }) => rank).join(', ')})
+  AND span IN (${getSendTimeBoundsByDelayClass(0)
+    .map(({ span }) => span)
+    .join(', ')}) AND sent_ns >= ? AND sent_ns < ?`;
 
-export function queryTraffic(trace: QueryableTrace, params: QueryParams<'traffic'>): QueryResult<'traffic'> {
-  const { fromNs, toNs, buckets, heartbeats, limit } = params;
-  const rows: StoredMessage[] = [];
-  const crowded: MessageClass[] = [];
-  const haze: LinkTrafficCounts[] = [];
-  if (toNs <= fromNs) return { rows: {}, crowded, haze };
-  const dense: MessageClass[] = [];
-  const isPartly = overlapsDiscardedRange(trace, params, slotFor((toNs - fromNs) / buckets) ?? 0);
+/** The counts of a message class that has too many messages to return them individually. */
+interface CrowdedClass {
+  readonly rank: number;
+  readonly class: MessageClass;
+  readonly tallies: LinkTallies;
+}
+
+/** Implements the `traffic` query. It reads time slots if the range has more than `rowsMax` messages. */
+export function queryTraffic(
+  trace: QueryableTrace,
+  params: QueryParams<'traffic'>,
+  rowsMax = 0,
+): QueryResult<'traffic'> {
+  const { fromNs, toNs, heartbeats, limit } = params;
+  if (toNs <= fromNs) return { rows: {}, crowded: [], haze: [] };
+  const stored: StoredMessage[] = [];
+  const crowded: CrowdedClass[] = [];
+  const { slots, rows } = splitTimeRange(trace, params, {
+    widthsNs: COARSE_SLOT_WIDTHS_NS,
+    hasFewRows: () => hasAtMostRows(trace, ALL_SENT, [fromNs, toNs], rowsMax),
+  });
+  const isPartly = slots.length > 0 && overlapsDiscardedRange(trace, params);
   for (const { rank, class: of } of CLASSES) {
     if (rank === MESSAGE_PRIORITY_HEARTBEAT && !heartbeats) continue;
-    const room = limit - rows.length;
-    if (!isPartly && countUpTo(trace, rank, fromNs, toNs, room + 1) <= room) {
-      rows.push(...readOverlappingMessages(trace, rank, fromNs, toNs, room));
-    } else {
-      crowded.push(of);
-      if (slotFor((toNs - fromNs) / buckets) === undefined)
-        haze.push(...sampleLinkCounts(trace, rank, of, params));
-      else dense.push(of);
-    }
+    const room = limit - stored.length;
+    if (!isPartly && countUpTo(trace, rank, fromNs, toNs, room + 1) <= room)
+      stored.push(...readOverlappingMessages(trace, rank, fromNs, toNs, room));
+    else crowded.push({ rank, class: of, tallies: new Map() });
   }
-  if (dense.length > 0) haze.push(...countedLinks(trace, dense, params));
-  return { rows: rowsToColumns(rows.map(toMessageRow)), crowded, haze };
+  if (crowded.length > 0) for (const part of slots) addSlots(trace, params, part, crowded);
+  for (const one of crowded) for (const part of rows) addRows(trace, params, part, one);
+  return {
+    rows: rowsToColumns(stored.map(toMessageRow)),
+    crowded: crowded.map((one) => one.class),
+    haze: crowded.flatMap(toLinkCounts),
+  };
 }
 
-/** Returns the largest width of precomputed time intervals that divides the bucket width evenly. */
-function slotFor(widthNs: number): number | undefined {
-  return COARSE_SLOT_WIDTHS_NS.findLast((slotNs) => widthNs >= slotNs && widthNs % slotNs === 0);
-}
-
-/**
- * The position of each message class in a link's array of precomputed counts. The count of undelivered
- * messages comes last.
- */
-const COUNTED: Record<MessageClass, number> = { elections: 0, entries: 1, heartbeats: 2 };
+/** A link's precomputed counts are one per message class, by rank, followed by that of the undelivered messages. */
 const COUNTED_LOST = 3;
 
 /**
- * Reads the precomputed message counts per link and time interval. The recorder does not count lost messages
- * per message class, so they are all reported under the first requested class.
+ * Adds the precomputed message counts per link. The recorder does not count lost messages per message class, so
+ * they are all reported under the first crowded class that has messages on the link in that time slot.
  */
-function countedLinks(
+function addSlots(
   trace: QueryableTrace,
-  classes: readonly MessageClass[],
-  { fromNs, toNs, buckets }: QueryParams<'traffic'>,
-): LinkTrafficCounts[] {
-  const widthNs = (toNs - fromNs) / buckets;
-  const slotNs = slotFor(widthNs) ?? widthNs;
+  range: BucketedRange,
+  { slotNs, first, end }: TimeSlotRange,
+  classes: readonly CrowdedClass[],
+): void {
   const [slots = [], counted = []] = readColumns(
     trace,
     [buildValueArraySql('slot'), buildJsonArraySql('links')],
-    'FROM (SELECT slot, links FROM link_density WHERE slot_ns = ? AND slot >= ? AND slot < ? ORDER BY slot)',
-    [slotNs, Math.floor(fromNs / slotNs), Math.ceil(toNs / slotNs)],
+    'FROM link_density WHERE slot_ns = ? AND slot >= ? AND slot < ?',
+    [slotNs, first, end],
   ) as [number[], Record<string, number[]>[]];
-  const places = classes.map((of) => COUNTED[of]);
-  const ofClass = classes.map((): LinkTallies => new Map());
   for (const [row, slot] of slots.entries()) {
-    const bucket = Math.min(Math.max(Math.floor((slot * slotNs - fromNs) / widthNs), 0), buckets - 1);
+    const bucket = getBucketForTimeSlot(slot, slotNs, range);
     const links = counted[row] ?? {};
     for (const name in links) {
       const counts = links[name] ?? [];
       let lost = counts[COUNTED_LOST] ?? 0;
-      for (let at = 0; at < places.length; at++) {
-        const count = counts[places[at] ?? 0] ?? 0;
-        const tallies = ofClass[at];
-        if (count > 0 && tallies !== undefined) addTo(tallies, name, buckets, bucket, count, lost);
+      for (const { rank, tallies } of classes) {
+        const count = counts[rank] ?? 0;
+        if (count === 0) continue;
+        addTo(tallies, name, range.buckets, bucket, count, lost);
         lost = 0;
       }
     }
   }
-  return ofClass.flatMap((tallies, at) => toLinkCounts(tallies, classes[at] ?? 'entries'));
 }
 
 /**
@@ -144,14 +157,13 @@ function countUpTo(
   return count;
 }
 
-function sampleLinkCounts(
+/** Adds the messages of one class that were sent in a time range, or a sample if there are very many. */
+function addRows(
   trace: QueryableTrace,
-  rank: number,
-  of: MessageClass,
-  { fromNs, toNs, buckets }: QueryParams<'traffic'>,
-): LinkTrafficCounts[] {
-  const widthNs = (toNs - fromNs) / buckets;
-  const tallies: LinkTallies = new Map();
+  range: BucketedRange,
+  { fromNs, toNs }: TimeInterval,
+  { rank, tallies }: CrowdedClass,
+): void {
   for (let span = 0; span <= MESSAGE_DELAY_THRESHOLDS_NS.length; span++) {
     const values = [rank, span, fromNs, toNs];
     const count = trace
@@ -166,12 +178,9 @@ function sampleLinkCounts(
       `${SENT} AND (key * ${SPREAD_BY}) & ${SPREAD - 1} < ?`,
       [...values, Math.ceil(SPREAD / each)],
     ) as [string[], number[], number[]];
-    for (const [at, name] of names.entries()) {
-      const bucket = Math.min(Math.floor(((sentNs[at] ?? 0) - fromNs) / widthNs), buckets - 1);
-      addTo(tallies, name, buckets, bucket, each, lost[at] ?? 0);
-    }
+    for (const [at, name] of names.entries())
+      addTo(tallies, name, range.buckets, getBucketAt(sentNs[at] ?? 0, range), each, lost[at] ?? 0);
   }
-  return toLinkCounts(tallies, of);
 }
 
 /**
@@ -197,7 +206,7 @@ function addTo(
   if (lost > 0) tally.lost.add(bucket);
 }
 
-function toLinkCounts(tallies: LinkTallies, of: MessageClass): LinkTrafficCounts[] {
+function toLinkCounts({ tallies, class: of }: CrowdedClass): LinkTrafficCounts[] {
   return [...tallies].map(([name, { counts, lost }]) => {
     const [from = '', to = ''] = name.split('>');
     return { from, to, class: of, counts: inRuns(counts), lost: [...lost].sort((a, b) => a - b) };
