@@ -8,10 +8,14 @@ import {
 import { commandSchema } from '../trace/model/command-schema.ts';
 import { EXPORT_FORMATS, EXPORT_TABLES } from '../exchange/model/exchange-formats.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
+import { EVENT_KINDS } from '../trace/model/events.ts';
+import type { QueryName, QueryParams } from '../trace/model/queries.ts';
+import { SOURCE_NAME_LENGTH_MAX } from '../trace/model/source-name.ts';
 import { SQL_LIMITS } from '../trace/model/sql.ts';
 import { REPORT_FORMATS, REPORT_SECTION_NAMES } from '../exchange/model/report-formats.ts';
 import type { MethodName, MethodParams, StreamName, StreamParams } from './contract.ts';
 import { QUERY_ROWS_MAX, SCENARIO_CHARS_MAX, SETTINGS_CHARS_MAX, MAX_EXERCISE_FILE_CHARS } from './limits.ts';
+import type { IfSameShape } from './same-shape.ts';
 
 // Turn off Zod's code generation, because even its test for `eval` support would violate the UI's content
 // security policy.
@@ -47,9 +51,12 @@ const workshopFile = z.strictObject({
 });
 
 const term = z.number().int().min(0);
+const nodeName = z.string().max(SOURCE_NAME_LENGTH_MAX);
+/** An imported cluster can have far more nodes than the lab runs, and a fault can name up to this many. */
+const nodeNames = z.array(nodeName).max(1_000);
 const timelineFilter = z.strictObject({
-  nodes: z.array(z.string().max(16)).max(16).optional(),
-  types: z.array(z.string().max(40)).max(64).optional(),
+  nodes: nodeNames.optional(),
+  types: z.array(z.string().max(64)).max(64).optional(),
   terms: z.array(term).max(100).optional(),
   fates: z
     .array(z.enum(['delivered', 'arrived', 'dropped', 'lost', 'under-way']))
@@ -58,14 +65,23 @@ const timelineFilter = z.strictObject({
   text: z.string().max(200).optional(),
 });
 const filter = timelineFilter.extend({
-  sources: z.array(z.string().max(16)).max(16).optional(),
-  kinds: z.array(z.string().max(32)).max(64).optional(),
+  sources: nodeNames.optional(),
+  kinds: z.array(z.enum(EVENT_KINDS)).max(EVENT_KINDS.length).optional(),
   term: term.optional(),
   notable: z.boolean().optional(),
 });
 
+/** Fails to compile if a query has no schema, or if its schema and `TraceQueries` declare different parameters. */
+function defineQuerySchemas<Schemas extends Record<QueryName, z.ZodType>>(
+  schemas: Schemas & {
+    [Q in keyof Schemas]: Q extends QueryName ? IfSameShape<z.output<Schemas[Q]>, QueryParams<Q>> : never;
+  },
+): Schemas {
+  return schemas;
+}
+
 /** The parameter schema of each trace query. The trace reader does not validate the parameters again. */
-export const querySchemas = {
+export const querySchemas = defineQuerySchemas({
   info: nothing,
   totals: nothing,
   figures: nothing,
@@ -137,7 +153,7 @@ export const querySchemas = {
   bookmarks: nothing,
   course: z
     .strictObject({
-      source: z.string().min(1).max(16),
+      source: nodeName.min(1),
       scope: z.enum(['elections', 'everything']),
       after: id.optional(),
       fromNs: ns,
@@ -150,7 +166,7 @@ export const querySchemas = {
     firstIndex: z.number().int().min(1).optional(),
     count: z.number().int().min(1).max(500),
   }),
-} as const;
+});
 
 const query = z
   .strictObject({
@@ -160,7 +176,7 @@ const query = z
   })
   .transform((call, context) => {
     const parsed = querySchemas[call.query].safeParse(call.params);
-    if (parsed.success) return { runId: call.runId, query: call.query, params: parsed.data as object };
+    if (parsed.success) return { runId: call.runId, query: call.query, params: parsed.data };
     for (const issue of parsed.error.issues) {
       context.addIssue({ code: 'custom', message: issue.message, path: ['params', ...issue.path] });
     }

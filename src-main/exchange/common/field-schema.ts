@@ -3,6 +3,7 @@
  * redacted for sharing. Keeping the two together ensures that redaction misses no field.
  */
 import { CAS_MISMATCH_ERROR } from '../../trace/model/events.ts';
+import { SOURCE_NAME_PATTERN } from '../../trace/model/source-name.ts';
 import type { TraceRedactor } from '../redaction/redaction.ts';
 import { isRecord } from '../../text/records.ts';
 
@@ -19,9 +20,9 @@ export type FieldSchemas = Readonly<Record<string, FieldSchema>>;
 
 const TEXT_LENGTH_MAX = 1_048_576;
 const LIST_LENGTH_MAX = 1_000_000;
-const SOURCE = /^[A-Za-z][A-Za-z0-9_-]{0,31}$/;
+const SOURCE = new RegExp(`^${SOURCE_NAME_PATTERN}$`);
 const WORD = /^[A-Za-z][A-Za-z0-9 _.-]{0,63}$/;
-const EVENT_ID = /^[A-Za-z][A-Za-z0-9_-]{0,31}\/\d{1,15}\/\d{1,15}$/;
+const EVENT_ID = new RegExp(String.raw`^${SOURCE_NAME_PATTERN}/\d{1,15}/\d{1,15}$`);
 
 export const isSourceName = (value: unknown): value is string =>
   typeof value === 'string' && SOURCE.test(value);

@@ -3,10 +3,9 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import { isNode } from '../../trace/model/events.ts';
+import { SOURCE_NAME_LENGTH_MAX } from '../../trace/model/source-name.ts';
 import { isSourceName } from '../common/field-schema.ts';
 import type { MemberRef } from './facts.ts';
-
-const NAME_LENGTH_MAX = 32;
 
 /** All references to one member. */
 interface MemberIdentity {
@@ -111,7 +110,7 @@ export class MemberRegistry {
       let name = wanted;
       for (let count = 2; taken.has(name); count++) {
         const ending = `-${count}`;
-        name = wanted.slice(0, NAME_LENGTH_MAX - ending.length) + ending;
+        name = wanted.slice(0, SOURCE_NAME_LENGTH_MAX - ending.length) + ending;
       }
       taken.add(name);
       names.set(known, name);
@@ -141,6 +140,6 @@ export function getMemberRefKind(ref: MemberRef): MemberRefKind {
 /** Converts a name to a valid node name, which must start with a letter. */
 function nameOf(called: string): NodeId {
   const plain = called.replace(/[^A-Za-z0-9_-]+/g, '-').replace(/^-+|-+$/g, '');
-  const name = (/^[A-Za-z]/.test(plain) ? plain : `n${plain}`).slice(0, NAME_LENGTH_MAX);
-  return isSourceName(name) && isNode(name) ? name : `n-${name}`.slice(0, NAME_LENGTH_MAX);
+  const name = (/^[A-Za-z]/.test(plain) ? plain : `n${plain}`).slice(0, SOURCE_NAME_LENGTH_MAX);
+  return isSourceName(name) && isNode(name) ? name : `n-${name}`.slice(0, SOURCE_NAME_LENGTH_MAX);
 }
