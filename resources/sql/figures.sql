@@ -1,5 +1,8 @@
 -- Message and operation totals:
-SELECT count(*) FILTER (WHERE kind = 'send') AS sent, count(*) FILTER (WHERE kind = 'deliver') AS delivered,
+SELECT count(*) FILTER (WHERE kind = 'send') AS sent,
+  count(DISTINCT json_extract(body, '$.message')) FILTER (WHERE kind = 'deliver' AND json_extract(body, '$.message') IN (
+    SELECT source || '/' || incarnation || '/' || seq FROM event WHERE kind = 'send'
+  )) AS delivered,
   count(*) FILTER (WHERE kind = 'invoke') AS invoked,
   count(*) FILTER (WHERE kind = 'complete' AND json_extract(body, '$.outcome') = 'ok') AS acknowledged,
   count(*) FILTER (WHERE kind = 'complete' AND json_extract(body, '$.outcome') = 'fail') AS failed,

@@ -1,6 +1,6 @@
 -- Messages by type for each node:
 SELECT sender AS node, type, count(*) AS messages
-FROM message WHERE sender IS NOT NULL
+FROM message WHERE sent_ns IS NOT NULL
 GROUP BY sender, type ORDER BY node, messages DESC;
 
 -- Every change of role:

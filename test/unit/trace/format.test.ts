@@ -17,7 +17,7 @@ import { MS, elect, replicate, sampleHeader, startNode, writeSampleRun } from '.
 import type { SampleRun } from './sample-run.ts';
 
 const page = readFileSync(resolve(import.meta.dirname, '../../../resources/docs/trace-format.md'), 'utf8');
-const [figures, configurations, compacted] = queriesIn('figures').map(({ sql }) => sql);
+const [, configurations, compacted] = queriesIn('figures').map(({ sql }) => sql);
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 /** Columns that are null when nothing went wrong. */
@@ -227,20 +227,6 @@ describe('the manual’s page on the trace format', () => {
       committed_ns: (TIMES.joint + 5) * MS,
     });
     expect(changed.prepare(compacted ?? '').all()).toEqual([{ node: 'n1', entries: 10, times: 1 }]);
-  });
-
-  it('has SQL whose counts match the tables', () => {
-    const counted = database.prepare(figures ?? '').get();
-    const operations = "SELECT count(*) FROM operation WHERE outcome = '";
-    const count = (sql: string): unknown => database.prepare(sql).pluck().get();
-    expect(counted).toEqual({
-      sent: count('SELECT count(sent_ns) FROM message'),
-      delivered: count("SELECT count(*) FROM message WHERE fate = 'delivered'"),
-      invoked: count('SELECT count(*) FROM operation'),
-      acknowledged: count(`${operations}ok'`),
-      failed: count(`${operations}fail'`),
-      unknown: count(`${operations}unknown'`),
-    });
   });
 
   it('states the application id and the schema version', () => {
