@@ -144,20 +144,31 @@ export class Grader {
 
   /**
    * Advances the grader's clock when no event has occurred. As time passes, a condition can reach its
-   * required duration, or a checkpoint can miss its deadline.
+   * required duration, or a checkpoint can miss its deadline. The result does not depend on how often this is
+   * called, and the clock stops when the run starts to shut down.
    */
   passTo(atNs: Nanoseconds): void {
+    if (this.#isOver) return;
     this.#help.passTo(atNs);
     if (this.#handedOver === undefined || !this.#isOpen) return;
     this.#questions.passTo(atNs);
-    const moment = this.#moment;
-    if (moment === undefined) return;
-    const { for: forMs, within } = moment;
+    for (let count = 0; count < MOMENTS_AT_ONCE && this.#tryExpire(atNs); count++);
+  }
+
+  /** Ends the current checkpoint's wait or misses its deadline, whichever is due first. Returns true if either is. */
+  #tryExpire(atNs: Nanoseconds): boolean {
+    const { for: forMs = Infinity, within = Infinity } = this.#moment ?? {};
     const from = this.#waitingSince;
-    if (forMs !== undefined && from !== undefined && atNs - from.atNs >= forMs * 1e6)
-      return this.#next(from, from.atNs + forMs * 1e6);
-    if (within !== undefined && atNs - this.#begun.atNs > within * 1e6)
-      this.#restartObjective({ ...this.#begun, atNs }, `That took longer than ${within / 1000} s.`);
+    const waitEndNs = (from?.atNs ?? Infinity) + forMs * 1e6;
+    const deadlineNs = this.#hasProgress ? this.#begun.atNs + within * 1e6 : Infinity;
+    if (from !== undefined && waitEndNs <= Math.min(atNs, deadlineNs)) this.#next(from, waitEndNs);
+    else if (atNs > deadlineNs)
+      this.#restartObjective(
+        { ...this.#begun, atNs: deadlineNs },
+        `That took longer than ${within / 1000} s.`,
+      );
+    else return false;
+    return true;
   }
 
   answerTo(offer: string): ExerciseButtonResult | undefined {
@@ -243,6 +254,10 @@ export class Grader {
     return condition === undefined
       ? ''
       : describeExerciseCondition(condition, this.#exercise, this.#attempt.named);
+  }
+
+  get #hasProgress(): boolean {
+    return this.#at > 0 || this.#times > 0;
   }
 
   get #isOpen(): boolean {
@@ -394,7 +409,7 @@ export class Grader {
 
   /** Restarts the current objective from its first checkpoint. */
   #restartObjective(place: EventLocation, reason: string): void {
-    if (this.#at === 0 && this.#times === 0) return;
+    if (!this.#hasProgress) return;
     this.#setback = reason;
     this.#at = 0;
     this.#begin(place);
