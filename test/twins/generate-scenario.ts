@@ -30,6 +30,8 @@ export function generateScenario(seed: number): string {
   };
   return writeScenario(random, {
     bug,
+    // Without a leader, every operation needs both phases, which takes several times as many events.
+    perSecond: hasLeader ? undefined : 15,
     cluster: {
       nodes: random.pick([3, 5]),
       profile: 'raft-paper',
@@ -77,10 +79,13 @@ function generateNemesis(random: Random): object {
   return { nemesis: { for: `${random.integer(3_000, 4_500)}ms`, every, lasting, stable: 'healed' } };
 }
 
-function writeScenario(random: Random, parts: { bug?: string; cluster: object; steps: object[] }): string {
+function writeScenario(
+  random: Random,
+  { perSecond, ...parts }: { bug?: string; perSecond?: number; cluster: object; steps: object[] },
+): string {
   const workload = {
     clients: random.integer(2, 4),
-    perSecond: random.integer(30, 70),
+    perSecond: perSecond ?? random.integer(30, 70),
     keys: random.integer(2, 5),
     valueBytes: 8,
     readRatio: 0.4,

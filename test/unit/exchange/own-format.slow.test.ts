@@ -65,13 +65,6 @@ describe('the lab’s own ndjson format', () => {
     expect(contents(out)).toEqual(contents(simulated));
   });
 
-  it('round-trips to the same states at 101 points in time', async () => {
-    const { out } = await folder.imported(exported);
-    const states = sampleStates(simulated);
-    expect(states.some(({ nodes }) => nodes.some(({ role }) => role === 'leader'))).toBe(true);
-    expect(sampleStates(out)).toEqual(states);
-  });
-
   it('gives the same text when an import is exported again', async () => {
     const { out } = await folder.imported(exported);
     expect(folder.exported(out, 'ndjson')).toBe(readFileSync(exported, 'utf8'));

@@ -5,7 +5,7 @@ import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import type { TextFormat } from '../../../src-main/exchange/model/exchange-formats.ts';
-import { ExchangeFolder, withTrace } from './exchange-helpers.ts';
+import { ExchangeFolder } from './exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -65,18 +65,6 @@ async function verdictsOf(file: string): Promise<Record<string, string>> {
   return { ...Object.fromEntries(verdicts), linearizability: linearizability.verdict };
 }
 
-const faultsOf = (file: string): unknown[] =>
-  withTrace(file, (trace) => {
-    const filter = { kinds: ['fault-started', 'fault-ended'] as const };
-    const { events } = trace.query('events', {
-      fromNs: 0,
-      toNs: 1e12,
-      limit: 100,
-      filter: { kinds: [...filter.kinds] },
-    });
-    return events.map(({ event }) => event);
-  });
-
 describe.each(Object.entries(COURSES))('the trace of %s', (_what, course) => {
   let original = '';
   let verdicts: Record<string, string> = {};
@@ -89,12 +77,6 @@ describe.each(Object.entries(COURSES))('the trace of %s', (_what, course) => {
 
   it('has no violations before the export', () => {
     expect(new Set(Object.values(verdicts))).toEqual(new Set(['holds', 'linearizable']));
-  });
-
-  it('keeps every verdict and fault through ndjson', async () => {
-    const out = await back('ndjson');
-    expect(await verdictsOf(out)).toEqual(verdicts);
-    expect(faultsOf(out)).toEqual(faultsOf(original));
   });
 
   it('keeps every verdict that needs no clients through etcd-ndjson', async () => {

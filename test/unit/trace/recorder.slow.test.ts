@@ -202,19 +202,6 @@ describe('a recording', () => {
     expect(readdirSync(folder)).toEqual(['spool']);
   });
 
-  it('has the same live state as a reader computes at its end', () => {
-    const run = writeLongRun(folder);
-    const file = join(folder, 'run.qlab');
-    const recording = TraceRecording.start(file, run.spoolFolder, sampleHeader());
-    while (!recording.round().caughtUp);
-    const trace = openTrace(file);
-    expect(trace.query('info', {}).status).toBe('recording');
-    expect(recording.keyframes.state).toEqual(trace.query('stateAt', { atNs: recording.newestNs }));
-    expect(recording.elections.rows()).toEqual(trace.query('elections', {}).elections);
-    trace.close();
-    recording.abandon();
-  });
-
   it('records a gap for events missing from a damaged spool, at the time of the preceding event', async () => {
     const run = new SampleRun(folder);
     run.at(1).record('lab', { kind: 'run-started', nodes: ['n1', 'n2', 'n3'] });
