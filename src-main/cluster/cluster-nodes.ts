@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../consensus/configuration.ts';
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
-import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { Configuration, NodeId, StorageId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';
 import type { NodeStartMessage, PeerAddress } from '../node/node-messages.ts';
@@ -13,7 +13,7 @@ import { withElectionsDelayed } from './forked-start.ts';
 import { adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
 import type { MemberHost } from '../systems/system.ts';
 import type { ClusterPorts } from '../processes/ports.ts';
-import { RequestRejectedError } from '../trace/model/rejected-error.ts';
+import { assertCanJoin, createMissingNodeError } from '../trace/model/node-preconditions.ts';
 
 /** The start settings that are the same for all nodes. */
 export type NodeStartSettings = Pick<
@@ -91,32 +91,31 @@ export class ClusterNodes {
     return this.#nodes.filter(({ removed }) => !removed);
   }
 
+  /** The options for a node that starts now. */
+  get options(): ProtocolOptions {
+    return this.#common.options;
+  }
+
   /** The addresses of all nodes that may be contacted. */
   get addresses(): readonly PeerAddress[] {
     return this.#addresses;
   }
 
-  /** Returns a node by name. Throws {@link RequestRejectedError} if it is unknown or was removed. */
+  /** Returns a node by name. Throws `RequestRejectedError` if it is unknown or was removed. */
   get(id: NodeId): ClusterMember {
     const node = this.#nodes.find((candidate) => candidate.id === id);
-    if (node === undefined || node.removed) {
-      const there = this.present.map((present) => present.id).join(', ');
-      throw new RequestRejectedError(
-        node === undefined
-          ? `There is no node ${id} in this cluster. Its nodes are ${there}.`
-          : `${id} was removed from this cluster. The remaining nodes are ${there}.`,
-      );
-    }
+    if (node === undefined || node.removed)
+      throw createMissingNodeError(id, this.#presentIds, node !== undefined);
     return node;
   }
 
   /**
    * Creates a node with an empty disk and no configuration. The name must be unused or belong to a removed
-   * node. This does not start the node or notify the others. Throws {@link RequestRejectedError} if the name is taken.
+   * node. This does not start the node or notify the others. Throws `RequestRejectedError` if the name is invalid or taken.
    */
   join(id: NodeId): ClusterMember {
+    assertCanJoin(id, this.#presentIds);
     const known = this.#nodes.find((candidate) => candidate.id === id);
-    if (known?.removed === false) throw new RequestRejectedError(`This cluster already has a node ${id}.`);
     const others = this.#addresses.filter((address) => address.id !== id);
     const port = this.#ports.next(others.map((address) => address.port));
     this.#addresses = [...others, { id, port }].sort((a, b) => compareNodeIds(a.id, b.id));
@@ -143,6 +142,10 @@ export class ClusterNodes {
   /** Removes a node from the address list. */
   forget(id: NodeId): void {
     this.#addresses = this.#addresses.filter((address) => address.id !== id);
+  }
+
+  get #presentIds(): NodeId[] {
+    return this.present.map(({ id }) => id);
   }
 
   #make(

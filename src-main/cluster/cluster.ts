@@ -4,9 +4,14 @@
  */
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import { randomUUID } from 'node:crypto';
-import { parseProtocolId, type AnyProtocolOptionChanges, type ProtocolId } from '../consensus/protocols.ts';
+import {
+  parseProtocolId,
+  type AnyProtocolOptionChanges,
+  type ProtocolId,
+  type ProtocolOptions,
+} from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
-import { validateCrashPoint } from '../node/faults/validate-crash-point.ts';
+import { assertCrashPointReachable } from '../node/faults/validate-crash-point.ts';
 import type {
   CallResult,
   ClientCall,
@@ -18,11 +23,12 @@ import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { ClusterConfig } from './cluster-config.ts';
-import type { HealResult } from './fault-manager.ts';
+import type { HealResult } from '../trace/model/faults/active-faults.ts';
 import { LoadGeneratorUnavailableError, type Workload } from './load-supervisor.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
 import { STOP_GRACE_MS, adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
 import type { System } from '../systems/system.ts';
+import { assertRunning } from '../trace/model/node-preconditions.ts';
 import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
@@ -55,6 +61,10 @@ export class Cluster implements RunningCluster {
 
   get protocol(): ProtocolId {
     return parseProtocolId(this.#run.config.header.protocol);
+  }
+
+  get options(): ProtocolOptions {
+    return this.#run.nodes.options;
   }
 
   get system(): System {
@@ -133,8 +143,8 @@ export class Cluster implements RunningCluster {
    * Records an operator command in the trace and returns the event's id. Events that result from the command
    * cite this id as their cause.
    */
-  recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
-    return this.#run.spool.recordOperator(command, origin, refused);
+  recordOperator(command: RecordedCommand, origin: string, failure?: Error): EventId {
+    return this.#run.spool.recordOperator(command, origin, failure);
   }
 
   /**
@@ -143,8 +153,7 @@ export class Cluster implements RunningCluster {
    */
   async inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     this.#assertRunning();
-    const missed = validateCrashPoint(this.protocol, fault);
-    if (missed !== undefined) throw new RequestRejectedError(`This fault would never trigger: ${missed}.`);
+    assertCrashPointReachable(this.protocol, fault);
     return this.#run.faults.inject(fault, cause, forMs);
   }
 
@@ -172,13 +181,13 @@ export class Cluster implements RunningCluster {
   ): Promise<number> {
     this.#assertRunning();
     const receiver = this.node(node);
-    if (!receiver.alive || receiver.paused)
-      throw new RequestRejectedError(
-        `${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release held messages.`,
-      );
+    assertRunning(receiver, 'release held messages');
     const released = await receiver.links.release(which, how, cause);
     if (released === undefined)
-      throw new RequestRejectedError(`${node} did not confirm that it released its held messages.`);
+      throw new RequestRejectedError(
+        'node-unresponsive',
+        `${node} did not confirm that it released its held messages.`,
+      );
     return released;
   }
 
@@ -228,7 +237,6 @@ export class Cluster implements RunningCluster {
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
     this.#assertRunning();
-    if (!this.node(id).paused) throw new RequestRejectedError(`${id} is not paused.`);
     await this.#run.faults.resume(id, cause);
   }
 
@@ -242,10 +250,7 @@ export class Cluster implements RunningCluster {
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {
     this.#assertRunning();
     const node = this.node(id);
-    if (!node.alive || node.paused)
-      throw new RequestRejectedError(
-        `${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`,
-      );
+    assertRunning(node, 'receive commands');
     adminOf(node).operate(command, cause);
   }
 
@@ -283,10 +288,14 @@ export class Cluster implements RunningCluster {
     this.#assertRunning();
     const node = this.node(id);
     if (node.alive && !node.ready)
-      throw new RequestRejectedError(`${id} is still starting. Copy its disk once it is up.`);
+      throw new RequestRejectedError(
+        'node-starting',
+        `${id} is still starting. Copy its disk once it is up.`,
+      );
     const obstacle = node.alive ? getAbilities(this).pause : undefined;
     if (obstacle !== undefined)
       throw new RequestRejectedError(
+        'not-supported',
         `${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`,
       );
     await diskOf(node).copy(cause);
@@ -329,7 +338,7 @@ export class Cluster implements RunningCluster {
       return await this.#run.load.call(call, cause, node);
     } catch (error) {
       throw error instanceof LoadGeneratorUnavailableError
-        ? new RequestRejectedError(error.message, { cause: error })
+        ? new RequestRejectedError('clients-unavailable', error.message, { cause: error })
         : error;
     }
   }
@@ -344,6 +353,6 @@ export class Cluster implements RunningCluster {
   }
 
   #assertRunning(): void {
-    if (this.#run.isEnding) throw new RequestRejectedError('This run is being stopped.');
+    if (this.#run.isEnding) throw new RequestRejectedError('run-stopping', 'This run is being stopped.');
   }
 }

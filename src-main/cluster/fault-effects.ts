@@ -10,27 +10,26 @@ import { applyPowerLoss } from '../node/disk/power-loss.ts';
 import { createSeededRandom } from '../node/random.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
-import { checkFaultPrecondition } from '../trace/model/faults/preconditions.ts';
 import { STOP_GRACE_MS, diskOf, type ClusterMember } from '../systems/member.ts';
 import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import { getAbilities } from '../trace/model/abilities.ts';
 
 const KEPT_STEPS = 2 ** 32;
 
-/** Throws {@link RequestRejectedError} if the node, its disk or the operating system does not allow the fault. */
+/** Throws {@link RequestRejectedError} if the node's disk or the operating system does not allow the fault. */
 export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): void {
   const { type } = fault;
   const obstacle = type === 'pause' ? getAbilities({ platform: process.platform }).pause : undefined;
   if (obstacle !== undefined)
-    throw new RequestRejectedError(`${obstacle}, so nodes cannot be paused on this system.`);
-  const refusal = checkFaultPrecondition(fault, node);
-  if (refusal !== undefined) throw new RequestRejectedError(refusal);
+    throw new RequestRejectedError('not-supported', `${obstacle}, so nodes cannot be paused on this system.`);
   if (type === 'bit-rot') {
     const nothing = explainWhyFileCannotBeCorrupted(diskOf(node).folder, fault.file);
-    if (nothing !== undefined) throw new RequestRejectedError(`Cannot flip a bit on ${node.id}: ${nothing}.`);
+    if (nothing !== undefined)
+      throw new RequestRejectedError('no-file-to-corrupt', `Cannot flip a bit on ${node.id}: ${nothing}.`);
   }
   if (type === 'stale-disk' && !diskOf(node).hasCopy)
     throw new RequestRejectedError(
+      'no-disk-copy',
       `There is no copy of the disk of ${node.id}. Make one first with copy-disk.`,
     );
 }

@@ -3,20 +3,18 @@
  * the node to apply.
  */
 import type { NodeId } from '../consensus/replica.ts';
-import { getErrorMessage } from '../runtime/error-message.ts';
+import { getErrorMessage, toError } from '../runtime/error-message.ts';
 import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
-import { getAffectedNodes } from '../trace/model/faults/active-faults.ts';
-import { findFaultConflict } from '../trace/model/faults/conflicts.ts';
+import { ActiveFaults, type HealResult, type TrackedFault } from '../trace/model/faults/active-faults.ts';
 import {
   takesNodeDown,
   isLinkFault,
   getLinkFaultReceivingNodes,
-  getFaultTargets,
   type InjectedFault,
   type Fault,
   type NodeFault,
 } from '../trace/model/faults/fault.ts';
-import { formatUnknownFaultError } from '../trace/model/faults/preconditions.ts';
+import { assertPaused } from '../trace/model/node-preconditions.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import {
   assertFaultApplicable,
@@ -24,24 +22,17 @@ import {
   getOutOfProcessFaultHandler,
   discardUnsyncedData,
 } from './fault-effects.ts';
-import { ActiveFaultTracker, type TrackedFault } from './active-fault-tracker.ts';
 import {
   UNRESPONSIVE_NODE_MESSAGE,
   awaitAcknowledgements,
   type NodeAcknowledgements,
 } from './acknowledgements.ts';
 import type { ClusterMember } from '../systems/member.ts';
-import { RequestRejectedError } from '../trace/model/rejected-error.ts';
+import { createOperatorEvent, RequestRejectedError } from '../trace/model/rejected-error.ts';
 
-/** The result of healing a cluster. */
-export interface HealResult {
-  /** The nodes and links that were healed. */
-  readonly healed: readonly string[];
-  /**
-   * The nodes that could not be started or are unresponsive, each with the reason. Their faults remain
-   * active.
-   */
-  readonly refused: readonly { readonly node: NodeId; readonly reason: string }[];
+interface FaultProgress {
+  /** Resolves once the fault has taken effect, which takes time if it stops a node. It never rejects. */
+  begun?: Promise<unknown>;
 }
 
 export class FaultManager {
@@ -49,13 +40,17 @@ export class FaultManager {
   healsCrashes = true;
   readonly #nodes: ClusterNodes;
   readonly #record: (payload: EventPayload, cause?: EventId) => EventId;
-  readonly #active: ActiveFaultTracker;
+  readonly #active: ActiveFaults<FaultProgress>;
   #closed = false;
 
   constructor(nodes: ClusterNodes, record: (payload: EventPayload, cause?: EventId) => EventId) {
     this.#nodes = nodes;
     this.#record = record;
-    this.#active = new ActiveFaultTracker(record);
+    this.#active = new ActiveFaults({
+      node: (id) => nodes.get(id),
+      assertSupported: (fault) => assertFaultApplicable(fault, nodes.get(fault.node)),
+      record,
+    });
   }
 
   get acting(): readonly InjectedFault[] {
@@ -64,18 +59,14 @@ export class FaultManager {
 
   async inject(asked: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     const fault = fillRandomParameters(asked);
-    if (isLinkFault(fault)) for (const node of getAffectedNodes(fault)) this.#node(node);
-    else assertFaultApplicable(fault, this.#node(fault.node));
-    const conflict = findFaultConflict(fault, this.acting);
-    if (conflict !== undefined) throw new RequestRejectedError(conflict);
-    const id = this.#begin(fault, cause, forMs);
+    this.#active.assertCanStart(fault);
+    const tracked = this.#begin(fault, cause, forMs);
     const acts = isLinkFault(fault)
-      ? this.#notifyNodes(getLinkFaultReceivingNodes(fault)).unresponsive
-      : this.#actOn(fault, cause);
-    const acting = this.#active.get(id);
-    if (acting !== undefined) acting.begun = acts.catch(() => undefined);
-    this.#assertAcknowledged(await acts, [id], cause);
-    return id;
+      ? this.#notifyNodes(nodesOf([tracked])).unresponsive
+      : this.#actOn(fault, tracked, cause);
+    tracked.begun = acts.catch(() => undefined);
+    this.#assertAcknowledged(await acts, [tracked.id], cause);
+    return tracked.id;
   }
 
   /**
@@ -83,41 +74,27 @@ export class FaultManager {
    * of them conflicts with an active fault, this throws {@link RequestRejectedError} and starts none.
    */
   async injectAll(faults: readonly Fault[], cause?: EventId): Promise<FaultId[]> {
-    for (const fault of faults) {
-      const conflict = findFaultConflict(fault, this.acting);
-      if (conflict !== undefined) throw new RequestRejectedError(conflict);
-    }
-    const ids = faults.map((fault) => this.#begin(fault, cause, undefined));
-    this.#assertAcknowledged(await this.#notifyNodes(nodesOf(faults)).unresponsive, ids, cause);
+    this.#active.assertNoConflict(faults);
+    const begun = faults.map((fault) => this.#begin(fault, cause, undefined));
+    const ids = begun.map(({ id }) => id);
+    this.#assertAcknowledged(await this.#notifyNodes(nodesOf(begun)).unresponsive, ids, cause);
     return ids;
   }
 
   /** Ends all of the given faults that are still active, at the same time. */
   async endThose(ids: readonly FaultId[], cause?: EventId): Promise<void> {
-    const faults = ids.flatMap((id) => this.#active.get(id)?.fault ?? []);
-    if (faults.length > 0) assertAllResponded(await this.#lift(ids, nodesOf(faults), cause));
+    assertAllResponded(await this.#lift(this.#active.select(ids), cause));
   }
 
   /** Ends a fault, restarting or resuming its node if necessary. */
   async end(id: FaultId, cause?: EventId): Promise<void> {
-    const acting = this.#active.get(id);
-    if (acting === undefined)
-      throw new RequestRejectedError(
-        formatUnknownFaultError(
-          id,
-          this.#active.all.map((one) => one.id),
-        ),
-      );
-    const { fault } = acting;
+    const { fault, begun } = this.#active.require(id);
     // If the fault is still taking the node down, wait for that to finish. Otherwise, the node could go down
     // after the fault has ended, and would never be restarted.
-    if (takesNodeDown(fault)) await acting.begun;
+    if (takesNodeDown(fault)) await begun;
     if (this.#active.get(id) === undefined) return;
-    if (isLinkFault(fault))
-      return assertAllResponded(await this.#lift([id], getLinkFaultReceivingNodes(fault), cause));
-    if (fault.type === 'pause') return this.resume(fault.node, cause);
-    if (takesNodeDown(fault) && !this.#node(fault.node).alive) return this.restart(fault.node, cause);
-    assertAllResponded(await this.#lift([id], [fault.node], cause));
+    const ending = this.#active.planEnd(fault);
+    return ending.by === 'lift' ? this.endThose([id], cause) : this[ending.by](ending.node, cause);
   }
 
   /**
@@ -128,50 +105,35 @@ export class FaultManager {
     // Wait for nodes that are going down, so that they are restarted instead of staying down with no active
     // fault.
     await Promise.all(this.#active.all.map(({ fault, begun }) => takesNodeDown(fault) && begun));
-    const healed = new Set<string>();
+    const nodes = this.#nodes.present.filter(({ hasCrashed }) => this.healsCrashes || !hasCrashed);
+    const { onLinks, finish } = this.#active.planHeal(nodes);
     const refused = new Map<NodeId, string>();
-    const steps: Promise<void>[] = [];
-    const links = this.#active.all.filter(({ fault }) => isLinkFault(fault));
-    for (const { fault } of links) for (const target of getFaultTargets(fault)) healed.add(target);
-    const receivers = links.flatMap(({ fault }) =>
-      isLinkFault(fault) ? getLinkFaultReceivingNodes(fault) : [],
-    );
-    if (links.length > 0) {
-      const ids = links.map(({ id }) => id);
-      steps.push(
-        this.#lift(ids, [...new Set(receivers)], cause).then((unresponsive) => {
-          for (const node of unresponsive) refused.set(node, UNRESPONSIVE_NODE_MESSAGE);
-        }),
-      );
-    }
-    for (const node of this.#nodes.present) {
-      if (!this.healsCrashes && node.hasCrashed) continue;
-      if (node.paused || !node.alive || this.#active.on(node.id).length > 0) healed.add(node.id);
-      steps.push(
+    await Promise.all([
+      this.#lift(onLinks, cause).then((unresponsive) => {
+        for (const node of unresponsive) refused.set(node, UNRESPONSIVE_NODE_MESSAGE);
+      }),
+      ...nodes.map((node) =>
         this.#healNode(node, cause).catch((error: unknown) => {
           // A node that was removed in the meantime does not need to be healed.
           if (!node.removed) refused.set(node.id, getErrorMessage(error));
         }),
-      );
-    }
-    await Promise.all(steps);
-    return {
-      healed: [...healed].filter((target) => !refused.has(target.split('>').at(-1) ?? target)),
-      refused: [...refused].map(([node, reason]) => ({ node, reason })),
-    };
+      ),
+    ]);
+    return finish(refused);
   }
 
   async #healNode(node: ClusterMember, cause?: EventId): Promise<void> {
     if (node.paused) await this.resume(node.id, cause);
     else if (!node.alive) await this.restart(node.id, cause);
-    await this.#liftFrom(node.id, cause);
+    assertAllResponded(await this.#lift(this.#active.on(node.id), cause));
   }
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
     const node = this.#node(id);
+    assertPaused(node);
     // Record the end of the pause before resuming the node, so that the trace shows none of its next events
     // inside the pause.
-    this.#endPause(id, cause);
+    this.#active.endPause(id, cause);
     node.resume(cause);
     return Promise.resolve();
   }
@@ -181,22 +143,19 @@ export class FaultManager {
    * its disk, this rejects with the node's error and ends no faults.
    */
   async restart(id: NodeId, cause?: EventId): Promise<void> {
-    const over = this.#active.on(id).filter(({ fault }) => takesNodeDown(fault) || fault.type === 'pause');
-    const others = this.#active.concerning(id).filter((acting) => !over.some((one) => one.id === acting.id));
+    const ended = this.#active.planRestart(id);
+    const others = this.#concerning(id).filter((acting) => !ended.some((one) => one.id === acting.id));
     this.#takeUnsynced(id);
     await this.#node(id).links.setFaults(others);
     await this.#node(id).start(cause);
-    for (const fault of over) this.#active.end(fault.id, cause);
-    this.#active.endOutside(id, cause);
+    this.#active.restarted(id, ended, cause);
   }
 
   /** Called when a node goes down unexpectedly, or kills itself because of a fault such as a crash point. */
   wentDown(node: NodeId, type: string, parameters: object): void {
     this.#takeUnsynced(node);
-    this.#endPause(node);
-    if (this.#active.on(node).some(({ fault }) => takesNodeDown(fault))) return;
-    this.#active.endOutside(node);
-    this.#active.beginOutside(node, type, parameters);
+    this.#active.endPause(node);
+    this.#active.startOutside(node, type, parameters);
   }
 
   /**
@@ -208,41 +167,41 @@ export class FaultManager {
   }
 
   /** Ends all faults on a node that was removed. */
-  async forget(node: NodeId, cause?: EventId): Promise<void> {
-    for (const { id } of this.#active.on(node)) this.#active.end(id, cause);
-    this.#active.endOutside(node, cause);
-    return Promise.resolve();
+  forget(node: NodeId, cause?: EventId): void {
+    this.#active.forget(node, cause);
   }
 
   /** Cancels all timers that would end faults. */
   close(): void {
     this.#closed = true;
-    this.#active.close();
+    for (const { undo } of this.#active.all) undo?.();
   }
 
-  #begin(fault: Fault, cause: EventId | undefined, forMs: number | undefined): FaultId {
-    if (!isLinkFault(fault) && (takesNodeDown(fault) || fault.type === 'pause'))
-      this.#active.endOutside(fault.node);
+  #begin(fault: Fault, cause: EventId | undefined, forMs: number | undefined): TrackedFault<FaultProgress> {
     const concerned =
-      isLinkFault(fault) || getOutOfProcessFaultHandler(fault) === undefined ? nodesOf([fault]) : [];
-    const running = this.#nodes.present.filter(
-      ({ id, alive, paused }) => concerned.includes(id) && alive && !paused,
-    );
-    const confirmedBy = running.map(({ id }) => id);
-    return this.#active.begin(fault, confirmedBy, cause, forMs, (id) => {
+      isLinkFault(fault) || getOutOfProcessFaultHandler(fault) === undefined ? nodesOf([{ fault }]) : [];
+    const confirmedBy = this.#nodes.present
+      .filter(({ id, alive, paused }) => concerned.includes(id) && alive && !paused)
+      .map(({ id }) => id);
+    const tracked = this.#active.start(fault, { cause, forMs, confirmedBy }, () => ({}));
+    if (forMs === undefined) return tracked;
+    const { id } = tracked;
+    const timer = setTimeout(() => {
       this.end(id).catch((error: unknown) => this.#couldNotEnd(id, error));
-    });
+    }, forMs);
+    tracked.undo = () => clearTimeout(timer);
+    return tracked;
   }
 
   /**
    * Applies a node fault. Returns the node if it is unresponsive, in which case it is unknown whether the
    * fault is in effect.
    */
-  async #actOn(fault: NodeFault, cause?: EventId): Promise<readonly NodeId[]> {
+  async #actOn(fault: NodeFault, { id }: InjectedFault, cause?: EventId): Promise<readonly NodeId[]> {
     const effect = getOutOfProcessFaultHandler(fault);
     if (effect !== undefined) {
       // Killing or stopping a paused process also ends its `pause` fault.
-      if (fault.type !== 'pause') this.#endPause(fault.node, cause);
+      if (fault.type !== 'pause') this.#active.endPause(fault.node, cause);
       await effect(this.#node(fault.node), cause);
       return [];
     }
@@ -250,12 +209,7 @@ export class FaultManager {
     if (fault.type !== 'clock-step' || unresponsive.length > 0) return unresponsive;
     // A clock step is a one-off jump, so end the fault right away. That allows another clock step to be
     // injected.
-    const step = this.#active.on(fault.node).filter((one) => one.fault === fault);
-    return this.#lift(
-      step.map(({ id }) => id),
-      [fault.node],
-      cause,
-    );
+    return this.#lift(this.#active.select([id]), cause);
   }
 
   /** Discards the node's unsynced data if it died of a power loss. */
@@ -264,21 +218,10 @@ export class FaultManager {
     if (loss?.type === 'power-loss') discardUnsyncedData(this.#node(id), loss);
   }
 
-  #endPause(node: NodeId, cause?: EventId): void {
-    for (const { id, fault } of this.#active.on(node))
-      if (fault.type === 'pause') this.#active.end(id, cause);
-  }
-
-  async #liftFrom(node: NodeId, cause?: EventId): Promise<void> {
-    const ids = this.#active.on(node).map(({ id }) => id);
-    if (ids.length > 0) assertAllResponded(await this.#lift(ids, [node], cause));
-  }
-
   /** If any node did not acknowledge the new faults, withdraws them and throws {@link RequestRejectedError}. */
   #assertAcknowledged(unresponsive: readonly NodeId[], ids: readonly FaultId[], cause?: EventId): void {
     if (unresponsive.length === 0) return;
-    const faults = ids.flatMap((id) => this.#active.get(id)?.fault ?? []);
-    this.#recall(ids, nodesOf(faults), cause);
+    this.#recall(this.#active.select(ids), cause);
     assertAllResponded(unresponsive);
   }
 
@@ -286,33 +229,24 @@ export class FaultManager {
    * Deactivates faults on the nodes, and only then records that they have ended. Returns the nodes that did
    * not respond. On those nodes, the faults end once they respond again.
    */
-  async #lift(
-    ids: readonly FaultId[],
-    nodes: readonly NodeId[],
-    cause?: EventId,
-  ): Promise<readonly NodeId[]> {
-    const { unresponsive, over } = this.#recall(ids, nodes, cause);
+  async #lift(faults: readonly TrackedFault<FaultProgress>[], cause?: EventId): Promise<readonly NodeId[]> {
+    const { unresponsive, over } = this.#recall(faults, cause);
     const hanging = await unresponsive;
     if (hanging.length === 0) await over;
     return hanging;
   }
 
   #recall(
-    ids: readonly FaultId[],
-    nodes: readonly NodeId[],
+    recalled: readonly TrackedFault<FaultProgress>[],
     cause?: EventId,
   ): Pick<NodeAcknowledgements, 'unresponsive'> & { readonly over: Promise<void> } {
-    const recalled = ids.flatMap((id) => this.#active.get(id) ?? []);
-    for (const acting of recalled) {
-      clearTimeout(acting.timer);
-      acting.ending = true;
-    }
-    const { unresponsive, allAcknowledged } = this.#notifyNodes(nodes);
+    this.#active.deactivate(recalled);
+    const { unresponsive, allAcknowledged } = this.#notifyNodes(nodesOf(recalled));
     const over = allAcknowledged.then(() => this.#recalled(recalled, cause));
     // Normally the caller receives this error. If a node was unresponsive, the caller has already stopped
     // waiting, so record the error in the trace instead.
     over.catch(async (error: unknown) => {
-      if ((await unresponsive).length > 0) for (const id of ids) this.#couldNotEnd(id, error);
+      if ((await unresponsive).length > 0) for (const { id } of recalled) this.#couldNotEnd(id, error);
     });
     return { unresponsive, over };
   }
@@ -321,7 +255,7 @@ export class FaultManager {
    * Finishes ending faults once all nodes have acknowledged that they are deactivated. If one of the faults
    * killed its node in the meantime, the node is restarted.
    */
-  async #recalled(recalled: readonly TrackedFault[], cause?: EventId): Promise<void> {
+  async #recalled(recalled: readonly TrackedFault<FaultProgress>[], cause?: EventId): Promise<void> {
     if (this.#closed) return;
     const struck = new Set<NodeId>();
     for (const { id, fault } of recalled) {
@@ -346,14 +280,18 @@ export class FaultManager {
    */
   #couldNotEnd(fault: FaultId, error: unknown): void {
     if (this.#closed) return;
-    const refused = getErrorMessage(error);
-    this.#record({ kind: 'operator', command: { kind: 'end-fault', fault }, origin: 'lab', refused });
+    this.#record(createOperatorEvent({ kind: 'end-fault', fault }, 'lab', toError(error)));
+  }
+
+  /** Returns the faults that a node must know about: those on the node itself and on its inbound links. */
+  #concerning(node: NodeId): InjectedFault[] {
+    return this.acting.filter((acting) => nodesOf([acting]).includes(node));
   }
 
   #notifyNodes(nodes: readonly NodeId[]): NodeAcknowledgements {
     const present = this.#nodes.present.filter(({ id }) => nodes.includes(id));
     return awaitAcknowledgements(
-      new Map(present.map((node) => [node.id, node.links.setFaults(this.#active.concerning(node.id))])),
+      new Map(present.map((node) => [node.id, node.links.setFaults(this.#concerning(node.id))])),
     );
   }
 
@@ -366,14 +304,16 @@ export class FaultManager {
 function assertAllResponded(unresponsive: readonly NodeId[]): void {
   if (unresponsive.length > 0)
     throw new RequestRejectedError(
+      'node-unresponsive',
       `${unresponsive.join(' and ')} did not acknowledge the change: ${UNRESPONSIVE_NODE_MESSAGE}.`,
     );
 }
 
-function nodesOf(faults: readonly Fault[]): NodeId[] {
+/** Returns the nodes that apply the faults. */
+function nodesOf(faults: readonly Pick<InjectedFault, 'fault'>[]): NodeId[] {
   return [
     ...new Set(
-      faults.flatMap((fault) => (isLinkFault(fault) ? getLinkFaultReceivingNodes(fault) : [fault.node])),
+      faults.flatMap(({ fault }) => (isLinkFault(fault) ? getLinkFaultReceivingNodes(fault) : [fault.node])),
     ),
   ];
 }

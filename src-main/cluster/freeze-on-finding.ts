@@ -1,5 +1,5 @@
 /** Freezes a cluster as soon as a live check finds a rule violation, so that its state can be inspected. */
-import { getErrorMessage } from '../runtime/error-message.ts';
+import { toError } from '../runtime/error-message.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
 import type { SupervisorEventWriter } from './lab-spool.ts';
 import type { MessageStepModeController } from './step-mode.ts';
@@ -47,9 +47,9 @@ export class FreezeOnViolationController {
       await this.#stepping.freeze(cause);
       return undefined;
     } catch (error) {
-      const refused = getErrorMessage(error);
-      this.#spool.recordOperator(command, 'checker', refused);
-      return refused;
+      const failure = toError(error);
+      this.#spool.recordOperator(command, 'checker', failure);
+      return failure.message;
     }
   }
 }

@@ -5,6 +5,7 @@
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
+import { createOperatorEvent } from '../trace/model/rejected-error.ts';
 import { openSpool, type EventSpoolFile } from '../trace/spool/open-spool.ts';
 
 export class SupervisorEventWriter {
@@ -33,8 +34,8 @@ export class SupervisorEventWriter {
    * Records an operator command in the trace and returns the event's id. Events that result from the command
    * cite this id as their cause.
    */
-  recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
-    return this.record({ kind: 'operator', command, origin, ...(refused === undefined ? {} : { refused }) });
+  recordOperator(command: RecordedCommand, origin: string, failure?: Error): EventId {
+    return this.record(createOperatorEvent(command, origin, failure));
   }
 
   close(): void {

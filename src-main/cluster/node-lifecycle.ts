@@ -4,12 +4,10 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
-import { NODES_MAX } from './cluster-config.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import type { FaultManager } from './fault-manager.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS, type ClusterMember } from '../systems/member.ts';
-import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { MessageStepModeController } from './step-mode.ts';
 
 export class NodeLifecycle {
@@ -35,8 +33,6 @@ export class NodeLifecycle {
    * the promise rejects.
    */
   async join(id: NodeId, cause?: EventId): Promise<ClusterMember> {
-    if (!/^n[1-9]$/.test(id))
-      throw new RequestRejectedError(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
     const node = this.#nodes.join(id);
     this.#broadcastAddresses();
     try {
@@ -53,7 +49,7 @@ export class NodeLifecycle {
   /** Stops a node gracefully, ends its faults and removes its address. */
   async leave(node: ClusterMember, cause?: EventId): Promise<void> {
     await node.remove(STOP_GRACE_MS, cause);
-    await this.#faults.forget(node.id, cause);
+    this.#faults.forget(node.id, cause);
     this.#nodes.forget(node.id);
     this.#broadcastAddresses();
   }

@@ -38,7 +38,7 @@ export async function restoreDisks(
     },
   );
   if (replies.restored) return { restoration: replies.restored.restoration, inherited };
-  if (replies.refused) throw new RequestRejectedError(replies.refused.error);
+  if (replies.refused) throw new RequestRejectedError('invalid-setup', replies.refused.error);
   throw new Error(
     lastWords ??
       `The disks were not restored within ${RESTORE_MS_MAX / 1000} s. Fork at an earlier time, when the logs were shorter.`,

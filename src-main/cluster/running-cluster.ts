@@ -2,7 +2,7 @@
  * The interfaces for controlling a cluster. Simulated clusters implement `ControllableCluster`, and real clusters
  * implement all operations.
  */
-import type { AnyProtocolOptionChanges, ProtocolId } from '../consensus/protocols.ts';
+import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
 import type {
   CallResult,
@@ -15,7 +15,7 @@ import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
-import type { HealResult } from './fault-manager.ts';
+import type { HealResult } from '../trace/model/faults/active-faults.ts';
 import type { Workload } from './load-supervisor.ts';
 import type { ClusterMember, QueryableNodeState } from '../systems/member.ts';
 import type { System } from '../systems/system.ts';
@@ -30,6 +30,8 @@ import type { Abilities } from '../trace/model/abilities.ts';
  */
 export interface ControllableCluster {
   readonly protocol: ProtocolId;
+  /** The options for a node that starts now. */
+  readonly options: ProtocolOptions;
   /** Absent in the simulation, which runs the lab's own nodes. */
   readonly system?: Pick<System, 'id' | 'coverage'>;
   /** What the cluster's system cannot do. Use `getAbilities(cluster)` to include its protocol and platform. */
@@ -45,7 +47,8 @@ export interface ControllableCluster {
   wasRemoved(id: NodeId): boolean;
   /** The time since the start of the run. */
   readonly nowNs: Nanoseconds;
-  recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId;
+  /** Records a command. `failure` is the error that prevented the command, if any. */
+  recordOperator(command: RecordedCommand, origin: string, failure?: Error): EventId;
   /**
    * If true, the cluster is frozen at the next rule violation. Absent if the cluster does not support this.
    */
@@ -72,7 +75,7 @@ export interface ControllableCluster {
   replaceDisk(id: NodeId, cause?: EventId): Promise<void>;
   /** Ends all faults. A node that fails to start is reported and does not affect the others. */
   heal(cause?: EventId): Promise<HealResult>;
-  /** Changes the options of all nodes. If a node rejects the changes, that is recorded in the trace. */
+  /** Changes the options of all nodes, including those that start later. The caller validates the changes. */
   setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void;
   setWorkload(workload: Workload): void;
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult>;

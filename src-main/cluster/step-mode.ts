@@ -1,33 +1,49 @@
 /**
- * Step mode, in which a run advances one message at a time. All clocks are frozen, and each message is held
- * until it is delivered.
+ * Step mode, in which a real or simulated run advances one message at a time. All clocks are frozen, and each
+ * message is held until it is delivered.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../consensus/replica.ts';
-import type { ClusterMember } from '../systems/member.ts';
+import type { MemberLinks } from '../systems/member.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
 import { excludeLinksWithHoldFault } from '../trace/model/faults/conflicts.ts';
-import type { Fault } from '../trace/model/faults/fault.ts';
+import type { Fault, InjectedFault } from '../trace/model/faults/fault.ts';
 import { listAllLinks, listLinksBetween } from '../trace/model/faults/links.ts';
-import type { ClusterNodes } from './cluster-nodes.ts';
-import type { FaultManager } from './fault-manager.ts';
 import { UNRESPONSIVE_NODE_MESSAGE } from './acknowledgements.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 
 const POLL_MS = 5;
 
+export interface SteppedNode {
+  readonly id: NodeId;
+  readonly links: Pick<MemberLinks, 'heldSinceNs' | 'release'>;
+}
+
+export interface SteppedNodes {
+  readonly present: readonly SteppedNode[];
+}
+
+/** The faults of an engine. A simulated engine answers synchronously. */
+export interface StepModeFaults {
+  readonly acting: readonly InjectedFault[];
+  /** Starts all of the faults or none. A fault on a node that is down takes effect when the node starts. */
+  injectAll(faults: readonly Fault[], cause?: EventId): Promise<FaultId[]> | FaultId[];
+  /** Ends those of the faults that are still active, at the same time. */
+  endThose(ids: readonly FaultId[], cause?: EventId): Promise<void> | void;
+}
+
 export class MessageStepModeController {
-  readonly #nodes: ClusterNodes;
-  readonly #faults: FaultManager;
+  readonly #nodes: SteppedNodes;
+  readonly #faults: StepModeFaults;
   readonly #clients: Pick<LoadGeneratorSupervisor, 'setClockFrozen'> | undefined;
   /** The `clock-freeze` and `hold` faults that implement step mode. */
   #ids: FaultId[] = [];
 
   /** @param clients If given, the clients' clock is frozen too. */
   constructor(
-    nodes: ClusterNodes,
-    faults: FaultManager,
+    nodes: SteppedNodes,
+    faults: StepModeFaults,
     clients?: Pick<LoadGeneratorSupervisor, 'setClockFrozen'>,
   ) {
     this.#nodes = nodes;
@@ -45,7 +61,7 @@ export class MessageStepModeController {
    * that are down or that join later.
    */
   async begin(cause?: EventId): Promise<void> {
-    if (this.on) throw new RequestRejectedError('The cluster is already in step mode.');
+    if (this.on) throw new RequestRejectedError('already-stepping', 'The cluster is already in step mode.');
     const nodes = this.#nodes.present.map(({ id }) => id);
     this.#ids = await this.#faults.injectAll(this.#stopping(nodes, listAllLinks(nodes)), cause);
     this.syncClientClock();
@@ -62,13 +78,14 @@ export class MessageStepModeController {
   /** Like {@link begin}, but first ends any clock faults that would conflict with freezing the clocks. */
   async freeze(cause?: EventId): Promise<void> {
     for (const { id, fault } of this.#faults.acting)
-      if (fault.type === 'clock-drift' || fault.type === 'clock-strobe') await this.#faults.end(id, cause);
+      if (fault.type === 'clock-drift' || fault.type === 'clock-strobe')
+        await this.#faults.endThose([id], cause);
     await this.begin(cause);
   }
 
   /** Delivers the held messages and resumes the clocks. */
   async end(cause?: EventId): Promise<void> {
-    if (!this.on) throw new RequestRejectedError('The cluster is not in step mode.');
+    if (!this.on) throw new RequestRejectedError('not-stepping', 'The cluster is not in step mode.');
     await this.#faults.endThose(this.#ids, cause);
     this.#ids = [];
   }
@@ -87,9 +104,11 @@ export class MessageStepModeController {
    */
   async step(cause: EventId): Promise<NodeId> {
     const next = await this.#findReceiver();
-    if (next === undefined) throw new RequestRejectedError('There are no held messages.');
+    if (next === undefined)
+      throw new RequestRejectedError('too-few-held-messages', 'There are no held messages.');
     const released = await next.links.release('next', 'deliver', cause);
-    if (released !== 1) throw new RequestRejectedError(`${next.id} did not release its held message.`);
+    if (released !== 1)
+      throw new RequestRejectedError('node-unresponsive', `${next.id} did not release its held message.`);
     return next.id;
   }
 
@@ -123,12 +142,13 @@ export class MessageStepModeController {
   }
 
   /** Returns the receiver of the oldest held message. */
-  async #findReceiver(): Promise<ClusterMember | undefined> {
+  async #findReceiver(): Promise<SteppedNode | undefined> {
     const waiting = await Promise.all(
       this.#nodes.present.map(async (node) => {
         const sinceNs = await node.links.heldSinceNs();
         if (sinceNs === undefined)
           throw new RequestRejectedError(
+            'node-unresponsive',
             `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_NODE_MESSAGE}.`,
           );
         return { node, sinceNs };

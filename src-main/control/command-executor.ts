@@ -2,7 +2,7 @@
  * Executes commands on a real or simulated cluster. If a command is addressed to the replicas, such as a
  * membership change, the executor waits until it completes or is rejected.
  */
-import type { HealResult } from '../cluster/fault-manager.ts';
+import type { HealResult } from '../trace/model/faults/active-faults.ts';
 import type { ControllableCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
 import type { CallResult, ClientCall } from '../node/node-messages.ts';
@@ -93,7 +93,7 @@ export class CommandExecutor {
     } catch (error) {
       if (error instanceof RequestRejectedError) {
         this.#recorded.add(error);
-        this.#cluster.recordOperator(command, origin, error.message);
+        this.#cluster.recordOperator(command, origin, error);
       }
       throw error;
     }
@@ -118,9 +118,9 @@ export class CommandExecutor {
     const missing = getAbilities({ systemAbilities });
     const why =
       command.kind === 'inject' ? explainMissingFault(missing, command.fault) : missing[command.kind];
-    if (why !== undefined) throw new RequestRejectedError(sentence(why));
+    if (why !== undefined) throw new RequestRejectedError('not-supported', sentence(why));
     if (command.kind === 'release' && command.how === 'twice' && missing.duplicate !== undefined)
-      throw new RequestRejectedError(sentence(missing.duplicate));
+      throw new RequestRejectedError('not-supported', sentence(missing.duplicate));
     switch (command.kind) {
       case 'kill':
       case 'pause':
@@ -166,7 +166,7 @@ export class CommandExecutor {
 
   #stopAtFinding(on: boolean): CommandResult {
     if (this.#cluster.stopsAtFinding === undefined)
-      throw new RequestRejectedError('A simulated cluster cannot be frozen at a finding.');
+      throw new RequestRejectedError('not-supported', 'A simulated cluster cannot be frozen at a finding.');
     this.#cluster.stopsAtFinding = on;
     return {
       text: on
@@ -331,6 +331,7 @@ function toHealCommandResult(
   const out = but === undefined ? [] : done.refused.filter(({ node }) => node !== but);
   if (out.length > 0)
     throw new RequestRejectedError(
+      'heal-incomplete',
       out.map(({ node, reason }) => `${node} could not be healed: ${reason}`).join(' '),
     );
   return { text: describeHealResult(done) };

@@ -6,7 +6,7 @@
 import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
 import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
-import type { AnyProtocolOptionChanges } from '../consensus/protocols.ts';
+import { getProtocol, type AnyProtocolOptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, MembershipChange, NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { NodeState } from '../trace/model/state.ts';
@@ -59,7 +59,7 @@ export class ClusterOperator {
     const { add = [], promote = [], remove = [], transition = 'auto' } = request;
     const deadline = this.#deadline(order);
     const back = add.find(({ node, as }) => as === 'voter' && this.#cluster.wasRemoved(node));
-    if (back !== undefined) throw new RequestRejectedError(comesBackAs(back.node));
+    if (back !== undefined) throw new RequestRejectedError('must-rejoin-as-learner', comesBackAs(back.node));
     const joined: NodeId[] = [];
     try {
       for (const { node } of add) {
@@ -118,7 +118,7 @@ export class ClusterOperator {
           isThere ||
           inForce.committed === false ||
           (isJointConfiguration(configuration) && configuration.autoLeave);
-        if (!settling) throw new RequestRejectedError(sentence(changed.refusal));
+        if (!settling) throw new RequestRejectedError('invalid-membership-change', sentence(changed.refusal));
         await deadline.pause(changed.refusal);
         continue;
       }
@@ -146,7 +146,7 @@ export class ClusterOperator {
       const committed = findCommittedConfiguration(this.#live.latest);
       if (committed !== undefined && !isJointConfiguration(committed)) {
         if (before === undefined)
-          throw new RequestRejectedError('The cluster is not in a joint configuration.');
+          throw new RequestRejectedError('not-joint', 'The cluster is not in a joint configuration.');
         const { voters, learners, learnersNext } = before;
         const gone = before.outgoing.filter(
           (node) => ![...voters, ...learners, ...learnersNext].includes(node),
@@ -174,7 +174,7 @@ export class ClusterOperator {
     const known = findCommittedConfiguration(this.#live.latest);
     this.#cluster.node(node);
     if (known === undefined || !isMember(known, node))
-      throw new RequestRejectedError(`${node} is not a member.`);
+      throw new RequestRejectedError('not-a-member', `${node} is not a member.`);
     const isSettled = getAbilities(this.#cluster)['change-membership'] !== undefined;
     if (isSettled) return this.#cluster.replaceDisk(node, order.cause);
     await this.change([{ kind: 'remove', node }], 'auto', order);
@@ -191,11 +191,14 @@ export class ClusterOperator {
       const leader = await this.#leader(deadline);
       if (leader === to) {
         if (asked) return;
-        throw new RequestRejectedError(`${to} is already the leader.`);
+        throw new RequestRejectedError('already-leader', `${to} is already the leader.`);
       }
       const configuration = this.#live.node(leader)?.configuration?.configuration;
       if (configuration !== undefined && !isVoter(configuration, to))
-        throw new RequestRejectedError(`${to} is not a voter, so it cannot become the leader.`);
+        throw new RequestRejectedError(
+          'not-a-voter',
+          `${to} is not a voter, so it cannot become the leader.`,
+        );
       asked = true;
       if (!(await this.#ask(leader, { kind: 'transfer-leadership', to }, deadline))) continue;
       await this.#until(deadline, `${to} has not taken over from ${leader}`, (snapshot) => {
@@ -234,21 +237,23 @@ export class ClusterOperator {
   }
 
   /**
-   * Changes the options and resolves once every running node has received them. Rejects if a node rejects
-   * them.
+   * Changes the options and resolves once every running node has received them. Rejects, and changes
+   * nothing, if the changes are invalid.
    */
   async setOptions(options: AnyProtocolOptionChanges, order: CommandContext): Promise<void> {
+    const { protocol, options: current, simulationVersion } = this.#cluster;
+    const flaw = getProtocol(protocol).options.validateChanges(current, options);
+    // Version 2 of the simulation sent invalid changes to the nodes, and reported success.
+    if (flaw !== undefined && simulationVersion !== 2)
+      throw new RequestRejectedError('invalid-options', `The option ${flaw}.`);
     const deadline = this.#deadline(order);
     const { cause } = order;
     const running = this.#cluster.nodes.filter(({ id }) => this.#isUp(id)).map(({ id }) => id);
     this.#cluster.setOptions(options, cause);
-    const heard = await this.#until(deadline, 'not every node has received the command', () => {
+    await this.#until(deadline, 'not every node has received the command', () => {
       const answers = this.#live.receipts(cause);
       return running.every((id) => answers.some(({ node }) => node === id)) ? answers : undefined;
     });
-    const refused = heard.find(({ refusal }) => refusal !== undefined);
-    if (refused !== undefined)
-      throw new RequestRejectedError(sentence(`${refused.node} rejected the command: ${refused.refusal}`));
   }
 
   /** Resolves once the node has applied everything that was committed at the time of the call. */
@@ -274,7 +279,7 @@ export class ClusterOperator {
   /** Throws if the cluster does not support the command, because retrying it would never succeed. */
   #assertSupported(kind: OperatorInput['kind']): void {
     const why = getAbilities(this.#cluster)[kind];
-    if (why !== undefined) throw new RequestRejectedError(sentence(why));
+    if (why !== undefined) throw new RequestRejectedError('not-supported', sentence(why));
   }
 
   #changesOf({ add = [], promote = [], demote = [], remove = [] }: MembershipRequest): MembershipChange[] {
@@ -340,7 +345,10 @@ export class ClusterOperator {
     const refusal = await this.#sendCommand(node, command, this.#deadline(order));
     if (refusal === NOT_RECEIVED) throw new CommandTimeoutError(`${node}: ${NOT_RECEIVED}.`);
     if (refusal !== undefined)
-      throw new RequestRejectedError(sentence(`${node} rejected the command: ${refusal}`));
+      throw new RequestRejectedError(
+        'rejected-by-node',
+        sentence(`${node} rejected the command: ${refusal}`),
+      );
   }
 
   /**

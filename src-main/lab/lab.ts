@@ -18,6 +18,7 @@ import { openDataRoot, type DataRoot } from './data-root.ts';
 import { ExerciseService } from './exercises.ts';
 import { ExperimentService } from './experiments.ts';
 import { forkRun } from './forks.ts';
+import { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import { loadHelpPages } from './help-pages.ts';
 import { getHostCapabilities, type HostEnvironment } from './host.ts';
 import { FileOpener } from './file-opener.ts';
@@ -164,7 +165,10 @@ class DesktopLab implements AppBackend {
     } catch (error) {
       if (error instanceof InvalidCallError && method === 'execute') {
         const { runId, command } = (params ?? {}) as { readonly runId?: unknown; readonly command?: unknown };
-        if (typeof runId === 'string') this.#runs.live.get(runId)?.refuse(command, origin, error.message);
+        if (typeof runId === 'string')
+          this.#runs.live
+            .get(runId)
+            ?.refuse(command, origin, new RequestRejectedError('invalid-command', error.message));
       }
       throw error;
     }
@@ -305,8 +309,9 @@ class DesktopLab implements AppBackend {
       if (!live) throw new Error('This run is not live, and a recording cannot be changed.');
       const reason = this.#exercises.reasonAgainst(live, command);
       if (reason !== undefined) {
-        live.refuse(command, origin, reason);
-        throw new Error(reason);
+        const rejection = new RequestRejectedError('restricted-by-exercise', reason);
+        live.refuse(command, origin, rejection);
+        throw rejection;
       }
       return live.execute(command, origin);
     },

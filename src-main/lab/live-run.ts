@@ -9,6 +9,7 @@ import type { ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkSourceRun } from '../trace/model/queries.ts';
+import type { RequestRejectedError } from '../trace/model/rejected-error.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { AwaitableClusterState } from '../control/live-state.ts';
 import { leavesClusterRunning } from '../scenarios/language/step.ts';
@@ -252,7 +253,7 @@ export class LiveRun {
   }
 
   /** Records a rejected command with the reason. A very long command is truncated. */
-  refuse(command: unknown, origin: string, reason: string): void {
+  refuse(command: unknown, origin: string, rejection: RequestRejectedError): void {
     const text = JSON.stringify(command) ?? '';
     const isShort = typeof command === 'object' && command !== null && text.length <= REFUSED_LENGTH_MAX;
     this.#cluster.recordOperator(
@@ -261,7 +262,7 @@ export class LiveRun {
         ? (command as RecordedCommand)
         : { kind: 'unreadable', text: text.slice(0, REFUSED_LENGTH_MAX) },
       origin,
-      reason,
+      rejection,
     );
   }
 

@@ -117,12 +117,14 @@ export interface ClusterMember extends MemberProcess {
 
 /** Returns a member's disk. Throws {@link RequestRejectedError} if its system gives no access to it. */
 export function diskOf({ id, disk }: ClusterMember): MemberDisk {
-  if (disk === undefined) throw new RequestRejectedError(`The lab has no access to the disk of ${id}.`);
+  if (disk === undefined)
+    throw new RequestRejectedError('not-supported', `The lab has no access to the disk of ${id}.`);
   return disk;
 }
 
 /** Returns a member's admin part. Throws {@link RequestRejectedError} if its system has none. */
 export function adminOf({ id, admin }: ClusterMember): MemberAdmin {
-  if (admin === undefined) throw new RequestRejectedError(`${id} does not accept operator commands.`);
+  if (admin === undefined)
+    throw new RequestRejectedError('not-supported', `${id} does not accept operator commands.`);
   return admin;
 }

@@ -133,7 +133,7 @@ export abstract class SupervisedMember implements ClusterMember {
       if (message.kind === 'ready') child.ready();
       else if (message.kind === 'failed') {
         this.#error = message.error;
-        child.refuse(new RequestRejectedError(message.error));
+        child.refuse(new RequestRejectedError('start-failed', message.error));
       } else this.links.receive(message);
     });
     this.#child = child;

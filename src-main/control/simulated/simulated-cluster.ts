@@ -4,12 +4,12 @@
  */
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
-import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
-import type { HealResult } from '../../cluster/fault-manager.ts';
+import { createOperatorEvent, RequestRejectedError } from '../../trace/model/rejected-error.ts';
+import type { HealResult } from '../../trace/model/faults/active-faults.ts';
 import type { Workload } from '../../cluster/load-supervisor.ts';
 import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
-import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
+import { assertCrashPointReachable } from '../../node/faults/validate-crash-point.ts';
 import { createAuditedDisk, type AuditedDisk, type LogDatabaseContents } from '../../node/audit/disk.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type {
@@ -20,7 +20,6 @@ import type {
 } from '../../node/node-messages.ts';
 import { toJournalListener } from '../../simulation/engine/journal.ts';
 import { Simulation } from '../../simulation/engine/simulation.ts';
-import type { SimNode } from '../../simulation/engine/sim-node.ts';
 import type { SimulatedBug } from '../../simulation/schedule/bias.ts';
 import {
   SCHEDULE_FORMAT,
@@ -37,14 +36,15 @@ import type {
   TraceEvent,
 } from '../../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../../trace/model/faults/fault.ts';
-import { formatUnknownNodeError } from '../../trace/model/faults/preconditions.ts';
+import { assertCanJoin, assertRunning } from '../../trace/model/node-preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
 import type { QueryableNodeState } from '../../systems/member.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+import type { MessageStepModeController } from '../../cluster/step-mode.ts';
 import type { ControlClock } from '../control-clock.ts';
 import { SimulatedLoadGenerator } from './simulated-load.ts';
-import { SimulatedStepMode } from './simulated-step-mode.ts';
+import { createStepMode } from './create-step-mode.ts';
 
 export interface SimulatedClusterConfig {
   readonly nodes: readonly NodeId[];
@@ -78,9 +78,7 @@ export class SimulatedCluster implements ControllableCluster {
   readonly simulationVersion: ScheduleVersion;
   readonly #simulation: Simulation;
   readonly #load: SimulatedLoadGenerator;
-  readonly #stepping: SimulatedStepMode;
-  /** The removed nodes, by name. */
-  readonly #removed = new Map<NodeId, SimNode>();
+  readonly #stepping: MessageStepModeController;
 
   constructor(plan: SimulatedClusterConfig, events: SimulatedClusterCallbacks) {
     const schedule = scheduleOf(plan);
@@ -91,7 +89,8 @@ export class SimulatedCluster implements ControllableCluster {
       (node, error) => events.failed(node, error),
     );
     this.protocol = plan.protocol;
-    this.#stepping = new SimulatedStepMode(this.#simulation);
+    this.#book.refusesWipedDisk = schedule.version >= 3 && plan.bug !== 'wiped-node-rejoins';
+    this.#stepping = createStepMode(this.#simulation, schedule.version);
     const { timeline } = this.#simulation;
     this.clock = {
       nowMs: () => timeline.nowNs / MS,
@@ -158,11 +157,11 @@ export class SimulatedCluster implements ControllableCluster {
   }
 
   node(id: NodeId): QueryableNodeState {
-    return this.#node(id);
+    return this.#simulation.node(id);
   }
 
   wasRemoved(id: NodeId): boolean {
-    return this.#removed.has(id);
+    return this.#simulation.removed.has(id);
   }
 
   get nowNs(): Nanoseconds {
@@ -174,19 +173,13 @@ export class SimulatedCluster implements ControllableCluster {
     return this.#simulation.journal.hash;
   }
 
-  recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId {
-    return this.#simulation.record({
-      kind: 'operator',
-      command,
-      origin,
-      ...(refused === undefined ? {} : { refused }),
-    });
+  recordOperator(command: RecordedCommand, origin: string, failure?: Error): EventId {
+    return this.#simulation.record(createOperatorEvent(command, origin, failure));
   }
 
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     return attempt(() => {
-      const missed = validateCrashPoint(this.protocol, fault);
-      if (missed !== undefined) throw new RequestRejectedError(`This fault would never trigger: ${missed}.`);
+      assertCrashPointReachable(this.protocol, fault);
       return this.#book.inject(fault, cause, forMs === undefined ? undefined : forMs * MS);
     });
   }
@@ -204,17 +197,17 @@ export class SimulatedCluster implements ControllableCluster {
   }
 
   setStepping(on: boolean, cause?: EventId): Promise<void> {
-    return attempt(() => (on ? this.#stepping.begin(cause) : this.#stepping.end(cause)));
+    return on ? this.#stepping.begin(cause) : this.#stepping.end(cause);
   }
 
   step(cause: EventId): Promise<NodeId> {
-    return attempt(() => this.#stepping.step(cause));
+    return this.#stepping.step(cause);
   }
 
   copyDisk(id: NodeId, _cause?: EventId): Promise<void> {
     return attempt(() => {
-      this.#node(id);
-      throw new RequestRejectedError('Disks cannot be copied in the simulation.');
+      this.#simulation.node(id);
+      throw new RequestRejectedError('not-supported', 'Disks cannot be copied in the simulation.');
     });
   }
 
@@ -227,54 +220,28 @@ export class SimulatedCluster implements ControllableCluster {
   }
 
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {
-    const node = this.#node(id);
-    if (!node.running)
-      throw new RequestRejectedError(
-        `${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`,
-      );
+    const node = this.#simulation.node(id);
+    assertRunning(node, 'receive commands');
     node.operator(command, cause);
   }
 
-  addNode(id: NodeId, cause?: EventId): Promise<unknown> {
-    return attempt(() => {
-      if (this.#simulation.nodes.has(id))
-        throw new RequestRejectedError(`This cluster already has a node ${id}.`);
-      const known = this.#removed.get(id);
-      if (known === undefined) {
-        this.#simulation.join(id, cause);
-        return;
-      }
-      this.#removed.delete(id);
-      this.#simulation.nodes.set(id, known);
-      this.#simulation.clients.readdress();
-      known.wipe();
-      this.#book.joined(known);
-      known.start(cause);
-    });
+  async addNode(id: NodeId, cause?: EventId): Promise<void> {
+    assertCanJoin(id, [...this.#simulation.nodes.keys()]);
+    const node = this.#simulation.admit(id);
+    if (this.#stepping.on && this.simulationVersion >= 3) await this.#stepping.include(id, cause);
+    node.start(cause);
   }
 
   retireNode(id: NodeId, cause?: EventId): Promise<void> {
-    return attempt(() => {
-      const node = this.#node(id);
-      if (node.alive) node.stop(cause);
-      this.#book.forget(id, cause);
-      this.#simulation.nodes.delete(id);
-      this.#simulation.clients.readdress();
-      this.#removed.set(id, node);
-    });
+    return attempt(() => this.#simulation.remove(id, cause));
   }
 
   replaceDisk(id: NodeId, cause?: EventId): Promise<void> {
-    return attempt(() => {
-      const node = this.#node(id);
-      if (node.alive) node.stop(cause);
-      node.wipe();
-      this.#book.restart(id, cause);
-    });
+    return attempt(() => this.#book.replaceDisk(id, cause));
   }
 
   heal(cause?: EventId): Promise<HealResult> {
-    return attempt(() => ({ healed: this.#book.endAll(cause), refused: [] }));
+    return attempt(() => this.#book.endAll(cause));
   }
 
   setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void {
@@ -299,7 +266,7 @@ export class SimulatedCluster implements ControllableCluster {
 
   /** The contents of every node's disk. */
   get disks(): AuditedDisk[] {
-    return [...this.#simulation.nodes.values(), ...this.#removed.values()]
+    return [...this.#simulation.nodes.values(), ...this.#simulation.removed.values()]
       .sort((a, b) => compareNodeIds(a.id, b.id))
       .map((node) => {
         const { rows, store } = node.contents;
@@ -326,16 +293,6 @@ export class SimulatedCluster implements ControllableCluster {
 
   get #book(): Simulation['book'] {
     return this.#simulation.book;
-  }
-
-  #node(id: NodeId): SimNode {
-    const node = this.#simulation.nodes.get(id);
-    if (node !== undefined) return node;
-    const there = this.nodes.map((present) => present.id);
-    if (!this.#removed.has(id)) throw new RequestRejectedError(formatUnknownNodeError(id, there));
-    throw new RequestRejectedError(
-      `${id} was removed from this cluster. The remaining nodes are ${there.join(', ')}.`,
-    );
   }
 }
 

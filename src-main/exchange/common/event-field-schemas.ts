@@ -3,6 +3,7 @@
  */
 import { REASON_CODES } from '../../consensus/reasons.ts';
 import type { EventKind, EventPayload } from '../../trace/model/events.ts';
+import { REJECTION_CODES } from '../../trace/model/rejection-codes.ts';
 import { ednField } from '../history/edn-field.ts';
 import {
   perNodeField,
@@ -149,7 +150,12 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
   },
   'process-paused': { node: sourceField },
   'process-resumed': { node: sourceField },
-  operator: { command: objectField, origin: identifierField, refused: optional(sensitiveField) },
+  operator: {
+    command: objectField,
+    origin: identifierField,
+    refused: optional(sensitiveField),
+    refusedCode: optional(oneOf(...Object.keys(REJECTION_CODES))),
+  },
   'fault-started': {
     fault: identifierField,
     type: identifierField,

@@ -72,7 +72,7 @@ export function explainUnsupportedNemesisAction(
       return missing['change-membership'];
     case 'lost-disk':
       // A node that loses its disk rejoins through a membership change.
-      return missing['change-membership'] ?? missing['wiped-disk'] ?? missing['bit-rot'];
+      return missing['change-membership'] ?? missing['wiped-disk'];
     default:
       return missing[kind];
   }

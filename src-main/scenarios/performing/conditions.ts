@@ -216,7 +216,8 @@ export class ConditionEvaluator {
 
   get #state(): ObservedClusterState['state'] {
     const { latest } = this.#live;
-    if (latest === undefined) throw new RequestRejectedError('Nothing has been recorded yet.');
+    if (latest === undefined)
+      throw new RequestRejectedError('nothing-recorded', 'Nothing has been recorded yet.');
     return latest.state;
   }
 }

@@ -22,7 +22,7 @@ export class FaultNameRegistry {
   /** Returns the active faults with this name. Throws {@link RequestRejectedError} if the name was never assigned. */
   acting(name: string): readonly FaultId[] {
     const ids = this.#ids.get(name);
-    if (ids === undefined) throw new RequestRejectedError(`No fault is named "${name}".`);
+    if (ids === undefined) throw new RequestRejectedError('unknown-fault', `No fault is named "${name}".`);
     return ids.filter((id) => this.#cluster.faults.some((fault) => fault.id === id));
   }
 

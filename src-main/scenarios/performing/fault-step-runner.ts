@@ -86,6 +86,7 @@ export class FaultStepRunner {
     const which = chosen.map(({ id }) => id);
     if (which.length < (count ?? 1))
       throw new RequestRejectedError(
+        'too-few-held-messages',
         `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
       );
     await this.#ask({ kind: 'release', node, which, how });
@@ -124,7 +125,8 @@ export class FaultStepRunner {
       case 'links': {
         await this.#settle(draft.on.flatMap(({ from, to }) => [from, to]));
         const links = resolveLinks(draft.on, this.#present, (target) => this.#cast.now(target));
-        if (links.length === 0) throw new RequestRejectedError('No links currently match this selector.');
+        if (links.length === 0)
+          throw new RequestRejectedError('no-matching-link', 'No links currently match this selector.');
         return [{ ...draft.fault, links } as Fault];
       }
       case 'partition':
@@ -137,7 +139,8 @@ export class FaultStepRunner {
   async #partition(shape: PartitionShape): Promise<Fault> {
     const nodes = this.#present;
     const [label, links] = await this.#cuts(shape, nodes);
-    if (links.length === 0) throw new RequestRejectedError('This partition does not separate any nodes.');
+    if (links.length === 0)
+      throw new RequestRejectedError('no-matching-link', 'This partition does not separate any nodes.');
     return { type: 'partition', links, shape: label };
   }
 

@@ -18,6 +18,8 @@ import {
 import { DEFAULT_NEMESIS_WEIGHTS, type NemesisActionKind, type NemesisPlan } from '../language/nemesis.ts';
 import { explainUnsupportedNemesisAction } from '../language/unsupported-features.ts';
 import { toShuffled } from './fault-step-runner.ts';
+import { sentence } from '../../control/operator.ts';
+import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import { getAbilities } from '../../trace/model/abilities.ts';
 
 /** The cluster state that the choice of an action depends on. */
@@ -47,7 +49,9 @@ export class NemesisActionGenerator {
   readonly #weights: readonly (readonly [NemesisActionKind, number])[];
   readonly #sum: number;
   readonly #points: readonly FailpointName[];
+  readonly #canFlipBits: boolean;
 
+  /** Throws {@link RequestRejectedError} if the cluster supports none of the actions that have a weight. */
   constructor(
     random: () => number,
     weights: NemesisPlan['weights'],
@@ -56,6 +60,7 @@ export class NemesisActionGenerator {
   ) {
     this.#random = random;
     this.#points = listCrashPoints(protocol);
+    this.#canFlipBits = missing['bit-rot'] === undefined;
     const given = weights === undefined ? DEFAULT_NEMESIS_WEIGHTS : weights;
     this.#weights = (Object.entries(given) as [NemesisActionKind, number | undefined][]).flatMap(
       ([kind, weight = 0]) =>
@@ -64,6 +69,14 @@ export class NemesisActionGenerator {
           : [[kind, weight] as const],
     );
     this.#sum = this.#weights.reduce((sum, [, weight]) => sum + weight, 0);
+    if (this.#sum > 0) return;
+    const reasons = (Object.keys(given) as NemesisActionKind[]).flatMap(
+      (kind) => explainUnsupportedNemesisAction(missing, kind) ?? [],
+    );
+    throw new RequestRejectedError(
+      'not-supported',
+      `The nemesis has no action to take. ${reasons.map(sentence).join(' ')}`,
+    );
   }
 
   between({ min, max }: { readonly min: number; readonly max: number }): number {
@@ -113,9 +126,10 @@ export class NemesisActionGenerator {
   #lostDisk({ exchangeable, expendable }: NemesisClusterState): NemesisAction | undefined {
     const node = this.pick(exchangeable.filter((id) => expendable.includes(id)));
     if (node === undefined) return undefined;
-    const fault: Fault = this.chance(0.5)
-      ? { type: 'wiped-disk', node }
-      : { type: 'bit-rot', node, seed: this.between({ min: 0, max: 2 ** 31 }) };
+    const fault: Fault =
+      !this.#canFlipBits || this.chance(0.5)
+        ? { type: 'wiped-disk', node }
+        : { type: 'bit-rot', node, seed: this.between({ min: 0, max: 2 ** 31 }) };
     return { kind: 'lost-disk', node, fault };
   }
 

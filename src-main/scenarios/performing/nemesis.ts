@@ -63,10 +63,11 @@ export class Nemesis {
   }
 
   async perform(plan: NemesisPlan, random: () => number): Promise<void> {
-    // The limits of the simulation are left out, because stored runs must replay with the same random draws.
-    // The simulation rejects a fault that it lacks, and the nemesis draws another.
-    const missing = getAbilities(this.#cluster);
-    const generator = new NemesisActionGenerator(random, plan.weights, this.#cluster.protocol, missing);
+    const { protocol, systemAbilities, platform, simulationVersion = 0 } = this.#cluster;
+    // Before version 3, the simulated nemesis also drew faults that the simulation then rejected.
+    const engine = simulationVersion >= 3 ? 'simulation' : undefined;
+    const missing = getAbilities({ protocol, systemAbilities, platform, engine });
+    const generator = new NemesisActionGenerator(random, plan.weights, protocol, missing);
     const { clock } = this.#live;
     const endsMs = clock.nowMs() + plan.for;
     let active: readonly InjectedFault[] = [];
@@ -157,8 +158,8 @@ export class Nemesis {
   }
 
   /**
-   * Injects a fault and returns its id. Returns undefined if the engine does not support the fault or its
-   * node has just gone down; the rejection is recorded.
+   * Injects a fault and returns its id. Returns undefined if the fault is rejected, for example because its
+   * node has just gone down. The rejection is recorded.
    */
   async #inject(fault: Fault): Promise<FaultId | undefined> {
     try {

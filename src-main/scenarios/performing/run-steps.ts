@@ -16,6 +16,7 @@ import {
 import { appliesToSystem } from '../language/system-id.ts';
 import { captureWaitStartPosition, type WaitStartPosition } from './conditions.ts';
 import { areAllNodesConnected, canAllNodesPropose } from './connected.ts';
+import { containsText } from './contains-text.ts';
 import { describeStep } from './describe-step.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
@@ -159,7 +160,7 @@ class StepSequencer {
       } catch (error) {
         if (this.#isOver) return true;
         if (error instanceof ScenarioFailedError) throw error;
-        const why = getErrorMessage(error);
+        const why = describeFailure(error);
         throw new ScenarioFailedError(`Step ${place} (${describeStep(step)}) failed: ${why}`, {
           cause: error,
         });
@@ -225,27 +226,26 @@ class StepSequencer {
    * permits it.
    */
   async #attempt(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
-    let refusal: string | undefined;
+    let rejection: RequestRejectedError | undefined;
     try {
       await this.#actor.act(step, since);
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error;
       if (!this.#actor.hasRecorded(error))
-        this.#cluster.recordOperator(
-          { kind: 'scenario-step', step: describeStep(step) },
-          'scenario',
-          error.message,
-        );
+        this.#cluster.recordOperator({ kind: 'scenario-step', step: describeStep(step) }, 'scenario', error);
       if (step.refused === undefined) throw error;
-      refusal = error.message;
+      rejection = error;
     }
     if (step.refused === undefined || step.refused === 'allowed') return;
     const isWanted =
-      step.refused === 'expected' || refusal?.toLowerCase().includes(step.refused.toLowerCase()) === true;
+      rejection !== undefined &&
+      (step.refused === 'expected' ||
+        step.refused === rejection.code ||
+        containsText(rejection.message, step.refused));
     this.#take({
       text: `${describeStep(step)} is rejected${step.refused === 'expected' ? '' : `: "${step.refused}"`}`,
-      met: refusal !== undefined && isWanted,
-      measured: refusal ?? 'it was accepted',
+      met: isWanted,
+      measured: rejection === undefined ? 'it was accepted' : describeFailure(rejection),
     });
   }
 
@@ -300,6 +300,13 @@ class StepSequencer {
   #record(command: RecordedCommand): EventId {
     return this.#cluster.recordOperator(command, 'scenario');
   }
+}
+
+/** Returns an error's message. A rejection also shows the code that `refused` accepts. */
+function describeFailure(error: unknown): string {
+  return error instanceof RequestRejectedError
+    ? `${error.message} (code: ${error.code})`
+    : getErrorMessage(error);
 }
 
 function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {

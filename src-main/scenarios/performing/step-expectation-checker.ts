@@ -16,6 +16,7 @@ import type { TargetResolver } from './target-resolver.ts';
 import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
 import { captureWaitStartPosition, type ConditionEvaluator } from './conditions.ts';
 import { findLeader, type ClusterObserver, type ObservedClusterState } from '../../control/live-state.ts';
+import { containsText } from './contains-text.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
@@ -202,7 +203,7 @@ export class StepExpectationChecker {
     const matches = (node: NodeState | undefined): boolean =>
       node !== undefined &&
       ['failed', 'killed', 'stopped'].includes(node.status) &&
-      (saying === undefined || (node.error ?? '').toLowerCase().includes(saying.toLowerCase()));
+      (saying === undefined || containsText(node.error ?? '', saying));
     const met = await this.#becomesTrue(
       ({ state }) => matches(state.nodes.find((node) => node.id === id)),
       withinMs,

@@ -47,7 +47,8 @@ export class TargetResolver {
    */
   async resolve(target: NodeTarget): Promise<NodeId[]> {
     const found = await this.#find(target);
-    if (found.length === 0) throw new RequestRejectedError(`No node currently matches "${target}".`);
+    if (found.length === 0)
+      throw new RequestRejectedError('no-matching-node', `No node currently matches "${target}".`);
     return found;
   }
 

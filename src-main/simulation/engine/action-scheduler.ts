@@ -5,6 +5,7 @@ import type { AnyProtocolOptionChanges } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import type { EventId, EventPayload } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
+import { createOperatorEvent, RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type {
   ScheduleAction,
   PlannedMembershipChange,
@@ -99,18 +100,18 @@ export class ActionScheduler {
   #inject({ fault: planned, forNs }: Of<'fault'>): void {
     const { book, resolve } = this.#world;
     const fault = resolveFaultTargets(planned, resolve);
-    const refused = this.#checkDiskWipe(fault) ?? book.refusalOf(fault);
+    const refused = this.#checkDiskWipe(fault) ?? book.findRejection(fault);
     const command = { kind: 'inject', fault, ...(forNs !== undefined && { forMs: forNs / 1e6 }) };
     const cause = this.#ask(command, refused);
     if (refused === undefined) book.inject(fault, cause, forNs, 'death');
   }
 
   /** Rejects a disk wipe that would leave no quorum with intact disks, which no protocol can survive. */
-  #checkDiskWipe(fault: Fault): string | undefined {
+  #checkDiskWipe(fault: Fault): RequestRejectedError | undefined {
     if (fault.type !== 'wiped-disk') return undefined;
     const node = this.#world.nodes.get(fault.node);
     if (node === undefined || this.#world.mayLose(node)) return undefined;
-    return `The disk of ${fault.node} is needed for a quorum.`;
+    return new RequestRejectedError('disk-needed', `The disk of ${fault.node} is needed for a quorum.`);
   }
 
   #operate(command: PlannedCommand, attempts: number): void {
@@ -151,13 +152,8 @@ export class ActionScheduler {
     return storage === undefined ? { kind, node } : { kind, node, storage };
   }
 
-  #ask(command: object, refused?: string): EventId {
-    return this.#world.record({
-      kind: 'operator',
-      command,
-      origin: 'schedule',
-      ...(refused !== undefined && { refused }),
-    });
+  #ask(command: object, rejection?: RequestRejectedError): EventId {
+    return this.#world.record(createOperatorEvent(command, 'schedule', rejection));
   }
 
   #node(ref: NodeRef): SimNode | undefined {

@@ -147,7 +147,8 @@ function hashFields(hash: ContentHash, record: object): void {
   const fields = record as Readonly<Record<string, unknown>>;
   for (const field in fields) {
     const value = fields[field];
-    if (value === undefined) continue;
+    // Traces of earlier releases have no rejection codes, and their hashes must stay the same.
+    if (value === undefined || field === 'refusedCode') continue;
     hash.text(field);
     if (PROSE_FIELDS.has(field)) continue;
     if (NESTED_FIELDS.has(field) && typeof value === 'object' && value !== null) hashFields(hash, value);

@@ -12,6 +12,7 @@ import { getQuantileForZScore, sampleStandardNormal } from '../../node/faults/di
 import { InboundFaultFilters } from '../../node/faults/inbound-filters.ts';
 import { ClockWithFaults } from '../../node/faults/faulty-time.ts';
 import { InjectedDiskFaults } from '../../node/disk/disk-faults.ts';
+import { createLostDiskError } from '../../node/disk/empty-disk.ts';
 import { ReplicaRunner } from '../../node/host/host.ts';
 import { createNodeStartedEvent } from '../../node/node-started.ts';
 import type { MessageEnvelope, IncomingClientRequest } from '../../node/host/ports.ts';
@@ -162,6 +163,15 @@ export class SimNode implements ConnectionTarget {
     const { lifetime, host } = this.#life;
     for (const caller of this.callers) caller.nodeBegan();
     lifetime.run(() => host.start());
+  }
+
+  /** Records a start that fails because the disk was wiped, and returns the node's error message. */
+  refuseToStart(cause?: EventId): string {
+    const of = ++this.#incarnation;
+    const { message } = createLostDiskError('log.db', this.id, storageId(this.id, this.#disks - 1));
+    this.#world.record({ kind: 'process-spawned', node: this.id, pid: of, of }, cause);
+    this.#exited('failed', undefined, message);
+    return message;
   }
 
   /** Creates the components of a newly started process. Throws if the replica cannot start from the disk. */

@@ -1,20 +1,12 @@
-/**
- * Manages all faults of a simulated run. They are started, ended, recorded and rejected in the same way as on
- * real processes.
- */
+/** Applies the faults of a simulated run. `ActiveFaults` makes the decisions, as it does on real processes. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { HeldMessageAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import { getAbilities } from '../../trace/model/abilities.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
-import {
-  listFaultsOnNode,
-  getAffectedNodes,
-  createFaultStartedEvent,
-} from '../../trace/model/faults/active-faults.ts';
-import { findFaultConflict } from '../../trace/model/faults/conflicts.ts';
+import { ActiveFaults, type HealResult, type TrackedFault } from '../../trace/model/faults/active-faults.ts';
 import {
   takesNodeDown,
   isLinkFault,
-  getFaultTargets,
   type InjectedFault,
   type Fault,
   type LinkName,
@@ -22,50 +14,54 @@ import {
   type NodeFault,
 } from '../../trace/model/faults/fault.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
-import {
-  formatUnknownFaultError,
-  formatUnknownNodeError,
-  checkFaultPrecondition,
-} from '../../trace/model/faults/preconditions.ts';
-import { RequestRejectedError } from '../../trace/model/rejected-error.ts';
+import { assertPaused, assertRunning } from '../../trace/model/node-preconditions.ts';
+import { createOperatorEvent, RequestRejectedError } from '../../trace/model/rejected-error.ts';
 import type { ScheduleVersion } from '../schedule/schedule.ts';
 import { applyNodeFault, toMessageLevelFault, type UndoFault } from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
-import { getAbilities } from '../../trace/model/abilities.ts';
 
 export interface SimulatedFaultsContext {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
+  /** Returns a node. Throws {@link RequestRejectedError} if it is unknown or was removed. */
+  readonly node: (id: NodeId) => SimNode;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
-  readonly newId: () => FaultId;
   readonly version: ScheduleVersion;
 }
 
-interface Acting extends InjectedFault {
+interface FaultPlan {
   /** How long the node stays down, if specified. */
   readonly downNs: Nanoseconds | undefined;
   /** For a link fault, maps each receiving node to the part of the fault that affects its inbound links. */
   readonly inbound: ReadonlyMap<NodeId, InjectedFault> | undefined;
-  /**
-   * Undoes the fault's direct effect. It does not update the nodes' inbound message filters or clocks, which
-   * are updated separately.
-   */
-  effect: UndoFault | undefined;
 }
 
+type Acting = TrackedFault<FaultPlan>;
+
 export class SimulatedFaults {
+  /**
+   * If true, a node refuses to start after `wiped-disk`, as a real node does. Otherwise it starts with a new
+   * storage id, as if its disk had been replaced.
+   */
+  refusesWipedDisk = false;
   readonly #world: SimulatedFaultsContext;
-  readonly #acting = new Map<FaultId, Acting>();
+  readonly #active: ActiveFaults<FaultPlan>;
 
   constructor(world: SimulatedFaultsContext) {
     this.#world = world;
+    this.#active = new ActiveFaults({ node: world.node, assertSupported, record: world.record });
   }
 
   get acting(): readonly InjectedFault[] {
-    return [...this.#acting.values()].map(({ id, fault }) => ({ id, fault }));
+    return this.#active.acting;
+  }
+
+  /** Returns an id for a fault that another class records. */
+  newId(): FaultId {
+    return this.#active.newId();
   }
 
   /**
@@ -76,8 +72,7 @@ export class SimulatedFaults {
    * @returns The id under which the fault is recorded.
    */
   inject(fault: Fault, cause?: EventId, forNs?: Nanoseconds, from: 'start' | 'death' = 'start'): FaultId {
-    const refusal = this.refusalOf(fault);
-    if (refusal !== undefined) throw new RequestRejectedError(refusal);
+    this.#active.assertCanStart(fault);
     const acting = this.#begin(fault, cause, forNs, from === 'death' && takesNodeDown(fault));
     this.#notifyNodes([acting]);
     // A clock step is instantaneous.
@@ -85,73 +80,86 @@ export class SimulatedFaults {
     return acting.id;
   }
 
+  /**
+   * Starts several faults at once. A fault on a node that is down takes effect when the node starts. If any
+   * of them conflicts with an active fault, this throws {@link RequestRejectedError} and starts none.
+   */
+  injectAll(faults: readonly Fault[], cause?: EventId): FaultId[] {
+    this.#active.assertNoConflict(faults);
+    const begun = faults.map((fault) => this.#begin(fault, cause, undefined, false));
+    this.#notifyNodes(begun);
+    return begun.map(({ id }) => id);
+  }
+
   /** Returns the reason why the fault cannot start now, or undefined if it can. */
-  refusalOf(fault: Fault): string | undefined {
-    const { nodes } = this.#world;
-    const missing = getAffectedNodes(fault).find((id) => !nodes.has(id));
-    if (missing !== undefined) return formatUnknownNodeError(missing, [...nodes.keys()]);
-    return (isLinkFault(fault) ? undefined : this.#refusalOn(fault)) ?? findFaultConflict(fault, this.acting);
+  findRejection(fault: Fault): RequestRejectedError | undefined {
+    return catchRejection(() => this.#active.assertCanStart(fault));
   }
 
   /** Ends a fault, restarting or resuming its node if necessary. Throws {@link RequestRejectedError}. */
   end(id: FaultId, cause?: EventId): void {
-    const acting = this.#acting.get(id);
-    if (acting === undefined)
-      throw new RequestRejectedError(formatUnknownFaultError(id, [...this.#acting.keys()]));
-    const { fault } = acting;
-    if (fault.type === 'pause') this.resume(fault.node, cause);
-    else if (!isLinkFault(fault) && takesNodeDown(fault) && !this.#node(fault.node).alive)
-      this.restart(fault.node, cause);
-    else this.#lift([acting], cause);
+    const ending = this.#active.planEnd(this.#active.require(id).fault);
+    if (ending.by === 'lift') this.endThose([id], cause);
+    else this[ending.by](ending.node, cause);
   }
 
-  /** Ends all faults and returns the nodes and links that were healed. */
-  endAll(cause?: EventId): string[] {
-    const healed = new Set<string>();
-    const onLinks = [...this.#acting.values()].filter(({ fault }) => isLinkFault(fault));
-    for (const { fault } of onLinks) for (const link of getFaultTargets(fault)) healed.add(link);
-    // End all link faults at once, as on real nodes. Otherwise, messages released by the end of one fault
-    // could be dropped by a partition that is still active.
+  /** Ends all of the given faults that are still active, at the same time. */
+  endThose(ids: readonly FaultId[], cause?: EventId): void {
+    this.#lift(this.#active.select(ids), cause);
+  }
+
+  /** Ends all faults. A node that fails to start does not prevent the others from being healed. */
+  endAll(cause?: EventId): HealResult {
+    const nodes = [...this.#world.nodes.values()];
+    const { onLinks, finish } = this.#active.planHeal(nodes);
+    const failures = new Map<NodeId, string>();
     this.#lift(onLinks, cause);
-    for (const node of this.#world.nodes.values()) {
-      if (node.paused || !node.alive || this.#on(node.id).length > 0) healed.add(node.id);
+    for (const node of nodes) {
       if (node.paused) this.resume(node.id, cause);
-      if (!node.alive) this.restart(node.id, cause);
-      this.#lift(this.#on(node.id), cause);
+      const rejection = node.alive ? undefined : catchRejection(() => this.restart(node.id, cause));
+      if (rejection === undefined) this.#lift(this.#on(node.id), cause);
+      else failures.set(node.id, rejection.message);
     }
-    return [...healed];
+    return finish(failures);
   }
 
   /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
   release(id: NodeId, which: HeldMessageSelector, how: HeldMessageAction, cause?: EventId): number {
-    const node = this.#node(id);
-    if (!node.running)
-      throw new RequestRejectedError(
-        `${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`,
-      );
+    const node = this.#world.node(id);
+    assertRunning(node, 'release held messages');
     return node.release(which, how, cause);
   }
 
   resume(id: NodeId, cause?: EventId): void {
-    const node = this.#node(id);
-    if (!node.paused) throw new RequestRejectedError(`${id} is not paused.`);
+    const node = this.#world.node(id);
+    assertPaused(node);
     node.resume(cause);
-    for (const {
-      id: fault,
-      fault: { type },
-    } of this.#on(id))
-      if (type === 'pause') this.#over(fault, cause);
+    this.#active.endPause(id, cause);
   }
 
-  /** Restarts a node from its own disk. A running node is killed first. */
+  /** Restarts a node from its own disk. A running node is killed first. Throws {@link RequestRejectedError}. */
   restart(id: NodeId, cause?: EventId): void {
-    const node = this.#node(id);
+    const node = this.#world.node(id);
     if (node.alive) this.inject({ type: 'kill', node: id }, cause);
-    const isOver = ({ fault }: Acting): boolean => takesNodeDown(fault) || fault.type === 'pause';
-    const acting = this.#on(id);
-    node.setFaults(acting.filter((one) => !isOver(one)));
+    if (this.refusesWipedDisk && this.#on(id).some(({ fault }) => fault.type === 'wiped-disk'))
+      throw new RequestRejectedError('start-failed', node.refuseToStart(cause));
+    this.#start(node, cause);
+  }
+
+  /** Restarts a node with an empty disk and a new storage id. A running node is stopped first. */
+  replaceDisk(id: NodeId, cause?: EventId): void {
+    const node = this.#world.node(id);
+    if (node.alive) node.stop(cause);
+    node.wipe();
+    this.#start(node, cause);
+  }
+
+  #start(node: SimNode, cause: EventId | undefined): void {
+    const { id } = node;
+    const ended = this.#active.planRestart(id);
+    node.setFaults(this.#on(id).filter((one) => !ended.includes(one)));
     node.start(cause);
-    for (const one of acting) if (isOver(one)) this.#over(one.id, cause);
+    this.#active.restarted(id, ended, cause);
   }
 
   /**
@@ -159,14 +167,13 @@ export class SimulatedFaults {
    * that keeps the node down for a set time.
    */
   wentDown(node: NodeId, cause?: EventId): void {
-    for (const { id, fault, downNs } of this.#on(node))
-      if (fault.type === 'pause') this.#over(id, cause);
-      else if (downNs !== undefined) this.#endAfter(downNs, id);
+    this.#active.endPause(node, cause);
+    for (const { id, downNs } of this.#on(node)) if (downNs !== undefined) this.#endAfter(downNs, id);
   }
 
   /** Ends all faults on a node that was removed. */
   forget(node: NodeId, cause?: EventId): void {
-    for (const { id } of this.#on(node)) this.#over(id, cause);
+    this.#active.forget(node, cause);
   }
 
   /** Applies the active faults that affect a newly added node, before the node starts. */
@@ -181,29 +188,23 @@ export class SimulatedFaults {
     forNs: Nanoseconds | undefined,
     countsDown: boolean,
   ): Acting {
-    const id = this.#world.newId();
-    this.#world.record(
-      createFaultStartedEvent(id, fault, forNs === undefined ? undefined : forNs / 1e6),
-      cause,
-    );
-    const acting: Acting = {
-      id,
-      fault,
+    const forMs = forNs === undefined ? undefined : forNs / 1e6;
+    const acting = this.#active.start(fault, { cause, forMs }, (id) => ({
       downNs: countsDown ? forNs : undefined,
       inbound: isLinkFault(fault) ? inboundOf(id, fault) : undefined,
-      effect: undefined,
-    };
-    this.#acting.set(id, acting);
-    acting.effect = isLinkFault(fault)
-      ? this.#disturb(id, fault)
-      : applyNodeFault(fault, this.#node(fault.node), this.#world, cause);
-    if (forNs !== undefined && !countsDown) this.#endAfter(forNs, id);
+    }));
+    acting.undo = isLinkFault(fault)
+      ? this.#disturb(acting.id, fault)
+      : applyNodeFault(fault, this.#world.node(fault.node), this.#world, cause);
+    if (forNs !== undefined && !countsDown) this.#endAfter(forNs, acting.id);
     return acting;
   }
 
   #endAfter(ns: Nanoseconds, id: FaultId): void {
     this.#world.timeline.after(ns, () => {
-      if (this.#acting.has(id)) this.end(id);
+      const rejection = this.#active.get(id) && catchRejection(() => this.end(id));
+      if (rejection !== undefined)
+        this.#world.record(createOperatorEvent({ kind: 'end-fault', fault: id }, 'lab', rejection));
     });
   }
 
@@ -228,17 +229,9 @@ export class SimulatedFaults {
 
   /** Deactivates the faults, and only then records that they have ended. */
   #lift(faults: readonly Acting[], cause?: EventId): void {
-    for (const { id, effect } of faults) {
-      effect?.();
-      this.#acting.delete(id);
-    }
+    this.#active.deactivate(faults);
     this.#notifyNodes(faults);
-    for (const { id } of faults) this.#world.record({ kind: 'fault-ended', fault: id }, cause);
-  }
-
-  #over(id: FaultId, cause?: EventId): void {
-    this.#acting.get(id)?.effect?.();
-    if (this.#acting.delete(id)) this.#world.record({ kind: 'fault-ended', fault: id }, cause);
+    for (const { id } of faults) this.#active.end(id, cause);
   }
 
   /**
@@ -258,30 +251,27 @@ export class SimulatedFaults {
 
   /** Returns the faults on a node's inbound links. */
   #inboundFaults(node: NodeId): InjectedFault[] {
-    const faults: InjectedFault[] = [];
-    for (const { inbound } of this.#acting.values()) {
-      const fault = inbound?.get(node);
-      if (fault !== undefined) faults.push(fault);
-    }
-    return faults;
+    return this.#active.all.flatMap(({ inbound, ending }) => (ending ? [] : (inbound?.get(node) ?? [])));
   }
 
   #on(node: NodeId): Acting[] {
-    return listFaultsOnNode(this.#acting.values(), node);
+    return this.#active.on(node).filter(({ ending }) => !ending);
   }
+}
 
-  #refusalOn(fault: NodeFault): string | undefined {
-    const { alive, paused } = this.#node(fault.node);
-    const missing = getAbilities({ engine: 'simulation' })[fault.type];
-    return checkFaultPrecondition(fault, { alive, paused, ready: alive }) ?? (missing && `${missing}.`);
+function catchRejection(act: () => void): RequestRejectedError | undefined {
+  try {
+    act();
+    return undefined;
+  } catch (error) {
+    if (error instanceof RequestRejectedError) return error;
+    throw error;
   }
+}
 
-  #node(id: NodeId): SimNode {
-    const node = this.#world.nodes.get(id);
-    if (node === undefined)
-      throw new RequestRejectedError(formatUnknownNodeError(id, [...this.#world.nodes.keys()]));
-    return node;
-  }
+function assertSupported({ type }: NodeFault): void {
+  const missing = getAbilities({ engine: 'simulation' })[type];
+  if (missing !== undefined) throw new RequestRejectedError('not-supported', `${missing}.`);
 }
 
 /**

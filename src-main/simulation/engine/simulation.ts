@@ -1,5 +1,5 @@
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
-import type { Configuration, NodeId } from '../../consensus/replica.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../consensus/configuration.ts';
 import { getPlantedBugByName, mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import {
@@ -10,11 +10,12 @@ import {
 } from '../../consensus/protocols.ts';
 import type { MessageEnvelope } from '../../node/host/ports.ts';
 import { formatEventId } from '../../trace/model/events.ts';
+import { createMissingNodeError } from '../../trace/model/node-preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
+import { compareNodeIds } from '../../trace/model/reducer.ts';
 import type {
   EventId,
   EventPayload,
-  FaultId,
   Nanoseconds,
   SimulatedScenarioSettings,
 } from '../../trace/model/events.ts';
@@ -39,6 +40,8 @@ export class Simulation {
   readonly links: SimulatedLinks;
   readonly streams: RandomStreams;
   readonly nodes = new Map<NodeId, SimNode>();
+  /** The nodes that were removed from `nodes`. */
+  readonly removed = new Map<NodeId, SimNode>();
   readonly clients: SimulatedClients;
   /** All faults of the run, whether from the schedule or from a command. */
   readonly book: SimulatedFaults;
@@ -93,12 +96,17 @@ export class Simulation {
       links: this.links,
       nodes: this.nodes,
       record: this.record,
-      newId: this.#newFaultId,
+      node: this.node,
       version: schedule.version,
     };
     const mayLose = (node: SimNode): boolean => canQuorumSurviveDiskLoss(this.nodes, node, this.votersNeeded);
     this.book = new SimulatedFaults(faultWorld);
-    this.#oldFaults = new LegacyFaults({ ...faultWorld, resolve: this.resolve, mayLose });
+    this.#oldFaults = new LegacyFaults({
+      ...faultWorld,
+      newId: () => this.book.newId(),
+      resolve: this.resolve,
+      mayLose,
+    });
     this.#timetable = new ActionScheduler({
       timeline: this.timeline,
       book: this.book,
@@ -126,7 +134,8 @@ export class Simulation {
       ...(simulated === undefined ? {} : { simulated }),
     });
     const storage = Object.fromEntries(voters.map((id) => [id, `${id}-disk-1`]));
-    for (const id of voters) this.#add(id, createVoterConfiguration(voters, storage)).start();
+    for (const id of voters)
+      this.#add(new SimNode(id, createVoterConfiguration(voters, storage), this.#world)).start();
     for (const plan of clients) this.addClient(plan).start();
     this.#timetable.schedule(actions);
   }
@@ -203,8 +212,12 @@ export class Simulation {
     return voters[(first + Number(ref.slice(1))) % voters.length] ?? ref;
   };
 
-  #faultCount = 0;
-  readonly #newFaultId = (): FaultId => `f${++this.#faultCount}`;
+  /** Returns a node by name. Throws `RequestRejectedError` if it is unknown or was removed. */
+  readonly node = (id: NodeId): SimNode => {
+    const node = this.nodes.get(id);
+    if (node !== undefined) return node;
+    throw createMissingNodeError(id, [...this.nodes.keys()].sort(compareNodeIds), this.removed.has(id));
+  };
 
   #lastLab = { source: 'lab', incarnation: 1, seq: 0, atNs: 0, step: 0 };
 
@@ -236,10 +249,27 @@ export class Simulation {
 
   /** Starts a new node with an empty disk and no configuration, unless a node with that name exists. */
   join(id: NodeId, cause?: EventId): void {
-    if (this.nodes.has(id)) return;
-    const node = this.#add(id, EMPTY_CONFIGURATION);
+    if (!this.nodes.has(id)) this.admit(id).start(cause);
+  }
+
+  /** Adds a new or previously removed node with an empty disk, without starting it. */
+  admit(id: NodeId): SimNode {
+    const known = this.removed.get(id);
+    this.removed.delete(id);
+    known?.wipe();
+    const node = this.#add(known ?? new SimNode(id, EMPTY_CONFIGURATION, this.#world));
     this.book.joined(node);
-    node.start(cause);
+    return node;
+  }
+
+  /** Stops a node gracefully, ends its faults and removes it. */
+  remove(id: NodeId, cause?: EventId): void {
+    const node = this.node(id);
+    if (node.alive) node.stop(cause);
+    this.book.forget(id, cause);
+    this.nodes.delete(id);
+    this.clients.readdress();
+    this.removed.set(id, node);
   }
 
   /** Changes the options of all nodes, including those that start later. */
@@ -248,9 +278,8 @@ export class Simulation {
     for (const node of this.nodes.values()) node.operator({ kind: 'set-options', options: changes }, cause);
   }
 
-  #add(id: NodeId, configuration: Configuration): SimNode {
-    const node = new SimNode(id, configuration, this.#world);
-    this.nodes.set(id, node);
+  #add(node: SimNode): SimNode {
+    this.nodes.set(node.id, node);
     this.clients.readdress();
     return node;
   }

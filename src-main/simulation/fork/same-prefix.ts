@@ -2,13 +2,14 @@
 import { formatEventId, type EventId, type Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 
-const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, body';
+/** Versions word a rejection differently, and older ones record no code, so only its presence is compared. */
+const BODY = "iif(kind = 'operator', json_remove(json_replace(body, '$.refused', 1), '$.refusedCode'), body)";
+const COLUMNS = `source, incarnation, seq, at_ns, step, cause, kind, ${BODY}`;
 /**
  * Older traces do not record routine timer resets, so a replay numbers its events differently. Such a trace is
  * compared without these resets and without event ids.
  */
-const COLUMNS_WITHOUT_IDS =
-  "source, incarnation, at_ns, step, kind, json_remove(body, '$.message', '$.routine')";
+const COLUMNS_WITHOUT_IDS = `source, incarnation, at_ns, step, kind, json_remove(${BODY}, '$.message', '$.routine')`;
 const IS_ROUTINE = "kind = 'timer-armed' AND body ->> '$.routine' IS 1";
 
 /**

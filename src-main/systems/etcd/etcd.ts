@@ -51,6 +51,7 @@ function adaptOptions(options: ProtocolOptions, members: number): ProtocolOption
   } = options;
   if (members < 2)
     throw new RequestRejectedError(
+      'invalid-setup',
       'The lab observes etcd through its messages, so it needs at least 2 nodes.',
     );
   if (
@@ -60,6 +61,7 @@ function adaptOptions(options: ProtocolOptions, members: number): ProtocolOption
     !Number.isInteger(heartbeatMs)
   )
     throw new RequestRejectedError(
+      'invalid-setup',
       `etcd needs whole milliseconds, and an election timeout between ${HEARTBEATS_PER_TIMEOUT_MIN} heartbeats and ${ELECTION_TIMEOUT_MS_MAX / 1000} s. These options have a timeout of ${min} ms and a heartbeat every ${heartbeatMs} ms.`,
     );
   return { ...options, clientSessions: false, electionTimeoutMs: { min, max: 2 * min } };

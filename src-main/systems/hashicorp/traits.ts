@@ -37,6 +37,7 @@ export function adaptHashicorpOptions(
   const min = BASE_TIMEOUT_MS * multiplier;
   if (members < 2)
     throw new RequestRejectedError(
+      'invalid-setup',
       `The lab observes ${name} through its messages, so it needs at least 2 nodes.`,
     );
   const actual = {

@@ -16,13 +16,18 @@ export function resolveUserProgram(command: string, args: readonly string[] = []
   const isPath = command !== path.basename(command) || isFile(command);
   const file = isPath ? path.resolve(command) : findOnPath(command);
   if (file === undefined)
-    throw new RequestRejectedError(`The program ${command} is neither in this folder nor on the PATH.`);
+    throw new RequestRejectedError(
+      'invalid-setup',
+      `The program ${command} is neither in this folder nor on the PATH.`,
+    );
   if (!isFile(file))
     throw new RequestRejectedError(
+      'invalid-setup',
       existsSync(file) ? `${file} is a folder, not a program.` : `The program ${file} does not exist.`,
     );
   if (!isExecutable(file))
     throw new RequestRejectedError(
+      'invalid-setup',
       `${file} is not executable. Run "chmod +x" on it, or name its interpreter first, as in --bin python3 ${path.basename(file)}.`,
     );
   const script = args.find(isFile);
@@ -52,7 +57,10 @@ export function resolveProgramFile(file: string): UserProgram {
   if (interpreter === undefined || isDirect || !isFile(file)) return resolveUserProgram(file);
   const found = findOnPath(interpreter);
   if (found === undefined)
-    throw new RequestRejectedError(`${path.basename(file)} needs ${interpreter}, which is not on the PATH.`);
+    throw new RequestRejectedError(
+      'invalid-setup',
+      `${path.basename(file)} needs ${interpreter}, which is not on the PATH.`,
+    );
   return resolveUserProgram(found, [file]);
 }
 

@@ -140,6 +140,8 @@ type OperatorEvent =
       readonly command: object;
       readonly origin: string;
       readonly refused?: string;
+      /** The code of the rejection. Absent if the command failed for another reason, and in older traces. */
+      readonly refusedCode?: string;
     }
   | {
       readonly kind: 'fault-started';

@@ -2,9 +2,10 @@
  * Tests forks of a simulated scenario. A fork is identical to the original run up to the fork time, and
  * applies the requested changes from then on.
  */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readReplaySource } from '../../../src-main/scenarios/fork.ts';
 import { forkScenario } from '../../../src-main/scenarios/forking/fork-scenario.ts';
@@ -121,6 +122,31 @@ describe('the trace of a simulated scenario', () => {
       .pluck();
     expect(started.get()).toBe('{"version":3}');
     trace.close();
+  }, 60_000);
+
+  it('replays with the old behaviour if version 2 of the simulation recorded it', async () => {
+    const traceFile = path.join(folder, 'released.qlab');
+    const packed = path.resolve(import.meta.dirname, '../../golden/traces/v6-simulated.qlab.gz');
+    writeFileSync(traceFile, gunzipSync(readFileSync(packed)));
+    const trace = openDatabase(traceFile, { readonly: true });
+    const scenario = trace.prepare('SELECT scenario FROM run').pluck().get() as string;
+    trace.close();
+    const header = createRunHeader({
+      title: 'Fork',
+      profile: 'raft-paper',
+      options,
+      nodes: 3,
+      seed: 1,
+      scenario,
+    });
+    const ask = { kind: 'fork-scenario', header } as const;
+    // The fork point is after every step but `end`. A fork throws if an earlier event differs.
+    const second = path.join(folder, 'second.qlab');
+    const once = await forkScenario({ ...ask, traceFile, fork: fork(0.6 * SECOND), file: second });
+    const third = path.join(folder, 'third.qlab');
+    const twice = await forkScenario({ ...ask, traceFile: second, fork: fork(0.62 * SECOND), file: third });
+    expect(once.sameEvents).toBeGreaterThan(200);
+    expect(twice.sameEvents).toBeGreaterThan(once.sameEvents);
   }, 60_000);
 });
 

@@ -16,6 +16,7 @@ import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { takesNodeDown, isLinkFault } from '../../../src-main/trace/model/faults/fault.ts';
+import { simulateSteps } from './simulate-steps.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -155,5 +156,24 @@ describe('a nemesis', () => {
     expect(committed.at(-1)?.voters).toEqual(nodes);
     // Each node is removed, added back as a learner, and promoted to a voter.
     expect(new Set(committed.map((known) => JSON.stringify(known))).size).toBeGreaterThan(2 * lost.length);
+  });
+});
+
+describe('a simulated nemesis', () => {
+  it('draws only faults that the simulation supports', async () => {
+    const weights = '{ full-disk: 5, failing-sync: 5, lost-disk: 1, slow-disk: 1 }';
+    const { failure, events } = await simulateSteps(
+      'options: { electionTimeoutMs: { min: 150, max: 300 } }',
+      `nemesis: { for: 6s, every: { min: 100ms, max: 200ms }, weights: ${weights}, stable: healed }`,
+    );
+    expect(failure).toBeNull();
+    expect(events.filter((event) => 'refused' in event)).toEqual([]);
+    const types = new Set(events.flatMap((event) => (event.kind === 'fault-started' ? event.type : [])));
+    expect([...types].sort()).toEqual(['slow-disk', 'wiped-disk']);
+  });
+
+  it('is rejected if the simulation supports none of its faults', async () => {
+    const { failure } = await simulateSteps('nemesis: { for: 1s, weights: { full-disk: 1 } }');
+    expect(failure).toMatch(/does not support full-disk.*code: not-supported/);
   });
 });

@@ -197,7 +197,7 @@ describe('a simulated cluster with injected faults', () => {
     stage.book.inject({ type: 'pause', node: 'n2' });
     stage.book.inject({ type: 'clock-freeze', node: 'n3' });
     stage.book.inject({ type: 'partition', links: ['n1>n3'] });
-    expect(stage.book.endAll().sort()).toEqual(['n1', 'n1>n3', 'n2', 'n3']);
+    expect(stage.book.endAll().healed.toSorted()).toEqual(['n1', 'n1>n3', 'n2', 'n3']);
     expect(stage.book.acting).toEqual([]);
     expect([...stage.simulation.nodes.values()].every((node) => node.running)).toBe(true);
     const after = stage.during(() => stage.advance(2_000));

@@ -29,7 +29,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'process-resumed': { by: 'lab', says: '' },
   operator: {
     by: 'lab, node',
-    says: 'A command was issued. `origin` is the window, console, scenario or command line. In a forked run, the first command is `fork`',
+    says: 'A command was issued. `origin` is the window, console, scenario or command line. In a forked run, the first command is `fork`. A rejection has a message and a [code](scenarios.md#rejections)',
   },
   'fault-started': {
     by: 'lab',

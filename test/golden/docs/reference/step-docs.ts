@@ -44,8 +44,8 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
     says: 'names an operation, or names a fault for use in `heal: cut`, `cut is over` and `during: cut`',
   },
   refused: {
-    examples: ['refused: expected', 'refused: allowed', 'refused: "is down"'],
-    says: 'expects the step to be rejected (`expected`), tolerates a rejection (`allowed`), or expects a rejection whose message contains the given text. The rejection is recorded in the trace',
+    examples: ['refused: expected', 'refused: allowed', 'refused: node-down', 'refused: "is down"'],
+    says: 'expects the step to be rejected (`expected`), tolerates a rejection (`allowed`), or expects a rejection with the given [code](#rejections) or text. The rejection is recorded in the trace',
   },
   system: {
     examples: ['system: lab', 'system: [lab, etcd]'],

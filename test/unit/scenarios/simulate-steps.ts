@@ -1,0 +1,26 @@
+/** Runs scenario steps in the simulation, without a trace file. */
+import { createInitialNodeIds } from '../../../src-main/scenarios/language/names.ts';
+import { readProfile, resolveProfileOptions } from '../../../src-main/scenarios/profile.ts';
+import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
+import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
+
+/** Runs the steps, each written as YAML, on three Raft nodes. n1 leads, and no election timer fires. */
+export async function simulateSteps(...steps: string[]) {
+  const all = ['campaign: n1', 'wait: n1 is leader', 'wait: everybody is caught up', ...steps, 'end: run'];
+  const scenario = parseScenario(
+    'steps.yaml',
+    `{ format: quorum-lab/scenario, version: 1, title: Steps, cluster: { nodes: 3, profile: raft-paper, awaitLeader: false },
+    steps: [${all.map((step) => `{ ${step} }`).join(', ')}] }`,
+  );
+  const options = resolveProfileOptions(readProfile('raft-paper'), {
+    electionTimeoutMs: { min: 600_000, max: 600_000 },
+  });
+  const events: TraceEvent[] = [];
+  const run = new VirtualTimeScenarioRun(
+    { scenario, nodes: createInitialNodeIds(3), options, seed: 1 },
+    (event) => events.push(event),
+  );
+  const { performed } = await run.perform();
+  return { ...performed, events, cluster: run.cluster };
+}
