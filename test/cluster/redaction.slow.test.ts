@@ -17,7 +17,7 @@ const scenarios = new ScenarioFolder();
 const folder = new ExchangeFolder();
 afterAll(() => [scenarios, folder].forEach((one) => one.remove()));
 
-/** A marker looks like an ordinary word, so that no rule about the shape of a text removes it by luck. */
+/** A marker looks like an ordinary word, so that no rule about the shape of a text happens to remove it. */
 const findMarkers = (text: string): string[] => [...new Set(text.match(/zqxj[a-z]*/gi))].sort();
 
 /** Returns the text of a file, with embedded images and the compressed parts of a replay page decoded. */

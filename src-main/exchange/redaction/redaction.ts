@@ -36,7 +36,7 @@ const SENTENCE_LENGTH_MAX = 1_000;
 /** Matches the client names that Quorum Lab generates. */
 const OWN_CLIENT = /^(c\d{1,6}|console|probe|load|system)$/;
 const REDACTED_TITLE = 'Redacted trace';
-const REDACTED_PROGRAM = 'program';
+const REDACTED_PROGRAM = 'redacted-program';
 const FAULT_ID = /^[a-z]\d{1,9}$/;
 /** Matches a word that looks like a path, a mail address, a host name, or an IP address. */
 const ADDRESS =
