@@ -214,8 +214,3 @@ function chooseReference(isZoned: readonly boolean[], aheadUs: readonly number[]
     .sort((a, b) => a.ahead - b.ahead);
   return inOrder[Math.floor((inOrder.length - 1) / 2)]?.server ?? 0;
 }
-
-/** Formats a time, such as `2024-05-01 10:00:03 UTC`. */
-export function formatUtcTime(us: number): string {
-  return `${new Date(us / 1_000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
-}

@@ -2,6 +2,7 @@
  * The first pass over a cluster's logs, which determines who wrote them, their clock offsets, the leaders,
  * and what is missing.
  */
+import { formatUtcTime } from '../../text/utc-time.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
 import { ExchangeError } from '../common/output-file.ts';
@@ -13,7 +14,7 @@ import {
   type CauseOccurrence,
 } from './causes.ts';
 import { correctClockSteps } from './clock-steps.ts';
-import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
+import { alignClocks, toCommonClock, type ServerClock } from './clocks.ts';
 import { findLogGaps, type LogGap } from './log-gaps.ts';
 import { findContradictions, type Contradiction } from './contradictions.ts';
 import { verifyLeaderClaims } from './leader-claims.ts';

@@ -2,8 +2,9 @@
  * Builds the notes for a run imported from logs: which logs are missing or incomplete, and how far the clocks
  * were off.
  */
+import { formatUtcTime } from '../../text/utc-time.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import { formatUtcTime, toCommonClock, type ClockOffset, type ServerClock } from './clocks.ts';
+import { toCommonClock, type ClockOffset, type ServerClock } from './clocks.ts';
 import { findSkippedHour } from './daylight-saving.ts';
 import type { LogGap } from './log-gaps.ts';
 import type { ClockStep } from './log-line.ts';
