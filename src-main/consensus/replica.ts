@@ -134,7 +134,12 @@ export interface SnapshotMetadata {
  */
 export type StateMachineRequest =
   /** Saves a durable image of the current state, which corresponds to `index`. */
-  | { readonly kind: 'save-snapshot'; readonly index: LogIndex }
+  | {
+      readonly kind: 'save-snapshot';
+      readonly index: LogIndex;
+      /** The older images that are being sent to other nodes, and must not be deleted. */
+      readonly sending?: readonly LogIndex[];
+    }
   /** Reads at most `bytesMax` bytes of the snapshot image at `index`. */
   | {
       readonly kind: 'read-chunk';

@@ -5,7 +5,6 @@ import type {
   Milliseconds,
   NodeId,
   SnapshotMetadata,
-  Term,
 } from './replica.ts';
 
 export interface IncomingSnapshot {
@@ -45,9 +44,8 @@ export function appendChunk(incoming: IncomingSnapshot, offset: number, data: Ui
   return true;
 }
 
-export interface OutgoingSnapshot {
-  readonly index: LogIndex;
-  readonly term: Term;
+export interface OutgoingSnapshot<Metadata extends SnapshotMetadata = SnapshotMetadata> {
+  readonly mark: Metadata;
   /** The offset of the next chunk to send. */
   offset: number;
   /**
@@ -55,6 +53,34 @@ export interface OutgoingSnapshot {
    * being read or in flight.
    */
   busySince: Milliseconds | null;
+}
+
+/** The parts of a replica's state that decide which snapshots it can send. */
+interface SnapshotSender {
+  readonly snapshot: SnapshotMetadata | null;
+  readonly log: { readonly start: { readonly index: LogIndex } };
+  readonly restartsSnapshotTransfers: boolean;
+}
+
+/**
+ * True if finishing the transfer lets the receiver catch up, because the sender's log still continues from
+ * that snapshot. Switching to each newer snapshot would starve a receiver behind a slow link.
+ */
+export function canFinishTransfer(sender: SnapshotSender, { mark }: OutgoingSnapshot): boolean {
+  if (mark.index === sender.snapshot?.index) return true;
+  return !sender.restartsSnapshotTransfers && mark.index >= sender.log.start.index;
+}
+
+/** Returns the request to save a snapshot, which names the images that transfers in progress still read. */
+export function requestSave(
+  sender: SnapshotSender,
+  index: LogIndex,
+  transfers: Iterable<OutgoingSnapshot | null>,
+): StateMachineRequest {
+  const sending = [...transfers].flatMap((outgoing) =>
+    outgoing !== null && canFinishTransfer(sender, outgoing) ? [outgoing.mark.index] : [],
+  );
+  return sending.length === 0 ? { kind: 'save-snapshot', index } : { kind: 'save-snapshot', index, sending };
 }
 
 /** Marks the transfer as busy and returns the request that reads its next chunk. */
@@ -65,7 +91,7 @@ export function requestNextChunk(
   now: Milliseconds,
 ): StateMachineRequest {
   outgoing.busySince = now;
-  return { kind: 'read-chunk', index: outgoing.index, offset: outgoing.offset, bytesMax, peer };
+  return { kind: 'read-chunk', index: outgoing.mark.index, offset: outgoing.offset, bytesMax, peer };
 }
 
 /** True if no chunk is pending, or if the pending chunk has timed out and should be sent again. */

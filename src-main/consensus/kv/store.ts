@@ -115,3 +115,11 @@ export class KeyValueStore {
     return outcome;
   }
 }
+
+/** Returns why a received image is not a valid snapshot at entry `index`, or undefined if it is one. */
+export function validateSnapshotImage(index: LogIndex, parts: readonly Uint8Array[]): string | undefined {
+  const trial = new KeyValueStore();
+  const flaw = trial.restore(parts);
+  if (flaw !== undefined || trial.applied === index) return flaw;
+  return `the snapshot is at entry ${trial.applied}, but entry ${index} was expected`;
+}

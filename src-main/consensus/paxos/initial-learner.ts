@@ -21,9 +21,10 @@ type Own = 'options' | 'rules' | 'proposer';
  * @throws Error that names the row if the persisted state is corrupt.
  */
 export function createLearnerState(
-  { id, applied, now, configuration, storageId, random, bug, rows }: ReplicaConfig<unknown, string>,
+  config: ReplicaConfig<unknown, string>,
   quorums: QuorumSizes,
 ): Omit<LearnerState, Own> {
+  const { id, applied, now, configuration, storageId, random, bug, rows } = config;
   const flaw = validateConfiguration(configuration);
   if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
   for (const voter of configuration.voters) parseNodeNumber(voter);
@@ -57,6 +58,7 @@ export function createLearnerState(
     incoming: null,
     sending: new Map(),
     savingSnapshot: 0,
+    restartsSnapshotTransfers: config.restartsSnapshotTransfers ?? false,
     out: createEffectBuffer(),
   };
 }

@@ -119,9 +119,11 @@ export interface LearnerState {
   asked: { readonly of: NodeId; at: Milliseconds } | null;
   incoming: IncomingPaxosSnapshot | null;
   /** Snapshots that are being sent, by recipient. */
-  readonly sending: Map<NodeId, OutgoingSnapshot>;
+  readonly sending: Map<NodeId, OutgoingSnapshot<PaxosSnapshotMetadata>>;
   /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
+  /** See `ReplicaConfig`. */
+  readonly restartsSnapshotTransfers: boolean;
 
   readonly out: EffectBuffer;
 }

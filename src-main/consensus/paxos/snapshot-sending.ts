@@ -4,7 +4,7 @@
  */
 import { invariant } from '../invariant.ts';
 import type { StateMachineResponse, NodeId } from '../replica.ts';
-import { shouldSendChunk, requestNextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
+import { canFinishTransfer, shouldSendChunk, requestNextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LearnerState } from './learner-state.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 
@@ -16,13 +16,11 @@ export function sendSnapshot(learner: LearnerState, peer: NodeId): void {
   const { snapshot, sending, now, options } = learner;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
   let outgoing = sending.get(peer);
-  if (outgoing?.index === snapshot.index && !shouldSendChunk(outgoing, now, options.electionTimeoutMs.min))
-    return;
-  if (outgoing?.index !== snapshot.index) {
-    outgoing = { index: snapshot.index, term: snapshot.term, offset: 0, busySince: null };
+  if (outgoing === undefined || !canFinishTransfer(learner, outgoing)) {
+    outgoing = { mark: snapshot, offset: 0, busySince: null };
     sending.set(peer, outgoing);
     recordSnapshotStage(learner, peer, outgoing, 'sending');
-  }
+  } else if (!shouldSendChunk(outgoing, now, options.electionTimeoutMs.min)) return;
   askForChunk(learner, peer, outgoing);
 }
 
@@ -34,13 +32,13 @@ export function handleSnapshotChunkRead(
   learner: LearnerState,
   answer: Extract<StateMachineResponse, { kind: 'chunk' | 'chunk-gone' }>,
 ): void {
-  const { snapshot, sending, id, promise: term } = learner;
+  const { sending, id, promise: term } = learner;
   const { peer: to } = answer;
   const outgoing = sending.get(to);
-  if (outgoing?.index !== answer.index) return;
-  if (snapshot?.index !== answer.index || answer.kind === 'chunk-gone') {
-    // The snapshot being sent has been replaced by a newer one, or is about to be. Abandon the transfer: the
-    // peer will ask again if it still needs a snapshot.
+  if (outgoing?.mark.index !== answer.index) return;
+  if (!canFinishTransfer(learner, outgoing) || answer.kind === 'chunk-gone') {
+    // The log no longer continues from this snapshot, or its image is gone. Abandon the transfer: the peer
+    // will ask again if it still needs a snapshot.
     sending.delete(to);
     recordSnapshotStage(
       learner,
@@ -53,7 +51,7 @@ export function handleSnapshotChunkRead(
   }
   const { offset, data, total } = answer;
   if (offset !== outgoing.offset) return;
-  const { index: lastIndex, term: lastTerm, hash, configuration, ballot } = snapshot;
+  const { index: lastIndex, term: lastTerm, hash, configuration, ballot } = outgoing.mark;
   const body = { lastIndex, lastTerm, hash, configuration, ballot, offset, data, total };
   learner.out.send.push({ type: 'InstallSnapshot', from: id, to, term, body });
 }
@@ -64,7 +62,7 @@ export function handleInstallSnapshotReply(
 ): void {
   const { lastIndex, next, installed, reason } = body;
   const outgoing = learner.sending.get(from);
-  if (outgoing?.index !== lastIndex) return;
+  if (outgoing?.mark.index !== lastIndex) return;
   if (installed || reason !== undefined) {
     learner.sending.delete(from);
     recordSnapshotStage(learner, from, outgoing, installed ? 'sent' : 'abandoned', reason);
@@ -81,13 +79,14 @@ export function handleInstallSnapshotReply(
 }
 
 function recordSnapshotStage(
-  { out, snapshot }: LearnerState,
+  learner: LearnerState,
   peer: NodeId,
-  { index, term }: OutgoingSnapshot,
+  outgoing: OutgoingSnapshot,
   stage: 'sending' | 'sent' | 'abandoned',
   reason?: string,
 ): void {
-  const hash = snapshot?.index === index ? snapshot.hash : 0;
+  const { index, term } = outgoing.mark;
+  const hash = canFinishTransfer(learner, outgoing) ? outgoing.mark.hash : 0;
   const transition = { kind: 'snapshot', stage, index, term, hash, peer } as const;
-  out.transitions.push(reason === undefined ? transition : { ...transition, reason });
+  learner.out.transitions.push(reason === undefined ? transition : { ...transition, reason });
 }

@@ -3,7 +3,7 @@
  * if the sender has compacted the slots that it needs.
  */
 import type { LogIndex, StateMachineResponse, NodeId, Term } from '../replica.ts';
-import { createIncomingSnapshot, isSameSnapshot, appendChunk } from '../snapshot-chunks.ts';
+import { createIncomingSnapshot, isSameSnapshot, appendChunk, requestSave } from '../snapshot-chunks.ts';
 import { formatBallot } from './ballots.ts';
 import { extendChosenPrefix } from './learner.ts';
 import {
@@ -49,7 +49,7 @@ function save(learner: LearnerState): void {
   // latter happens when it is about to restore a snapshot from another node.
   if (learner.savingSnapshot > 0 || learner.applied <= learner.log.start.index) return;
   learner.savingSnapshot = learner.applied;
-  learner.out.machine.push({ kind: 'save-snapshot', index: learner.applied });
+  learner.out.machine.push(requestSave(learner, learner.applied, learner.sending.values()));
 }
 
 /** Called when a snapshot is durable. Compacts the log, but keeps recent entries for lagging nodes. */

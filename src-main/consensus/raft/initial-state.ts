@@ -69,6 +69,7 @@ export function createRaftState(config: RaftConfig): RaftState {
     lastReadContext: 0,
     incoming: null,
     savingSnapshot: 0,
+    restartsSnapshotTransfers: config.restartsSnapshotTransfers ?? false,
     out: createEffectBuffer(),
     metaChanged: false,
   };

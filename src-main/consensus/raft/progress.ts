@@ -3,7 +3,7 @@
  * follower is in the probe, replicate or snapshot state, and has a window of unacknowledged messages.
  */
 import type { OutgoingSnapshot } from '../snapshot-chunks.ts';
-import type { LogIndex, Milliseconds, NodeId, FollowerProgressState, Term } from '../replica.ts';
+import type { LogIndex, Milliseconds, NodeId, FollowerProgressState, SnapshotMetadata } from '../replica.ts';
 
 /** An AppendEntries message that carries entries and has not been acknowledged yet. */
 interface InFlightMessage {
@@ -77,10 +77,10 @@ export function enterReplicateState(progress: ReplicationProgress): void {
   clearInFlight(progress);
 }
 
-export function enterSnapshotState(progress: ReplicationProgress, index: LogIndex, term: Term): void {
+export function enterSnapshotState(progress: ReplicationProgress, mark: SnapshotMetadata): void {
   progress.state = 'snapshot';
   progress.probeSent = false;
-  progress.sending = { index, term, offset: 0, busySince: null };
+  progress.sending = { mark, offset: 0, busySince: null };
   clearInFlight(progress);
 }
 

@@ -3,7 +3,7 @@
  * follower requests.
  */
 import type { StateMachineResponse } from '../replica.ts';
-import { shouldSendChunk, requestNextChunk } from '../snapshot-chunks.ts';
+import { canFinishTransfer, shouldSendChunk, requestNextChunk } from '../snapshot-chunks.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import { enterProbeState, enterSnapshotState, type ReplicationProgress } from './progress.ts';
 import {
@@ -21,7 +21,7 @@ import { sendTimeoutNowIfCaughtUp } from './transfer.ts';
 export function sendSnapshot(raft: RaftState, progress: ReplicationProgress): void {
   const { snapshot } = raft;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
-  enterSnapshotState(progress, snapshot.index, snapshot.term);
+  enterSnapshotState(progress, snapshot);
   emitFollowerProgressTransition(raft, progress);
   recordSnapshotStage(raft, progress, 'sending');
   askForChunk(raft, progress);
@@ -44,10 +44,10 @@ export function handleSnapshotChunkRead(
   answer: Extract<StateMachineResponse, { kind: 'chunk' | 'chunk-gone' }>,
 ): void {
   const progress = raft.progress.get(answer.peer);
-  const { snapshot } = raft;
-  if (progress?.sending?.index !== answer.index) return;
-  if (snapshot?.index !== answer.index) {
-    // A newer snapshot has replaced the one being sent, so restart the transfer.
+  if (progress?.sending?.mark.index !== answer.index) return;
+  const isReplaced = answer.kind === 'chunk-gone' && answer.index !== raft.snapshot?.index;
+  if (isReplaced || !canFinishTransfer(raft, progress.sending)) {
+    // Only the latest snapshot can still help the follower, so restart the transfer.
     sendSnapshot(raft, progress);
     return;
   }
@@ -59,7 +59,7 @@ export function handleSnapshotChunkRead(
   }
   const { offset, data, total } = answer;
   if (offset !== progress.sending.offset) return;
-  const { index: lastIndex, term: lastTerm, hash, configuration } = snapshot;
+  const { index: lastIndex, term: lastTerm, hash, configuration } = progress.sending.mark;
   const body = { lastIndex, lastTerm, hash, configuration, offset, data, total, round: raft.round };
   raft.out.send.push({ type: 'InstallSnapshot', from: raft.id, to: answer.peer, term: raft.term, body });
 }
@@ -76,7 +76,7 @@ export function handleInstallSnapshotReply(raft: RaftState, message: InstallSnap
     return;
   }
   const { sending } = progress;
-  if (sending?.index !== lastIndex) return;
+  if (sending?.mark.index !== lastIndex) return;
   if (reason !== undefined) recordSnapshotStage(raft, progress, 'abandoned', reason);
   sending.offset = next;
   askForChunk(raft, progress);
@@ -84,9 +84,9 @@ export function handleInstallSnapshotReply(raft: RaftState, message: InstallSnap
 
 function finish(raft: RaftState, progress: ReplicationProgress, lastIndex: number): void {
   const { match } = progress;
-  if (progress.sending?.index === lastIndex) recordSnapshotStage(raft, progress, 'sent');
+  if (progress.sending?.mark.index === lastIndex) recordSnapshotStage(raft, progress, 'sent');
   if (lastIndex <= raft.log.lastIndex) updateMatchIndex(raft, progress, lastIndex);
-  if (progress.state === 'snapshot' && progress.sending?.index === lastIndex) enterProbeState(progress);
+  if (progress.state === 'snapshot' && progress.sending?.mark.index === lastIndex) enterProbeState(progress);
   emitFollowerProgressTransition(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
@@ -101,8 +101,8 @@ function recordSnapshotStage(
   reason?: string,
 ): void {
   if (sending === null) return;
-  const { index, term } = sending;
-  const hash = raft.snapshot?.index === index ? raft.snapshot.hash : 0;
+  const { index, term } = sending.mark;
+  const hash = canFinishTransfer(raft, sending) ? sending.mark.hash : 0;
   raft.out.transitions.push({
     kind: 'snapshot',
     stage,

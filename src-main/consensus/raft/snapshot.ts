@@ -4,6 +4,7 @@ import {
   createIncomingSnapshot,
   isSameSnapshot,
   appendChunk,
+  requestSave,
   type IncomingSnapshot,
 } from '../snapshot-chunks.ts';
 import { followLeader } from './append.ts';
@@ -47,7 +48,8 @@ function save(raft: RaftState): void {
   // latter happens when it is about to restore a snapshot from the leader.
   if (raft.savingSnapshot > 0 || raft.applied <= raft.log.start.index) return;
   raft.savingSnapshot = raft.applied;
-  raft.out.machine.push({ kind: 'save-snapshot', index: raft.applied });
+  const transfers = [...raft.progress.values()].map(({ sending }) => sending);
+  raft.out.machine.push(requestSave(raft, raft.applied, transfers));
 }
 
 /**

@@ -83,7 +83,7 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
   const title = wrapText(figure.title, SIZE.title, inner);
   write(title, width / 2, MARGIN + 7, SIZE.title, 'middle');
   let top = MARGIN + title.length * LINE + 4;
-  const hasLegend = kind !== 'boxes' && series.some(({ name }) => name !== '' && name !== 'all trials');
+  const hasLegend = kind !== 'boxes' && figure.isUndivided !== true && series.some(({ name }) => name !== '');
   if (hasLegend) top = drawLegend(sheet, figure, penOf, top, inner) + 4;
 
   const { xAxis, yAxis } = chooseAxes(figure);

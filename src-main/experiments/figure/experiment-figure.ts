@@ -80,10 +80,11 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   });
   const { title = measure, unit = '' } = results.measures.find(({ id }) => id === measure) ?? {};
   const quantity = withUnit(title, unit);
-  const head = { title: results.title, kind };
   const note = (marks: string): string => `${marks}${describeSamples(samples, results)}`;
 
   const parameter = kind === 'parameter' ? findNumericParameter(points) : undefined;
+  const isUndivided = points.every(({ labels }) => Object.keys(labels).every((name) => name === parameter?.name));
+  const head = { title: results.title, kind, isUndivided };
   if (parameter) {
     const xLabel = withUnit(toAxisLabel(parameter.name), parameter.unit);
     const series = buildParameterSeries(samples, parameter.name, measure);

@@ -45,6 +45,8 @@ export interface Figure {
   /** Explains the marks and states the size of the sample. */
   readonly note: string;
   readonly series: readonly FigureSeries[];
+  /** Set if the only series holds all the data, so that a legend would add nothing. */
+  readonly isUndivided?: boolean;
   readonly categories?: readonly string[];
   /** For lines and dots: the y axis becomes logarithmic if the values span a wide range. */
   readonly allowsLogScale?: boolean;

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
-import { readStoredScenario } from '../../scenarios/scenario.ts';
+import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
 import type { Experiment } from './experiment.ts';
 
 /**
@@ -48,17 +48,22 @@ export function hashExperimentInputs(
 }
 
 /**
- * True if these scenario texts parse to the same scenarios as the experiment's. The texts can differ because
- * the first release wrote `30.0` as `30`.
+ * True if these scenario texts give the same trials as the experiment's. They may differ in their titles,
+ * descriptions, groups and comments, and in how they write a number: the first release wrote `30.0` as `30`.
  */
 export function hasEquivalentScenarios({ points }: Experiment, texts: readonly string[]): boolean {
   return (
     texts.length === points.length &&
     points.every(({ text }, at) => {
-      const [now, before] = [text, texts[at] ?? ''].map((one) => readStoredScenario(`point ${at}`, one));
+      const [now, before] = [text, texts[at] ?? ''].map((one) => withoutProse(readStoredScenario(`point ${at}`, one)));
       return isDeepStrictEqual(now, before);
     })
   );
+}
+
+function withoutProse(scenario: Scenario): Scenario {
+  const stage = scenario.stage && { stage: { ...scenario.stage, hint: '', section: '' } };
+  return { ...scenario, ...stage, title: '', description: '', group: '' };
 }
 
 function inOrder(options: ProtocolOptions): Readonly<Record<string, unknown>> {

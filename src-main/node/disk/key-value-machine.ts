@@ -1,5 +1,5 @@
 import { mkdirSync } from 'node:fs';
-import { KeyValueStore } from '../../consensus/kv/store.ts';
+import { KeyValueStore, validateSnapshotImage } from '../../consensus/kv/store.ts';
 import type { AppliedEntry } from '../../consensus/kv/store.ts';
 import type { SessionRecord } from '../../consensus/kv/sessions.ts';
 import type { Entry, LogIndex } from '../../consensus/replica.ts';
@@ -113,12 +113,12 @@ export class KeyValueStateMachine implements StateMachine {
     return this.#store.read(data);
   }
 
-  saveSnapshot(index: LogIndex): number {
+  saveSnapshot(index: LogIndex, sending: readonly LogIndex[] = []): number {
     if (index !== this.applied)
       throw new Error(
         `a snapshot at entry ${index} was requested, but the state machine is at entry ${this.applied}`,
       );
-    return this.#snapshots.keep(index, [this.#store.image()]);
+    return this.#snapshots.keep(index, [this.#store.image()], sending);
   }
 
   readChunk(
@@ -130,13 +130,9 @@ export class KeyValueStateMachine implements StateMachine {
   }
 
   keepSnapshot(index: LogIndex, parts: readonly Uint8Array[]): string | undefined {
-    const trial = new KeyValueStore();
-    const flaw = trial.restore(parts);
-    if (flaw !== undefined) return flaw;
-    if (trial.applied !== index)
-      return `the snapshot is at entry ${trial.applied}, but entry ${index} was expected`;
-    this.#snapshots.keep(index, parts);
-    return undefined;
+    const flaw = validateSnapshotImage(index, parts);
+    if (flaw === undefined) this.#snapshots.keep(index, parts);
+    return flaw;
   }
 
   restoreSnapshot(index: LogIndex): number {

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LogIndex } from '../../consensus/replica.ts';
 import { DamagedDiskError, createWriteError } from './disk-errors.ts';
+import { selectObsoleteSnapshots } from './obsolete-snapshots.ts';
 import {
   readSnapshotFile,
   readSnapshotSlice,
@@ -12,14 +13,12 @@ import {
 import { syncFolder } from './sync-folder.ts';
 
 const namePattern = /^snapshot-(\d+)\.bin$/;
-const imagesKept = 2;
 const snapshotRemedy =
   "The node was stopped, because this snapshot is its only copy of the compacted entries. Restore the node's folder from a copy made while it was stopped. Alternatively, start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
 
 /**
- * Manages a node's snapshot files, named `snapshot-<index>.bin`. It keeps the latest two and the one that the
- * log depends on. It also keeps any snapshot that is ahead of the state machine, because that one came from a
- * leader and has yet to be restored. A slow link can deliver several such snapshots at once.
+ * Manages a node's snapshot files, named `snapshot-<index>.bin`. Besides the latest ones, it keeps
+ * the snapshot that the log depends on, and those that are being sent.
  */
 export class SnapshotFolder {
   readonly #folder: string;
@@ -51,14 +50,15 @@ export class SnapshotFolder {
   /**
    * Stores a snapshot durably and returns the size of its image in bytes.
    *
+   * @param sending The snapshots that are being sent to other nodes.
    * @throws Error if the write fails. The process must then exit.
    */
-  keep(index: LogIndex, parts: readonly Uint8Array[]): number {
+  keep(index: LogIndex, parts: readonly Uint8Array[], sending: readonly LogIndex[] = []): number {
     const bytes = this.#write(index, parts);
     if (!this.#indexes.includes(index)) this.#indexes.push(index);
     this.#indexes.sort((left, right) => left - right);
     this.#verified.add(index);
-    this.#removeOld();
+    this.#removeOld(sending);
     return bytes;
   }
 
@@ -111,13 +111,9 @@ export class SnapshotFolder {
     }
   }
 
-  #removeOld(): void {
-    const { length } = this.#indexes;
-    const reliedOn = this.#reliedOn();
-    const old = this.#indexes
-      .slice(0, Math.max(0, length - imagesKept))
-      .filter((index) => index !== reliedOn && index <= this.#applied());
-    for (const index of old) {
+  #removeOld(sending: readonly LogIndex[]): void {
+    const needed = new Set([this.#reliedOn(), ...sending]);
+    for (const index of selectObsoleteSnapshots(this.#indexes, this.#applied(), (one) => needed.has(one))) {
       rmSync(this.#fileOf(index), { force: true });
       this.#indexes.splice(this.#indexes.indexOf(index), 1);
       this.#verified.delete(index);

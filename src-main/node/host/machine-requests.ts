@@ -15,7 +15,7 @@ export function executeStateMachineRequest(
   switch (kind) {
     case 'save-snapshot': {
       if (failpoints.armed) failpoints.pass({ at: 'save', index });
-      const bytes = machine.saveSnapshot(index);
+      const bytes = machine.saveSnapshot(index, request.sending);
       if (failpoints.armed) failpoints.pass({ at: 'saved', index });
       return { kind: 'snapshot-saved', index, bytes };
     }

@@ -93,9 +93,9 @@ export interface StateMachine {
   read(data: string): StateMachineResult;
   /**
    * Saves a durable image of the current state and returns its size in bytes. The same state produces the
-   * same bytes on every node.
+   * same bytes on every node. Older images may be deleted, except those in `sending`.
    */
-  saveSnapshot(index: LogIndex): number;
+  saveSnapshot(index: LogIndex, sending?: readonly LogIndex[]): number;
   /**
    * Reads at most `bytesMax` bytes of the image at `index`, starting at `offset`. Returns undefined if the
    * image no longer exists.

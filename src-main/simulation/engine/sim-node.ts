@@ -221,6 +221,7 @@ export class SimNode implements ConnectionTarget {
       applied: machine.applied,
       random: streams.of(`replica ${this.id}`, of),
       now: this.#time.now(),
+      restartsSnapshotTransfers: this.#world.version < 3,
       ...(bug === undefined ? undefined : { bug }),
     });
     const network = new VirtualNetwork(this.id, links, isNode, receive);

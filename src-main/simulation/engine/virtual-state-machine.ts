@@ -1,10 +1,9 @@
-import { KeyValueStore } from '../../consensus/kv/store.ts';
+import { KeyValueStore, validateSnapshotImage } from '../../consensus/kv/store.ts';
 import type { Entry, LogIndex } from '../../consensus/replica.ts';
+import { selectObsoleteSnapshots } from '../../node/disk/obsolete-snapshots.ts';
 import type { Failpoints } from '../../node/host/failpoints.ts';
 import type { StateMachine, StateMachineResult } from '../../node/host/ports.ts';
 import type { VirtualDisk } from './virtual-disk.ts';
-
-const IMAGES_KEPT = 2;
 
 /**
  * The part of a simulated state machine that survives a restart: the durable snapshots and the stored state.
@@ -86,9 +85,9 @@ export class VirtualStateMachine implements StateMachine {
     return this.#stored.store.read(data);
   }
 
-  saveSnapshot(index: LogIndex): number {
+  saveSnapshot(index: LogIndex, sending: readonly LogIndex[] = []): number {
     const image = this.#stored.store.image();
-    this.#keep(index, image);
+    this.#keep(index, image, sending);
     return image.length;
   }
 
@@ -103,7 +102,7 @@ export class VirtualStateMachine implements StateMachine {
   }
 
   keepSnapshot(index: LogIndex, parts: readonly Uint8Array[]): string | undefined {
-    const flaw = new KeyValueStore().restore(parts);
+    const flaw = validateSnapshotImage(index, parts);
     if (flaw === undefined) this.#keep(index, concatenate(parts));
     return flaw;
   }
@@ -116,16 +115,12 @@ export class VirtualStateMachine implements StateMachine {
     return image.length;
   }
 
-  /**
-   * Stores a snapshot image and deletes the oldest ones. A few older images are kept for snapshot transfers
-   * in progress. An image that is newer than the applied state is kept until it has been restored.
-   */
-  #keep(index: LogIndex, image: Uint8Array): void {
+  /** Stores a snapshot image and deletes the obsolete ones. */
+  #keep(index: LogIndex, image: Uint8Array, sending: readonly LogIndex[] = []): void {
     const { images, store } = this.#stored;
     images.set(index, image);
-    if (images.size <= IMAGES_KEPT) return;
-    const oldest = Math.min(...images.keys());
-    if (oldest < this.#disk.oldestNeeded && oldest <= store.applied) images.delete(oldest);
+    const isNeeded = (one: LogIndex): boolean => one >= this.#disk.oldestNeeded || sending.includes(one);
+    for (const old of selectObsoleteSnapshots(images.keys(), store.applied, isNeeded)) images.delete(old);
   }
 }
 

@@ -56,10 +56,10 @@ const MISSED = new RegExp(`Property '"?${ID}"?' is missing`);
  */
 const DECLARED = path.join(import.meta.dirname, 'declared-fixed-leader.ts');
 const DECLARATION = `
-import type { Timers } from '../../../src-main/consensus/protocol-definition.ts';
+import type { TimerSettings } from '../../../src-main/consensus/protocol-definition.ts';
 declare module '../../../src-main/consensus/protocols.ts' {
-  interface Protocols {
-    readonly '${ID}': { readonly options: Timers; readonly bug: never };
+  interface ProtocolTypeMap {
+    readonly '${ID}': { readonly options: TimerSettings; readonly bug: never };
   }
 }`;
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, mkdirSync, readFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, mkdirSync, readFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import { hostname, tmpdir } from 'node:os';
 import path from 'node:path';
@@ -228,5 +228,35 @@ describe('submitting to Slurm', () => {
   it('reports why sbatch refused a job', () => {
     install('sbatch', 'cat > /dev/null; echo invalid partition >&2; exit 1');
     expect(() => submitToSlurm(plan)).toThrow('sbatch failed: invalid partition');
+  });
+});
+
+describe('the shards that a released version stored', () => {
+  const stored = path.resolve(import.meta.dirname, '../../golden/shards');
+  const text = readFileSync(path.join(stored, 'crashes.yaml'), 'utf8');
+  const copyShard = (index: number): string => {
+    const folder = path.join(root, `part-${index}`);
+    mkdirSync(folder);
+    copyFileSync(path.join(stored, `v1-${index}-of-2.db`), path.join(folder, 'results.db'));
+    return folder;
+  };
+
+  it('merge into the results of a run in one piece', async () => {
+    const found = findShards([copyShard(2), copyShard(1)]);
+    expect(found).toMatchObject({ missing: [], incomplete: [], shards: [{ shard: { index: 1 } }, { shard: { index: 2 } }] });
+  });
+
+  it('are resumed after the scenario was reworded, but not after its steps changed', () => {
+    const file = path.join(copyShard(1), 'results.db');
+    const resume = (changed: string): number => {
+      const head = { text: changed, ...describeEnvironment(), shard: { index: 1, count: 2 } };
+      const results = ResultsFile.open(file, parse(changed), head);
+      const { size } = results.done(0);
+      results.close();
+      return size;
+    };
+    const reworded = text.replace('A crash', 'One crash').replace('The leader is killed.', 'Kills the leader.');
+    expect(resume(`# A comment.\n${reworded}`)).toBe(2);
+    expect(() => resume(reworded.replace('100ms', '200ms'))).toThrow('an earlier version of');
   });
 });
