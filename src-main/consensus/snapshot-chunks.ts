@@ -1,11 +1,5 @@
 /** Chunked snapshot transfer between nodes. The receiver tells the sender which offset to send next. */
-import type {
-  LogIndex,
-  StateMachineRequest,
-  Milliseconds,
-  NodeId,
-  SnapshotMetadata,
-} from './replica.ts';
+import type { LogIndex, StateMachineRequest, Milliseconds, NodeId, SnapshotMetadata } from './replica.ts';
 
 export interface IncomingSnapshot {
   readonly mark: SnapshotMetadata;

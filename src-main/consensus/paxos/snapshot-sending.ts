@@ -4,7 +4,12 @@
  */
 import { invariant } from '../invariant.ts';
 import type { StateMachineResponse, NodeId } from '../replica.ts';
-import { canFinishTransfer, shouldSendChunk, requestNextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
+import {
+  canFinishTransfer,
+  shouldSendChunk,
+  requestNextChunk,
+  type OutgoingSnapshot,
+} from '../snapshot-chunks.ts';
 import type { LearnerState } from './learner-state.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 

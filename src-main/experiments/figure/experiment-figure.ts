@@ -83,7 +83,9 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   const note = (marks: string): string => `${marks}${describeSamples(samples, results)}`;
 
   const parameter = kind === 'parameter' ? findNumericParameter(points) : undefined;
-  const isUndivided = points.every(({ labels }) => Object.keys(labels).every((name) => name === parameter?.name));
+  const isUndivided = points.every(({ labels }) =>
+    Object.keys(labels).every((name) => name === parameter?.name),
+  );
   const head = { title: results.title, kind, isUndivided };
   if (parameter) {
     const xLabel = withUnit(toAxisLabel(parameter.name), parameter.unit);

@@ -55,7 +55,9 @@ export function hasEquivalentScenarios({ points }: Experiment, texts: readonly s
   return (
     texts.length === points.length &&
     points.every(({ text }, at) => {
-      const [now, before] = [text, texts[at] ?? ''].map((one) => withoutProse(readStoredScenario(`point ${at}`, one)));
+      const [now, before] = [text, texts[at] ?? ''].map((one) =>
+        withoutProse(readStoredScenario(`point ${at}`, one)),
+      );
       return isDeepStrictEqual(now, before);
     })
   );

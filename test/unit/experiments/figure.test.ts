@@ -154,7 +154,15 @@ describe('the figure of an experiment', () => {
 
 it('has a legend if its trials are divided into series, whatever these are named', () => {
   const hasLegend = (kind: ExperimentFigureKind, ...labels: Row[0][]): boolean =>
-    renderFigureSvg(drawFigure(figureOf(kind, labels.map((one) => [one, [1, 2, 3, 4, 5]])), ONE_COLUMN)).includes('>all trials<');
+    renderFigureSvg(
+      drawFigure(
+        figureOf(
+          kind,
+          labels.map((one) => [one, [1, 2, 3, 4, 5]]),
+        ),
+        ONE_COLUMN,
+      ),
+    ).includes('>all trials<');
   expect(hasLegend('cdf', {})).toBe(false);
   expect(hasLegend('parameter', { nodes: 3 }, { nodes: 5 })).toBe(false);
   expect(hasLegend('cdf', { faults: 'all trials' })).toBe(true);

@@ -1,4 +1,12 @@
-import { copyFileSync, mkdtempSync, mkdirSync, readFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdtempSync,
+  mkdirSync,
+  readFileSync,
+  existsSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import { hostname, tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,6 +17,7 @@ import { parseExperiment, type Experiment } from '../../../src-main/experiments/
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
 import { isTrialInShard } from '../../../src-main/experiments/trials/shard.ts';
 import { getTrialTracePath } from '../../../src-main/experiments/trials/trial.ts';
+import { getAppVersion } from '../../../src-main/runtime/version.ts';
 import { describeEnvironment } from '../../../src-main/scenarios/header.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
@@ -242,8 +251,25 @@ describe('the shards that a released version stored', () => {
   };
 
   it('merge into the results of a run in one piece', async () => {
-    const found = findShards([copyShard(2), copyShard(1)]);
-    expect(found).toMatchObject({ missing: [], incomplete: [], shards: [{ shard: { index: 1 } }, { shard: { index: 2 } }] });
+    const folders = [copyShard(2), copyShard(1)];
+    // Only the version that ran the shards merges them, so let them count as run by this one.
+    for (const folder of folders) {
+      const shard = openDatabase(path.join(folder, 'results.db'));
+      shard
+        .prepare(`UPDATE experiment SET versions = json_set(versions, '$."quorum-lab"', ?)`)
+        .run(getAppVersion());
+      shard.close();
+    }
+    await merge(folders, path.join(root, 'merged'));
+    const merged = openDatabase(path.join(root, 'merged/results.db'), { readonly: true });
+    const column = (sql: string): unknown[] => merged.prepare(sql).pluck().all();
+    const elections = column(
+      "SELECT round(value, 3) FROM value WHERE measure = 'election' ORDER BY point, trial",
+    );
+    const hosts = column("SELECT machine ->> 'host' FROM origin WHERE point = 0 ORDER BY trial");
+    merged.close();
+    expect(elections).toEqual([141.076, 144.763, 135.701, 135.153, 134.059, 144.342, 135.499, 135.134]);
+    expect(hosts).toEqual(['node-1', 'node-2', 'node-1', 'node-2']);
   });
 
   it('are resumed after the scenario was reworded, but not after its steps changed', () => {
@@ -255,7 +281,9 @@ describe('the shards that a released version stored', () => {
       results.close();
       return size;
     };
-    const reworded = text.replace('A crash', 'One crash').replace('The leader is killed.', 'Kills the leader.');
+    const reworded = text
+      .replace('A crash', 'One crash')
+      .replace('The leader is killed.', 'Kills the leader.');
     expect(resume(`# A comment.\n${reworded}`)).toBe(2);
     expect(() => resume(reworded.replace('100ms', '200ms'))).toThrow('an earlier version of');
   });

@@ -30,12 +30,18 @@ function generateMessage(random: Random, from: string): Message {
     }));
   const data = Uint8Array.from({ length: random.pick([0, 1, 3_000]) }, () => random.integer(0, 255));
   const [type, body] = random.pick<[string, object]>([
-    ['AppendEntries', { prevLogIndex: first - 1, prevLogTerm: term, entries: entries({}), leaderCommit: big(), round: 1 }],
+    [
+      'AppendEntries',
+      { prevLogIndex: first - 1, prevLogTerm: term, entries: entries({}), leaderCommit: big(), round: 1 },
+    ],
     ['Accept', { entries: entries({}), chosenTo: big() }],
     ['Promise', { entries: entries({ ballot: big() }), chosenTo: big() }],
     ['RequestVoteReply', { granted: false, reason: random.pick(TEXTS) }],
     ['ReadIndexReply', { context: big(), index: null }],
-    ['InstallSnapshot', { lastIndex: first, hash: big(), configuration: { voters: NODES, storage: {} }, offset: 0, data }],
+    [
+      'InstallSnapshot',
+      { lastIndex: first, hash: big(), configuration: { voters: NODES, storage: {} }, offset: 0, data },
+    ],
   ]);
   return { type, from, to: random.pick([...NODES.filter((id) => id !== from), 'n9']), term, body };
 }
@@ -44,7 +50,12 @@ function generateMessage(random: Random, from: string): Message {
 function byLink(arrived: readonly MessageEnvelope[]): object {
   const comparable = arrived.map(({ incarnation, seq, message }) => {
     const { data } = message.body as { data?: Uint8Array };
-    return { incarnation, seq, ...message, body: { ...message.body, data: data && Buffer.from(data).toString('hex') } };
+    return {
+      incarnation,
+      seq,
+      ...message,
+      body: { ...message.body, data: data && Buffer.from(data).toString('hex') },
+    };
   });
   return Object.groupBy(comparable, ({ from, to }) => `${from}>${to}`);
 }
@@ -62,7 +73,12 @@ it.each(Array.from({ length: sized(2, 50) }, (_, at) => at + 1))(
     const arrived: MessageEnvelope[] = [];
     const senders = nodes.map(({ network }, at) => {
       const id = NODES[at] as string;
-      const virtual = new VirtualNetwork(id, links, (one) => NODES.includes(one), (_, envelope) => arrived.push(envelope));
+      const virtual = new VirtualNetwork(
+        id,
+        links,
+        (one) => NODES.includes(one),
+        (_, envelope) => arrived.push(envelope),
+      );
       return { id, networks: [network, virtual] as Network[] };
     });
 

@@ -1,5 +1,6 @@
 /** A node catches up over a link on which one snapshot takes several snapshot intervals. */
 import { describe, expect, it } from 'vitest';
+import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
@@ -8,7 +9,10 @@ import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 type SnapshotEvent = Extract<TraceEvent, { kind: 'snapshot' }>;
 
 /** Returns the snapshot events since n3 restarted behind the slow link, and whether it caught up. */
-async function catchUp(protocol: string, keepEntries: number): Promise<{ events: SnapshotEvent[]; failure: string | null }> {
+async function catchUp(
+  protocol: ProtocolId,
+  keepEntries: number,
+): Promise<{ events: SnapshotEvent[]; failure: string | null }> {
   const scenario = parseScenario(
     'slow-snapshot.yaml',
     `format: quorum-lab/scenario
@@ -34,20 +38,25 @@ steps:
   );
   const events: SnapshotEvent[] = [];
   const { options } = resolveClusterSetup(scenario);
-  const run = new VirtualTimeScenarioRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 1 }, (event) => {
-    if (event.kind === 'node-started') events.length = 0;
-    if (event.kind === 'snapshot') events.push(event);
-  });
+  const run = new VirtualTimeScenarioRun(
+    { scenario, options, protocol, nodes: ['n1', 'n2', 'n3'], seed: 1 },
+    (event) => {
+      if (event.kind === 'node-started') events.length = 0;
+      if (event.kind === 'snapshot') events.push(event);
+    },
+  );
   return { events, failure: (await run.perform()).performed.failure };
 }
 
-describe.each(['raft', 'paxos', 'basic-paxos'])('a snapshot transfer in %s', (protocol) => {
+describe.each(['raft', 'paxos', 'basic-paxos'] as const)('a snapshot transfer in %s', (protocol) => {
   it('finishes although the sender saves newer snapshots', async () => {
     const { events, failure } = await catchUp(protocol, 1_000);
     expect(failure).toBeNull();
     const at = events.findIndex(({ stage }) => stage === 'installed');
     const { index, peer } = events[at] as SnapshotEvent;
-    const newer = events.slice(0, at).filter((one) => one.stage === 'saved' && one.source === peer && one.index > index);
+    const newer = events
+      .slice(0, at)
+      .filter((one) => one.stage === 'saved' && one.source === peer && one.index > index);
     // A disk keeps its latest two snapshots anyway.
     expect(newer.length).toBeGreaterThan(2);
   });

@@ -8,7 +8,10 @@ import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { NO_FAILPOINTS } from '../../../src-main/node/host/failpoints.ts';
 import type { StateMachine } from '../../../src-main/node/host/ports.ts';
 import { VirtualDisk } from '../../../src-main/simulation/engine/virtual-disk.ts';
-import { PersistentStateMachineData, VirtualStateMachine } from '../../../src-main/simulation/engine/virtual-state-machine.ts';
+import {
+  PersistentStateMachineData,
+  VirtualStateMachine,
+} from '../../../src-main/simulation/engine/virtual-state-machine.ts';
 import { sized } from '../../full-size.ts';
 import { Random } from '../../twins/random.ts';
 import { logRow, metaRow, snapshotRow, storage, temporaryFolders } from '../node/disk-folder.ts';
@@ -26,7 +29,11 @@ function* generateWrites(random: Random, protocol: ProtocolId): Generator<Persis
     const kind = random.pick(['append', 'append', 'append', 'vote', 'overwrite', 'compact', 'install']);
     if (kind === 'vote') {
       term++;
-      puts.push(protocol === 'raft' ? metaRow(term, random.pick(['n1', null])) : { space: 'meta', key: 0, value: { promise: term * 100 + 1 } });
+      puts.push(
+        protocol === 'raft'
+          ? metaRow(term, random.pick(['n1', null]))
+          : { space: 'meta', key: 0, value: { promise: term * 100 + 1 } },
+      );
     } else if (kind === 'compact' || kind === 'install') {
       const from = start + 1;
       snapshot = kind === 'compact' ? random.integer(snapshot, last) : last + random.integer(1, 20);
@@ -40,7 +47,8 @@ function* generateWrites(random: Random, protocol: ProtocolId): Generator<Persis
       if (protocol === 'raft' && first <= last) deletes.push({ space: 'log', from: first, to: last });
       const end = first + random.integer(0, 20);
       for (let index = first; index <= end; index++)
-        if (protocol === 'raft' || index === end || random.next() < 0.8) puts.push(logRow(index, term, random.pick(TEXTS)));
+        if (protocol === 'raft' || index === end || random.next() < 0.8)
+          puts.push(logRow(index, term, random.pick(TEXTS)));
       last = protocol === 'raft' ? end : Math.max(last, end);
     }
     yield { id, deletes, puts };
@@ -50,37 +58,45 @@ function* generateWrites(random: Random, protocol: ProtocolId): Generator<Persis
 const byPlace = (rows: readonly StorageRow[]): object =>
   Object.fromEntries(rows.map(({ space, key, value }) => [`${space}/${key}`, value]));
 
-describe.each(['raft', 'paxos', 'basic-paxos'] as const)('the real and the virtual disk of %s', (protocol) => {
-  it.each(SEEDS)('hold the same rows after the writes and restarts of seed %i', (seed) => {
-    const random = new Random(seed);
-    const writes = generateWrites(random, protocol);
-    const options = { ...storage, protocol, folder: folderOf() };
-    const virtual = new VirtualDisk(storage.storageId, protocol);
-    let real = new LogStore(options);
-    const expectSameSummary = (): void =>
-      expect([real.durable(), real.snapshotIndex]).toEqual([virtual.facts.copy(), virtual.snapshotIndex]);
-    try {
-      for (let restart = 0; restart < 4; restart++) {
-        for (let left = random.integer(1, 6); left > 0; left--) {
-          const batch = Array.from({ length: random.integer(1, 4) }, () => writes.next().value);
-          real.write(batch, () => virtual.absorb(batch));
+describe.each(['raft', 'paxos', 'basic-paxos'] as const)(
+  'the real and the virtual disk of %s',
+  (protocol) => {
+    it.each(SEEDS)('hold the same rows after the writes and restarts of seed %i', (seed) => {
+      const random = new Random(seed);
+      const writes = generateWrites(random, protocol);
+      const options = { ...storage, protocol, folder: folderOf() };
+      const virtual = new VirtualDisk(storage.storageId, protocol);
+      let real = new LogStore(options);
+      const expectSameSummary = (): void =>
+        expect([real.durable(), real.snapshotIndex]).toEqual([virtual.facts.copy(), virtual.snapshotIndex]);
+      try {
+        for (let restart = 0; restart < 4; restart++) {
+          for (let left = random.integer(1, 6); left > 0; left--) {
+            const batch = Array.from({ length: random.integer(1, 4) }, () => writes.next().value);
+            real.write(batch, () => virtual.absorb(batch));
+            expectSameSummary();
+          }
+          real[random.pick(['close', 'abandon'] as const)]();
+          real = new LogStore(options);
+          expect(byPlace(real.rows)).toEqual(byPlace(virtual.rows));
           expectSameSummary();
         }
-        real[random.pick(['close', 'abandon'] as const)]();
-        real = new LogStore(options);
-        expect(byPlace(real.rows)).toEqual(byPlace(virtual.rows));
-        expectSameSummary();
+      } finally {
+        real.close();
       }
-    } finally {
-      real.close();
-    }
-  });
-});
+    });
+  },
+);
 
 /** Returns a command, often one that repeats an earlier operation of its client. */
 function generateEntry(random: Random, index: number): Entry {
   const [key, value] = [random.pick(['a', 'b', 'ü']), random.pick(TEXTS)];
-  const command = random.pick([{ op: 'put', key, value }, { op: 'get', key }, { op: 'cas', key, expected: random.pick(TEXTS), value }, { op: 'unknown' }]);
+  const command = random.pick([
+    { op: 'put', key, value },
+    { op: 'get', key },
+    { op: 'cas', key, expected: random.pick(TEXTS), value },
+    { op: 'unknown' },
+  ]);
   const id = `c${random.integer(1, 2)}/${Math.max(1, index - random.integer(0, 3))}`;
   return { index, term: 1, kind: 'command', data: JSON.stringify(command), id };
 }
