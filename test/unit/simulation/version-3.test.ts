@@ -1,0 +1,14 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { runSchedule } from '../../../src-main/simulation/run.ts';
+import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
+
+const file = path.resolve(import.meta.dirname, '../../golden/schedules/v3-raft.schedule.json');
+
+// If this fails, the simulation has changed. Give the change a new version (see `simulation/README.md`).
+it('a stored schedule of version 3, which has a slow disk, produces the same events', () => {
+  const schedule = parseSchedule(readFileSync(file, 'utf8'));
+  expect(schedule.version).toBe(3);
+  expect(runSchedule(schedule)).toMatchObject({ hash: '600379b0269c0470', finding: undefined });
+});
