@@ -10,5 +10,6 @@ const file = path.resolve(import.meta.dirname, '../../golden/schedules/v3-raft.s
 it('a stored schedule of version 3, which has a slow disk, produces the same events', () => {
   const schedule = parseSchedule(readFileSync(file, 'utf8'));
   expect(schedule.version).toBe(3);
-  expect(runSchedule(schedule)).toMatchObject({ hash: '600379b0269c0470', finding: undefined });
+  expect(runSchedule(schedule)).toMatchObject({ hash: '39b9a97c77b551fe', finding: undefined });
+  expect(runSchedule({ ...schedule, version: 2 }).hash).not.toBe('39b9a97c77b551fe');
 });
