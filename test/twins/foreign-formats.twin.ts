@@ -1,22 +1,29 @@
 /** Exports in the formats of Jepsen and etcd, imported again, against the original. */
 import { compareTables } from './tables.ts';
 import type { Twin } from './twin.ts';
-import { readVerdicts } from './check-once.ts';
+import { readVerdicts, type Verdicts } from './check-once.ts';
+
+const listViolated = (verdicts: Verdicts): string[] =>
+  Object.keys(verdicts).filter((rule) => verdicts[rule]?.verdict === 'violated');
 
 export const foreignFormats: Twin = {
   name: 'foreign-formats',
   appliesTo: ({ kind }) => kind !== 'logs',
   async compare({ traceFile, files, info, kind }, comparisons) {
     const verdicts = await readVerdicts(traceFile);
-    const history = (await files.imported(files.exportedFile(traceFile, 'jepsen'))).out;
-    const acknowledged = "SELECT call, count(*) FROM operation WHERE outcome = 'ok' GROUP BY call";
-    compareTables('the original and a Jepsen history', traceFile, history, [acknowledged], comparisons);
-    const { linearizability } = await readVerdicts(history);
-    comparisons.equal(
-      'linearizability of the original and a Jepsen history',
-      verdicts['linearizability'],
-      linearizability,
-    );
+    if (info.operations > 0) {
+      const history = (await files.imported(files.exportedFile(traceFile, 'jepsen'))).out;
+      // A history leaves out the reads that asked for a stale value.
+      const acknowledged =
+        "SELECT call, count(*) FROM operation WHERE outcome = 'ok' AND NOT stale GROUP BY call";
+      compareTables('the original and a Jepsen history', traceFile, history, [acknowledged], comparisons);
+      const { linearizability } = await readVerdicts(history);
+      comparisons.equal(
+        'linearizability of the original and a Jepsen history',
+        verdicts['linearizability'],
+        linearizability,
+      );
+    }
 
     if (info.protocol !== 'raft' || kind === 'etcd') return;
     const raft = (await files.imported(files.exportedFile(traceFile, 'etcd-ndjson'))).out;
@@ -27,11 +34,12 @@ export const foreignFormats: Twin = {
       ['SELECT number, term, leader FROM election'],
       comparisons,
     );
-    const accused = Object.entries(await readVerdicts(raft)).filter(
-      ([rule, { verdict }]) => verdict === 'violated' && verdicts[rule]?.verdict !== 'violated',
-    );
-    // The format records less, so a planted bug may show as the violation of another rule.
-    if (Object.values(verdicts).every(({ verdict }) => verdict !== 'violated'))
-      comparisons.equal('rules that are violated only after etcd-ndjson', accused, []);
+    // In this format, sending a message implies a write to disk, so a planted bug can violate another rule there.
+    if (listViolated(verdicts).length === 0)
+      comparisons.equal(
+        'rules that are violated only after etcd-ndjson',
+        listViolated(await readVerdicts(raft)),
+        [],
+      );
   },
 };

@@ -14,7 +14,7 @@ import { openTrace, type TraceHandle } from '../../src-main/trace/reader/open.ts
 import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
 import { ExchangeFolder } from '../unit/exchange/exchange-helpers.ts';
 import { generateLogs } from './generate-logs.ts';
-import { generateEtcdScenario, generateScenario } from './generate-scenario.ts';
+import { generateEtcdScenario, generateScenario, pickBugScenario } from './generate-scenario.ts';
 
 /** The lab's nodes in the simulation or on real processes, real etcd servers, or imported server logs. */
 export const RUN_KINDS = ['simulation', 'process', 'etcd', 'logs'] as const;
@@ -69,9 +69,12 @@ export async function withGeneratedRun<T>(
 }
 
 async function record({ kind, seed }: RunId, files: ExchangeFolder): Promise<Recording> {
-  const text = kind === 'etcd' ? generateEtcdScenario(seed) : generateScenario(seed);
+  const shipped = kind === 'etcd' ? undefined : pickBugScenario(seed);
+  const text = shipped?.text ?? (kind === 'etcd' ? generateEtcdScenario(seed) : generateScenario(seed));
   const scenario = parseScenario(files.write('yaml', text), text);
-  const { system, protocol, profile, options } = resolveClusterSetup(scenario);
+  const { system, protocol, profile, options } = resolveClusterSetup(scenario, {
+    protocol: shipped?.protocol,
+  });
   const { title, bug, cluster } = scenario;
   const header = createRunHeader({
     ...{ title, protocol, profile, options, seed, bug, nodes: cluster.nodes },

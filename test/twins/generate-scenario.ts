@@ -1,6 +1,8 @@
 /** Generates a scenario with random faults from a seed. */
 import { stringify } from 'yaml';
 import { PROTOCOLS, type ProtocolId } from '../../src-main/consensus/protocols.ts';
+import { listApplicableProtocols } from '../../src-main/scenarios/cluster-setup.ts';
+import { listPlantedBugScenarios, loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { listSimulatedBugs } from '../../src-main/simulation/schedule/bias.ts';
 import { Random } from './random.ts';
 
@@ -46,6 +48,21 @@ export function generateScenario(seed: number): string {
       generateNemesis(random),
     ],
   });
+}
+
+/**
+ * Returns a shipped scenario that triggers a planted bug for every seed that ends in 3 or 7, because a few seconds of
+ * random faults trigger few bugs. Returns undefined for the other seeds.
+ */
+export function pickBugScenario(seed: number): { text: string; protocol: ProtocolId } | undefined {
+  if (seed % 10 !== 3 && seed % 10 !== 7) return undefined;
+  const random = new Random(seed);
+  const { name, scenario } = random.pick(
+    listPlantedBugScenarios().filter((one) => one.scenario.engines.includes('simulation')),
+  );
+  const protocol = random.pick(listApplicableProtocols(scenario));
+  const variant = loadBuiltInScenario(name, protocol);
+  return variant.scenario.engines.includes('simulation') ? { text: variant.text, protocol } : undefined;
 }
 
 /** Returns the text of a scenario for etcd. Its leader is killed once, so that there is a second election. */
