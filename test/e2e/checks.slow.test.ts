@@ -81,15 +81,16 @@ inAnyWindow('the Checks view for a run with a violation', (open) => {
   });
 });
 
-inWindow('desktop', 'the Checks view for a run without violations', (open) => {
-  it('shows that no rule is violated', async () => {
+inWindow('desktop', 'the Checks view for a run whose events break no rule', (open) => {
+  it('shows only the finding that the run stored as a violation', async () => {
     const window = await open({ open: [clean] });
     const page = await openChecks(window);
     await expect
       .poll(() => verdictOf(page, 'linearizability').textContent(), { timeout: WAIT_MS })
       .toMatch(/holds/);
-    for (const verdict of await page.locator('[data-rule]').allTextContents())
-      expect(verdict).toMatch(/^\s*(holds|not exercised)/);
+    const [stored, ...checked] = await page.locator('[data-rule]').allTextContents();
+    expect(stored).toMatch(/^\s*violated\s*leader-lease/);
+    for (const verdict of checked) expect(verdict).toMatch(/^\s*(holds|not exercised)/);
     await expect.poll(() => mark(page).textContent()).toMatch(/1 violation/);
     await expectAccessible(page);
     await checkAllSizes(window, 'checks-clean');
