@@ -352,3 +352,15 @@ describe('a leader with an entry that it never commits', () => {
     expect(detector.elections()[1]).toMatchObject({ lostNs: 1_000e6, detectionMs: 1_300 });
   });
 });
+
+it('keeps one leaderless period open if a new leader is paused before its first commit', () => {
+  const up = [runs(1, 'n1', 'n2', 'n3'), starts(2, 'n1'), starts(3, 'n2'), starts(4, 'n3'), ...first];
+  const detector = fed(new ElectionDetector(), ...up, kills(1_000, 'n1'), campaigns(1_200, 'n2', 2));
+  fed(
+    detector,
+    wins(1_210, 'n2', 2),
+    [1_210, 'n2', { kind: 'append', first: 2, last: 2, term: 2, hash: 1, entries: [{ data: '' }] }],
+    [1_211, 'lab', { kind: 'process-paused', node: 'n2' }],
+  );
+  expect(detector.leaderless()).toMatchObject([{ fromNs: 1_000e6, toNs: null, election: 2 }]);
+});
