@@ -127,7 +127,7 @@ export class LeaderlessTimeTracker {
         if (this.#ability.leads(event.source)) this.#commit(event.source, event.to, event.atNs);
         return;
       case 'transfer':
-        // A leader that hands over its role is lost through the transfer, not through an earlier stall.
+        // A transfer of leadership is the cause of the loss that follows, even after a stall.
         if (event.stage === 'timeout-now') this.#entries.restartWait(event.source, event.atNs);
         return;
       default:
