@@ -231,7 +231,9 @@ export class ElectionDetector {
    */
   forget(beforeNs: Nanoseconds): void {
     const { lastNs } = this.#acknowledged;
-    let neededNs = beforeNs;
+    // The downtime of an election that is still to be won is measured from the loss of the leader.
+    const period = this.leaderless().at(-1);
+    let neededNs = period?.toNs === null ? Math.min(beforeNs, period.fromNs) : beforeNs;
     let newest: ElectionRow | undefined;
     for (const row of this.elections()) {
       const overNs = row.firstCommitNs ?? row.electedNs;
