@@ -65,7 +65,7 @@ export function addDiskFindings({ rules }: RunVerdict, audit: RunAudit, info: Tr
 export interface WriteLosses {
   /** The writes that were overwritten, or that no disk holds. Null if the number is unknown. */
   readonly lost: number | null;
-  /** The writes that still exist, but on fewer disks than a quorum. Null if the disks were not compared. */
+  /** The writes that still exist, but on fewer disks than a quorum. Null if the number is unknown. */
   readonly underReplicated: number | null;
 }
 
@@ -76,7 +76,9 @@ export interface WriteLosses {
 export function countWriteLosses(audit: RunAudit, { rules }: RunVerdict, info: TraceInfo): WriteLosses {
   const rule = rules.find(({ id }) => id === NO_LOST_WRITES);
   if (audit.isWhole === true && audit.lost !== undefined) {
-    const lost = Math.max(rule?.lostWrites ?? 0, listWritesOnNoDisk(audit).length);
+    const lost = rule?.lostWrites || listWritesOnNoDisk(audit).length;
+    if (audit.lost.some(({ isUncertain }) => isUncertain))
+      return { lost: lost || null, underReplicated: null };
     return { lost, underReplicated: Math.max(0, audit.lost.length - lost) };
   }
   const noneLostIf = (isProven: boolean): WriteLosses => ({
@@ -94,5 +96,5 @@ export function countWriteLosses(audit: RunAudit, { rules }: RunVerdict, info: T
 }
 
 function listWritesOnNoDisk({ lost = [] }: RunAudit): NonNullable<RunAudit['lost']> {
-  return lost.filter(({ holders }) => holders === 0);
+  return lost.filter(({ holders, isUncertain }) => holders === 0 && isUncertain !== true);
 }

@@ -43,9 +43,10 @@ export interface DiskAuditResult {
   acknowledgedWrites: number;
   /**
    * Acknowledged writes that are not stored on a quorum of disks. A disk stores a write if it is in the log
-   * at the right index or reflected in the key-value state.
+   * at the right index or reflected in the key-value state. `isUncertain` is set if a further disk has compacted
+   * the write into a state that is wrong in some way.
    */
-  lost: { operation: string; index: number | null; holders: number }[];
+  lost: { operation: string; index: number | null; holders: number; isUncertain?: true }[];
   /** The last committed configuration. */
   configuration: Configuration;
   disks: DiskContents[];

@@ -61,7 +61,13 @@ export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): Dis
       if (!isWhole) continue;
       const holders = read.filter((disk) => holds(disk, write, compared)).map(({ node }) => node);
       if (formsQuorum(configuration, quorum, (node) => holders.includes(node))) continue;
-      lost.push({ operation: write.id, index: write.log_index, holders: holders.length });
+      const isUncertain = read.some((disk) => mayHold(disk, write, compared));
+      lost.push({
+        operation: write.id,
+        index: write.log_index,
+        holders: holders.length,
+        ...(isUncertain && { isUncertain }),
+      });
     }
     const facts = read.map(({ node, snapshot, compacted, last, applied }) => {
       return { node, snapshot, compacted, last, applied, stateFlaw: compared.flaws.get(node) ?? null };
@@ -80,6 +86,11 @@ function holds(
   if (index === null) return false;
   if (index > disk.compacted) return disk.operationAt(index) === id;
   return !flaws.has(disk.node) && !strays.has(disk.node) && !misplaced.has(id);
+}
+
+/** A state that differs from the committed entries does not show which of the compacted writes it lacks. */
+function mayHold(disk: AuditedDisk, write: AcknowledgedWrite, compared: DiskComparison): boolean {
+  return !holds(disk, write, compared) && (write.log_index ?? Infinity) <= disk.compacted;
 }
 
 /**

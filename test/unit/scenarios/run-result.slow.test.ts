@@ -53,6 +53,13 @@ it('gives the downtime without an election, and does not call a write on one dis
   expect(check.ok).toBe(true);
 });
 
+it('does not accuse a run of losing a write that a disk may hold in its snapshot', async () => {
+  const { result } = await evaluate({
+    lost: [{ operation: 'c1/1', index: 2, holders: 0, isUncertain: true }],
+  });
+  expect(result).toMatchObject({ violations: 0, operations: { lost: null, underReplicated: null } });
+});
+
 it('counts what the disks show as violations, as a later check does, and names the unexpected ones', async () => {
   const disk = { node: 'n2', snapshot: null, compacted: 0, last: 9, applied: 9, stateFlaw: 'n2 lacks x' };
   const audit = { disks: [disk], lost: [{ operation: 'c1/1', index: 2, holders: 0 }] };
