@@ -257,6 +257,6 @@ export function progressText(progress: Readonly<ReplicationProgress>, maxMessage
       ? ''
       : `, ${inFlight.length} in flight${inFlight.length >= maxMessages ? ' (full)' : ''}`;
   const paused = state === 'probe' && probeSent ? ', waiting for a reply' : '';
-  const chunk = sending === null ? '' : `, snapshot ${sending.index} from byte ${sending.offset}`;
+  const chunk = sending === null ? '' : `, snapshot ${sending.mark.index} from byte ${sending.offset}`;
   return `${peer} ${state.padEnd(9)} match ${match}, next ${next}${window}${paused}${chunk}`;
 }
