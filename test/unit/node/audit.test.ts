@@ -165,7 +165,7 @@ describe('an acknowledged write', () => {
     ]);
   });
 
-  it('is lost if the log is compacted and the state differs from what was committed', () => {
+  it('may be lost if the log is compacted and the state differs from what was committed', () => {
     const without = [
       history[0]!,
       { ...history[1]!, kind: 'no-op', data: '' } as Entry,
@@ -176,8 +176,8 @@ describe('an acknowledged write', () => {
     );
     const result = auditDiskFolders(trace(whole, told), [...disks, disk('n3', { entries: history })]);
     expect(result.lost).toEqual([
-      { operation: 'c1/1', index: 2, holders: 1 },
-      { operation: 'c2/1', index: 3, holders: 1 },
+      { operation: 'c1/1', index: 2, holders: 1, isUncertain: true },
+      { operation: 'c2/1', index: 3, holders: 1, isUncertain: true },
     ]);
     expect(result.disks[0]?.stateFlaw).toBe('the state of n1 at entry 3: a holds nothing instead of "c1/1"');
     expect(result.disks[2]?.stateFlaw).toBeNull();
