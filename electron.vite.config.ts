@@ -192,8 +192,13 @@ export default defineConfig({
       license: { fileName: 'licences.md' },
       rolldownOptions: {
         input: entries,
-        // Keep the output flat, so that `import.meta.dirname` is `out/main` in every file.
-        output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+        output: {
+          // Keep the output flat, so that `import.meta.dirname` is `out/main` in every file.
+          entryFileNames: '[name].js',
+          chunkFileNames: '[name]-[hash].js',
+          // Doc comments only make the packages larger. Licence comments stay.
+          comments: { jsdoc: false },
+        },
       },
     },
   },
