@@ -91,6 +91,6 @@ SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL,
       AND a.next_ns > started_ns
   ) END AS downtime_ms,
   (SELECT count(DISTINCT c.term) FROM candidacy c JOIN candidacy rival ON rival.term = c.term AND rival.node <> c.node
-    WHERE c.term > previous_term AND c.term < e.term) AS split_votes,
+    WHERE c.term > previous_term AND c.term < e.term AND max(c.at_ns, rival.at_ns) <= e.elected_ns) AS split_votes,
   leader || '/' || incarnation || '/' || seq AS event, had_to_commit AND first_commit_ns IS NULL AND until_ns = 9e15 AS is_to_commit
 FROM committed e ORDER BY number;

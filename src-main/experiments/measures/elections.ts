@@ -69,7 +69,7 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     const downtime = row?.downtimeMs ?? (toNs === null && waitedMs > 0 ? { atLeast: waitedMs } : null);
     if (row !== undefined) {
       const contested = this.#contested(rows[row.number - 2]?.term ?? 0, row.term);
-      return { leaderless, downtime, ...partsOf(row), ...contested };
+      return { leaderless, downtime, ...partsOf(row), ...contested, splitVotes: row.splitVotes };
     }
     if (toNs !== null) return { ...NOTHING, leaderless };
     const contested = this.#contested(rows.at(-1)?.term ?? 0, Infinity);

@@ -65,16 +65,19 @@ FROM (
   SELECT lost_ns FROM decisive UNION ALL SELECT max(at_ns) FROM trial, led WHERE kind = 'fault-started' AND NOT is_led
 ) JOIN trial_time LEFT JOIN operation ON invoked_ns >= lost_ns AND completed_ns <= end_ns AND outcome = 'ok'
 WHERE lost_ns IS NOT NULL`,
-  `WITH contested AS (
-  SELECT term, count(DISTINCT source) AS candidates FROM trial
-  WHERE kind = 'role' AND body ->> '$.to' = 'candidate' GROUP BY term
+  `WITH candidacy AS MATERIALIZED (
+  SELECT term, source, at_ns FROM trial WHERE kind = 'role' AND body ->> '$.to' = 'candidate'
+),
+contested AS ( -- split_ns is when the term got its second candidate
+  SELECT a.term, min(max(a.at_ns, b.at_ns)) AS split_ns
+  FROM candidacy a LEFT JOIN candidacy b ON b.term = a.term AND b.source <> a.source GROUP BY a.term
 ),
 won AS MATERIALIZED ( -- while there is no winner, all terms since the last leader count
-  SELECT term, previous_term AS earlier FROM replacing
-  UNION ALL SELECT 9e15, (SELECT max(term) FROM election, trial_time WHERE elected_ns <= end_ns) FROM decisive
+  SELECT term, elected_ns, previous_term AS earlier FROM replacing
+  UNION ALL SELECT 9e15, 9e15, (SELECT max(term) FROM election, trial_time WHERE elected_ns <= end_ns) FROM decisive
   WHERE number IS NULL AND to_ns IS NULL
 )
-SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.candidates > 1) AS splitVotes
+SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.split_ns <= won.elected_ns) AS splitVotes
 FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term
 GROUP BY won.term`,
   `WITH written AS (

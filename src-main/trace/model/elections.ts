@@ -357,7 +357,9 @@ export class ElectionDetector {
       ? (lostNs ?? firstCandidacyNs)
       : Math.min(this.#quorumUpNs ?? firstCandidacyNs, firstCandidacyNs);
     const noticedNs = Math.max(startedNs, firstCandidacyNs);
-    const splitTerms = termsWithRivals(candidacies);
+    // An isolated node can reach one of these terms long after the election.
+    const inTime = candidacies.filter((one) => one.atNs <= electedNs);
+    const splitTerms = termsWithRivals(inTime);
     splitTerms.delete(term);
     const voters = new Set([leader, ...this.#votesFor(leader, term)]);
     return {
@@ -376,7 +378,7 @@ export class ElectionDetector {
         firstCommitNs === null || hadNothingToCommit(leadership) ? null : (firstCommitNs - electedNs) / 1e6,
       downtimeMs: this.#acknowledged.longestWaitMs(startedNs, firstCommitNs ?? electedNs),
       splitVotes: splitTerms.size,
-      candidates: [...new Set(candidacies.filter((one) => one.atNs <= electedNs).map((one) => one.node))],
+      candidates: [...new Set(inTime.map((one) => one.node))],
       voters: [...voters].sort(),
       event,
     };

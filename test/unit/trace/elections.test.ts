@@ -175,6 +175,18 @@ describe('an election', () => {
     });
   });
 
+  it('counts no split vote for an isolated node that reaches a term after the election', () => {
+    const [, second] = detect(
+      ...first,
+      dies(200, 'n1'),
+      campaigns(300, 'n2', 2),
+      campaigns(420, 'n3', 3),
+      wins(430, 'n3', 3),
+      campaigns(900, 'n4', 2),
+    );
+    expect(second?.splitVotes).toBe(0);
+  });
+
   it('counts a split vote for a term with two candidates and no winner, but not for a lone candidate', () => {
     const [, second] = detect(
       ...first,

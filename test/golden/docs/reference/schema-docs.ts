@@ -157,7 +157,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       downtime_ms:
         'the client downtime: the longest gap between two consecutive acknowledgements (`complete` with `ok`) that overlaps the leaderless time of this election. Only time during which an operation was in flight counts. Null unless operations were acknowledged both before and after the election',
       split_votes:
-        'the number of terms since the previous leader that had two or more candidates and no winner',
+        'the number of terms since the previous leader that had no winner, and two or more candidates before this election was won',
       candidates: 'the nodes that were candidates between the previous leader and this election',
       voters: 'the nodes that voted for the leader, including itself; pre-votes do not count',
       event: 'the event in which the node became leader',
