@@ -49,8 +49,9 @@ export const linearizability: Twin = {
     const liveKeys = lists.map((listed) => listed[0]?.key).sort();
     const fullKeys = full.violated.map(({ key }) => key).sort();
     const verdicts = { linearizable: 'holds', 'not-linearizable': 'violated', unknown: 'unknown' };
-    // A run without clients of a system that is observed from outside has nothing to check.
-    if (operations.length > 0) comparisons.equal('verdict', status?.verdict, verdicts[full.verdict]);
+    // If no operation was answered, the live checker has nothing to check, and the full check gives the verdict.
+    if (operations.some(({ completed }) => completed !== null))
+      comparisons.equal('verdict', status?.verdict, verdicts[full.verdict]);
     comparisons.equal('number of violated keys', status?.violations, full.violatedKeys);
     // Only the first findings are kept.
     const kept =
