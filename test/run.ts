@@ -1,10 +1,11 @@
 /**
  * The entry point of `npm test`, `npm run test:slow` and `npm run campaign -- full`. Optional arguments select
- * stages or paths. Prints one line per stage, followed by the totals.
+ * stages or paths. Prints one line per stage, followed by the longest files and the totals.
  *
  * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing.
  * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it.
  */
+import { longestFileLines, storeDurations, type Durations } from './runner/durations.ts';
 import { select, SelectionError, type Selection, type Suite } from './runner/selection.ts';
 import { root, runTests, runTools } from './runner/stages.ts';
 import {
@@ -38,6 +39,10 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   if (!hasFailed()) for (const { stage, files } of tests) record(await runTests(stage, files, suite));
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
 
+  const durations: Durations = Object.assign({}, ...outcomes.map(({ tally }) => tally?.durations));
+  // The campaign runs the same files at another size.
+  if (suite !== 'full') storeDurations(durations);
+  for (const line of longestFileLines(durations)) console.log(line);
   for (const line of closingLines(outcomes, policy, process.getuid?.() === 0)) console.log(line);
   return hasFailed() ? 1 : 0;
 }

@@ -27,7 +27,7 @@ export function stateOf({ exitCode, tally }: Outcome, policy: SkipPolicy): State
   return tally.skipped.length === 0 ? 'passed' : 'partial';
 }
 
-const counts = ({ passed, failed, skipped }: Tally): string =>
+const counts = ({ passed, failed, skipped }: Omit<Tally, 'durations'>): string =>
   `${passed} passed, ${failed.length} failed, ${skipped.length} skipped`;
 
 export function stageLine(outcome: Outcome, policy: SkipPolicy): string {

@@ -1,6 +1,7 @@
-/** A vitest reporter that counts the tests and keeps the reason for each failure and skip, for `test/run.ts` to add up. */
+/** A vitest reporter that counts the tests, times the files and keeps the reason for each failure and skip, for `test/run.ts` to add up. */
 import { writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
+import type { Durations } from './durations.ts';
 import type {} from './missing.ts';
 
 export interface Entry {
@@ -22,9 +23,10 @@ export interface Tally {
   passed: number;
   readonly failed: Entry[];
   readonly skipped: Skip[];
+  readonly durations: Durations;
 }
 
-export const emptyTally = (): Tally => ({ passed: 0, failed: [], skipped: [] });
+export const emptyTally = (): Tally => ({ passed: 0, failed: [], skipped: [], durations: {} });
 
 /** Writes the tally to the file that `QUORUM_LAB_TALLY` names, if it is set. */
 export default class TallyReporter implements Reporter {
@@ -37,6 +39,8 @@ export default class TallyReporter implements Reporter {
     };
     for (const module of modules) {
       const file = module.relativeModuleId;
+      const { collectDuration, duration } = module.diagnostic();
+      tally.durations[file] = Math.round(collectDuration + duration) / 1000;
       for (const test of module.children.allTests()) {
         const result = test.result();
         const name = test.fullName;
