@@ -1,4 +1,7 @@
-/** Checks that each source folder has a `README.md`, and that the files and types named in it exist. */
+/**
+ * Checks that each top-level source folder has a `README.md`, and that the files and types named in any
+ * overview exist. A subfolder needs an overview only to state an invariant or a reason.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -12,12 +15,12 @@ const files = ['src-main', 'src-renderer', 'resources', 'test'].flatMap((tree) =
   ),
 );
 const sources = files.filter((file) => /^src-.*\.(?:ts|vue|css)$/.test(file));
-const folders = [...new Set(sources.map((file) => path.posix.dirname(file)))];
+const topLevelFolders = [...new Set(sources.map((file) => path.posix.dirname(file).split('/', 2).join('/')))];
 const words = new Set(sources.flatMap((file) => `${file} ${read(file)}`.match(/\w+/g) ?? []));
 
 describe('the folder overviews', () => {
-  it('exist for every source folder', () => {
-    expect(folders.filter((folder) => !existsSync(path.join(root, folder, 'README.md')))).toEqual([]);
+  it('exist for every top-level source folder', () => {
+    expect(topLevelFolders.filter((folder) => !existsSync(path.join(root, folder, 'README.md')))).toEqual([]);
   });
 
   it('name only files and identifiers that exist', () => {
