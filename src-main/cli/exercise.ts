@@ -130,7 +130,13 @@ async function list(course: Course, json: boolean): Promise<void> {
     const { id, order, title, minutes, group, goal } = exercise;
     const { nodes } = buildSetupScenario(exercise).cluster;
     return {
-      ...{ id, order, title, minutes, group, goal, nodes },
+      id,
+      order,
+      title,
+      minutes,
+      group,
+      goal,
+      nodes,
       engines: exercise.engines,
       available: reason === null,
       reason,

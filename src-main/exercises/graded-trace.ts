@@ -14,7 +14,9 @@ const END_NS = Number.MAX_SAFE_INTEGER;
  */
 export async function findExerciseId(ask: TraceQueryFunction): Promise<string | undefined> {
   const { events } = await ask('events', {
-    ...{ fromNs: 0, toNs: END_NS, limit: 1 },
+    fromNs: 0,
+    toNs: END_NS,
+    limit: 1,
     filter: { kinds: ['operator'], sources: ['lab'], text: '"kind":"hand-over"' },
   });
   const event = events[0]?.event;

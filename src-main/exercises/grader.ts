@@ -211,12 +211,18 @@ export class Grader {
     const last = this.#solved;
     const beganNs = this.#handedOver?.atNs ?? null;
     return {
-      ...{ exercise: id, drawn: this.#drawn, solved: last !== undefined, played: this.#played, beganNs },
+      exercise: id,
+      drawn: this.#drawn,
+      solved: last !== undefined,
+      played: this.#played,
+      beganNs,
       tookMs: last === undefined ? null : Math.round((last.overNs - (beganNs ?? 0)) / 1e6),
       objectives: graded.filter((_, place) => objectives[place]?.bonus !== true),
       bonus: graded.filter((_, place) => objectives[place]?.bonus === true),
       questions: this.#questions.graded,
-      ...{ quiz: this.#quiz.graded, understood: this.#quiz.isUnderstood, picks: this.#picks },
+      quiz: this.#quiz.graded,
+      understood: this.#quiz.isUnderstood,
+      picks: this.#picks,
       help: this.#help.taken,
     };
   }

@@ -78,7 +78,10 @@ export class QuestionTracker {
       const isOpen = this.#isOpen(question);
       const truth = this.#truths.get(id) ?? null;
       return {
-        ...{ id, answer, answers: answers.length, isOpen },
+        id,
+        answer,
+        answers: answers.length,
+        isOpen,
         // Hide the correct choice while the student still has to find it.
         truth: after !== undefined && !this.#isFound(question) ? null : truth,
         right: answer === null || truth === null ? null : answer === truth,

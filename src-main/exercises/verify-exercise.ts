@@ -113,11 +113,14 @@ export async function verifyExercise(
   for (const { id } of exercise.objectives)
     if (!left.has(id)) problems.push(`Every attempt met the objective ${id}, so it does not test anything.`);
   return {
-    ...{ id: exercise.id, ok: problems.length === 0 },
+    id: exercise.id,
+    ok: problems.length === 0,
     solution: { runs: seeds.length, solved, seconds: Math.round(longestMs / 1000) },
     nothing: { runs: idleSeeds.length, met: metWhenIdle },
     bonus: further === undefined ? null : { runs: seeds.length, met: bonusMet },
-    ...{ decoys, needless, problems },
+    decoys,
+    needless,
+    problems,
   };
 }
 

@@ -49,7 +49,10 @@ function addRule(sum: RuleVerdict | undefined, rule: RuleVerdict, group: number)
   const reason = rule.reason === null ? null : `range ${group}: ${rule.reason}`;
   const worst = sum && SEVERITY[sum.verdict] >= SEVERITY[rule.verdict] ? sum : { ...rule, reason };
   return {
-    ...{ id: rule.id, verdict: worst.verdict, reason: worst.reason, findings: [] },
+    id: rule.id,
+    verdict: worst.verdict,
+    reason: worst.reason,
+    findings: [],
     checked: (sum?.checked ?? 0) + rule.checked,
     violations: (sum?.violations ?? 0) + rule.violations,
   };

@@ -108,12 +108,10 @@ function profilesIn(name: string): Profile[] {
   return [
     profile,
     {
-      ...{
-        ...common,
-        name: `${name}${DOCUMENTED}`,
-        title: `${title} (values from “Consensus — Paxos & Raft”)`,
-        source: cite(source),
-      },
+      ...common,
+      name: `${name}${DOCUMENTED}`,
+      title: `${title} (values from “Consensus — Paxos & Raft”)`,
+      source: cite(source),
       description: `${source}.`,
       options: resolveProfileOptions(paper, behaviour?.options, documented.options),
     },

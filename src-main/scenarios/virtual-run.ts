@@ -128,16 +128,14 @@ export class VirtualTimeScenarioRun {
     this.#seen = { atNs: 0, state: createInitialClusterState(nodes), notable: [] };
     this.cluster = new SimulatedCluster(
       {
-        ...{
-          nodes,
-          protocol,
-          options,
-          seed,
-          version,
-          zones: resolveZones(plan.scenario.cluster),
-          groups: groups && { plan: groups, isChecked, onGroupEvent: this.#takeFromGroup },
-          operationTimeoutMs: getOperationTimeoutMs(options, plan.scenario),
-        },
+        nodes,
+        protocol,
+        options,
+        seed,
+        version,
+        zones: resolveZones(plan.scenario.cluster),
+        groups: groups && { plan: groups, isChecked, onGroupEvent: this.#takeFromGroup },
+        operationTimeoutMs: getOperationTimeoutMs(options, plan.scenario),
         ...(bug === undefined ? {} : { bug }),
         ...(environment === undefined ? {} : { environment }),
       },
@@ -196,7 +194,10 @@ export class VirtualTimeScenarioRun {
     // A scenario started by a fork gets its own random streams.
     const of = before === undefined ? '' : ` ${this.#forked}`;
     const play = {
-      ...{ scenario, seed, signal, options: this.cluster.options },
+      scenario,
+      seed,
+      signal,
+      options: this.cluster.options,
       stream: (purpose: string, number: number) => this.cluster.stream(`${purpose}${of}`, number),
       ...(forMs === undefined ? {} : { forMs }),
       ...(before === undefined ? {} : { isAlreadyRunning: true as const }),

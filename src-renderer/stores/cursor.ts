@@ -185,7 +185,18 @@ export const useCursorStore = defineStore('cursor', () => {
   );
 
   return {
-    ...{ atNs, atEdge, behindNs, rate, playing, direction },
-    ...{ seek, suggest, toEdge, play, pause, setRate, replay },
+    atNs,
+    atEdge,
+    behindNs,
+    rate,
+    playing,
+    direction,
+    seek,
+    suggest,
+    toEdge,
+    play,
+    pause,
+    setRate,
+    replay,
   };
 });

@@ -133,18 +133,18 @@ const electionsTable = computed<ChartTable>(() => ({
   ],
   rows: elections.value.map((row) => ({
     cells: [
-      ...[row.leader, row.term, row.electedNs / 1e9],
-      ...[
-        cell('leaderless', getLeaderlessTimeMs(row)),
-        cell('detection', row.detectionMs),
-        cell('campaign', row.campaignMs),
-      ],
-      ...[
-        cell('firstCommit', row.firstCommitMs),
-        cell('downtime', row.downtimeMs),
-        cell('splitVotes', row.splitVotes, formatCount),
-      ],
-      ...[row.previousLeader, row.candidates.join(' '), row.voters.join(' ')],
+      row.leader,
+      row.term,
+      row.electedNs / 1e9,
+      cell('leaderless', getLeaderlessTimeMs(row)),
+      cell('detection', row.detectionMs),
+      cell('campaign', row.campaignMs),
+      cell('firstCommit', row.firstCommitMs),
+      cell('downtime', row.downtimeMs),
+      cell('splitVotes', row.splitVotes, formatCount),
+      row.previousLeader,
+      row.candidates.join(' '),
+      row.voters.join(' '),
     ],
     go: () => timeline.showElection(row),
   })),
@@ -199,10 +199,7 @@ const operationsTable = computed<ChartTable>(() => ({
     ...['p50 (ms)', 'p99 (ms)', 'longest (ms)'].map((name) => ({ name })),
   ],
   rows: (data.value?.buckets ?? []).map((row) => ({
-    cells: [
-      row.fromNs / 1e9,
-      ...[row.acknowledged, row.failed, row.unknown, row.p50Ms, row.p99Ms, row.maxMs],
-    ],
+    cells: [row.fromNs / 1e9, row.acknowledged, row.failed, row.unknown, row.p50Ms, row.p99Ms, row.maxMs],
     go: () => cursor.seek(row.fromNs),
   })),
 }));

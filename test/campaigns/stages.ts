@@ -67,13 +67,18 @@ const isChosen = (name: string): boolean => positionals.length === 0 || position
 
 function listSeries(stage: string): Series[] {
   const correct = (isChosen(stage) ? (styles ?? CORRECT_PROGRAMS) : []).map((variants) => ({
-    ...{ name: variants.join('+'), variants, runs: readCount('passes', 0) },
+    name: variants.join('+'),
+    variants,
+    runs: readCount('passes', 0),
   }));
   const planted = mistakes
     .filter((mistake) => MISTAKES[mistake].stage === stage && (isChosen(stage) || isChosen(mistake)))
     .flatMap((mistake) =>
       (styles ?? [[]]).map((variants) => ({
-        ...{ name: [mistake, ...variants].join('+'), variants, mistake, runs: readCount('failures', 0) },
+        name: [mistake, ...variants].join('+'),
+        variants,
+        mistake,
+        runs: readCount('failures', 0),
       })),
     );
   return [...correct, ...planted]
@@ -104,7 +109,8 @@ async function work(): Promise<void> {
     rmSync(traceFile, { force: true });
     const { isExpected, said } = await runStageTrial(series, node, traceFile, TRIAL_MS_MAX).catch(
       (error: unknown) => ({
-        ...{ isExpected: false, said: String(error) },
+        isExpected: false,
+        said: String(error),
       }),
     );
     console.error(`${series.stage}, ${series.name}, run ${run}${isExpected ? '' : ' UNEXPECTED'}: ${said}`);

@@ -18,9 +18,19 @@ const PACK = 'format: quorum-lab/pack\nversion: 1\ntitle: An evening\n';
 
 const SOLVED: GradedRun = {
   runId: '01a29eef-0000-7000-8000-000000000001',
-  ...{ exercise: 'duel', drawn: null, solved: true, played: null, beganNs: 1, tookMs: 60_000 },
-  ...{ objectives: [], bonus: [], questions: [], help: { hints: 0, stuckMs: 0, isStuck: false } },
-  ...{ quiz: null, understood: false, picks: 0 },
+  exercise: 'duel',
+  drawn: null,
+  solved: true,
+  played: null,
+  beganNs: 1,
+  tookMs: 60_000,
+  objectives: [],
+  bonus: [],
+  questions: [],
+  help: { hints: 0, stuckMs: 0, isStuck: false },
+  quiz: null,
+  understood: false,
+  picks: 0,
 };
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Exercise', exact: true });

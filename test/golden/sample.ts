@@ -86,7 +86,11 @@ function addCaptions(database: SqliteDatabase, story: Story): void {
     applyBookmarkChange(database, {
       kind: 'add',
       bookmark: {
-        ...{ id: uuid(), atNs, event: null, title, note },
+        id: uuid(),
+        atNs,
+        event: null,
+        title,
+        note,
         ...(atNs === 0 ? { fromNs: null, toNs: null } : range),
         createdAt: new Date().toISOString(),
       },

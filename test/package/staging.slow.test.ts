@@ -66,7 +66,10 @@ it.each<[string, RequestListener]>([
     };
     stagePackageFiles(project, staged);
     const packed = packApp(checkout, staged, project, {
-      ...{ platform: 'linux', arch: 'x64', executable: 'app', resources: 'resources' },
+      platform: 'linux',
+      arch: 'x64',
+      executable: 'app',
+      resources: 'resources',
       options: { download, tmpdir: path.join(project, 'temporary') },
       complete: () => undefined,
     });

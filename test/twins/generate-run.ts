@@ -77,7 +77,13 @@ async function record({ kind, seed }: RunId, files: ExchangeFolder): Promise<Rec
   });
   const { title, bug, cluster } = scenario;
   const header = createRunHeader({
-    ...{ title, protocol, profile, options, seed, bug, nodes: cluster.nodes },
+    title,
+    protocol,
+    profile,
+    options,
+    seed,
+    bug,
+    nodes: cluster.nodes,
     system: await findRunSystem(system),
     scenario: text,
   });

@@ -27,9 +27,12 @@ export const totals: Twin = {
     comparisons.equal(
       'metrics, totals',
       {
-        ...{ sent: sum(metrics.messages, 'sent'), delivered: sum(metrics.messages, 'delivered') },
-        ...{ invoked: sum(metrics.operations, 'count'), acknowledged: count('ok') },
-        ...{ failed: count('fail'), unknown: count('unknown') },
+        sent: sum(metrics.messages, 'sent'),
+        delivered: sum(metrics.messages, 'delivered'),
+        invoked: sum(metrics.operations, 'count'),
+        acknowledged: count('ok'),
+        failed: count('fail'),
+        unknown: count('unknown'),
       },
       { sent, delivered, ...operations },
     );

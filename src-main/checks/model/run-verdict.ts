@@ -71,7 +71,10 @@ export function toRuleVerdict(
   findings: readonly FindingWithEvidence[] = [],
 ): RuleVerdict {
   return {
-    ...{ id, verdict, checked, violations },
+    id,
+    verdict,
+    checked,
+    violations,
     ...(lostWrites !== undefined && { lostWrites }),
     findings,
     reason: reason ?? null,

@@ -278,8 +278,15 @@ async function searchHistory(
       : undefined;
   return {
     verdict: {
-      ...{ verdict, model, keys, operations, ms, reason: reason ?? null, witness },
-      ...{ ...NO_FINDINGS, violations: violatedKeys },
+      verdict,
+      model,
+      keys,
+      operations,
+      ms,
+      reason: reason ?? null,
+      witness,
+      ...NO_FINDINGS,
+      violations: violatedKeys,
       ...(gap !== undefined && { verdict: 'unknown', reason: gap, isBeyondCoverage: true }),
     },
     explanations,

@@ -181,8 +181,13 @@ function describeSplits(counted: readonly SplitVoteCountResult[]): string {
   return formatTextTable([
     ['servers', 'up', 'latency/timeout range', 'split votes', 'confidence interval', 'predicted', ''],
     ...counted.map(({ servers, alive, latency, splitVoteRate, from, to, expected, holds }) => [
-      ...[servers, alive, percent(latency), percent(splitVoteRate)],
-      ...[`${percent(from)} to ${percent(to)}`, percent(expected), holds ? 'holds' : 'DOES NOT HOLD'],
+      servers,
+      alive,
+      percent(latency),
+      percent(splitVoteRate),
+      `${percent(from)} to ${percent(to)}`,
+      percent(expected),
+      holds ? 'holds' : 'DOES NOT HOLD',
     ]),
   ]);
 }

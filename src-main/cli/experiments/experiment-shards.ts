@@ -82,7 +82,9 @@ export function submitExperiment(
   const toArguments = (names: readonly FlagName[]): string[] =>
     names.flatMap((name) => [flags[name] ?? []].flat().map((value) => `--${name}=${value}`));
   const submission = submitToSlurm({
-    ...{ experiment, shards, folder },
+    experiment,
+    shards,
+    folder,
     threads: parseIntegerFlag('--workers', flags.workers ?? '1', 1, 256),
     command: [process.execPath, ...process.execArgv, process.argv[1] ?? '', 'experiment'],
     shardArguments: [source, ...toArguments(TRIAL_FLAGS)],

@@ -64,7 +64,8 @@ function resultsTable(
     return [
       found?.trials ?? 0,
       ...quantiles.map((percent) => formatNumber(found?.quantiles[`p${percent}`])),
-      ...[formatNumber(found?.max), formatNumber(found?.mean)],
+      formatNumber(found?.max),
+      formatNumber(found?.mean),
       ...rates.map((name) => formatPercentage(point.rates[name])),
       ...(isNoisy ? [lateness(point.noise), formatPercentage(point.noise?.stolen)] : []),
     ];

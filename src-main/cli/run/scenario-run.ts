@@ -164,7 +164,12 @@ export async function runScenarioWithFlags(
   const isCutShort = forMs !== undefined && engine === 'process' && !isSoakTest(scenario.steps);
   const timer = isCutShort ? setTimeout(() => ended.abort(), forMs) : undefined;
   const plan = {
-    ...{ scenario, header, options, program, ...place, signal: ended.signal },
+    scenario,
+    header,
+    options,
+    program,
+    ...place,
+    signal: ended.signal,
     ...(group === undefined ? {} : { group }),
     ...(forMs === undefined ? {} : { forMs }),
     ...(bug === undefined ? {} : { bug }),

@@ -35,7 +35,14 @@ export function stagePackageFiles(root: string, folder: string): void {
   const given = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as Manifest;
   const { name, productName, version, description, license, type, main, bin } = given;
   const manifest = {
-    ...{ name, productName, version, description, license, type, main, bin },
+    name,
+    productName,
+    version,
+    description,
+    license,
+    type,
+    main,
+    bin,
     desktopName: `${name}.desktop`,
     ...repositoryField(process.env),
     engines: given.engines,

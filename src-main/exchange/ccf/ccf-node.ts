@@ -97,7 +97,9 @@ export class CcfNode {
     this.#last = told;
     return [
       ...intermediateMembers(before, this.#members).map((members) => ({
-        ...{ ...told, name: STATE_ONLY, msg: undefined },
+        ...told,
+        name: STATE_ONLY,
+        msg: undefined,
         ...this.#extraFields(originalName, members, state.current_view),
       })),
       told,

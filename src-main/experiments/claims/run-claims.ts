@@ -134,7 +134,10 @@ async function runPart(
   try {
     begun?.(folder);
     const isWhole = await runExperiment({
-      ...{ experiment, results, folder, threads },
+      experiment,
+      results,
+      folder,
+      threads,
       ...(signal === undefined ? {} : { signal }),
       progress: (at) => progress?.(`${claim.id}, ${name}`, at),
     });

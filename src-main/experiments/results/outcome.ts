@@ -59,7 +59,12 @@ export function computeExperimentResults(
   });
   return {
     ...progress,
-    ...{ description, seed, quantiles, points, reference, file: results.file },
+    description,
+    seed,
+    quantiles,
+    points,
+    reference,
+    file: results.file,
     measures: measures.map(getMeasureSummary),
     published: publishedBy === undefined ? null : { title: publishedBy.title, source: publishedBy.source },
   };

@@ -101,7 +101,12 @@ function summaryOf(root: string, name: string): ExperimentSummary {
   const engines = (['simulation', 'process'] as const).filter((one) => supportsEngine(experiment, one));
   const chosen = new Map(engines.map((one) => [one, switchExperimentEngine(experiment, one).chosen]));
   return {
-    ...{ name, title, description, engine, engines, system },
+    name,
+    title,
+    description,
+    engine,
+    engines,
+    system,
     points: Object.fromEntries([...chosen].map(([one, points]) => [one, points.length])),
     grid: experiment.points.map(({ labels }, point) => ({
       point,

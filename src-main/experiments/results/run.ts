@@ -69,7 +69,10 @@ async function measureClaims(
   const claims = await planRealSystems(applyEngineOverride(chosen, engine), engine);
   const quietest = claims.some(requiresRealProcesses) ? 'process' : engine;
   await runClaimExperiments({
-    ...{ claims, engine, signal, threads: availableParallelism() },
+    claims,
+    engine,
+    signal,
+    threads: availableParallelism(),
     folder: findOrCreateOutputFolder(getClaimResultsFolder(root), claims),
     begun: (folder) => begun(getResultsIdFromFolder(root, folder), quietest),
     progress: (_, at) => progress(at),

@@ -30,7 +30,10 @@ export function loadStoredExperiment({
     const scenario = readStoredScenario(`point ${at} in ${file}`, said);
     const { labels, values } = combinations[at] ?? { labels: {}, values: {} };
     return {
-      ...{ labels, values, scenario, text: said },
+      labels,
+      values,
+      scenario,
+      text: said,
       ...getGridPointSetup(scenario),
       systemId: systems[at]?.id ?? readSystem(undefined).id,
       published: curves?.get(String(combinations[at]?.labels[published?.by ?? ''])),

@@ -82,8 +82,11 @@ export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
       ? null
       : submit(
           [
-            ...[`--job-name=${name}`, `--array=${submitted.join(',')}`, `--output=${logs}/shard-%a.log`],
-            ...[...common, experiment.engine === 'process' ? '--exclusive' : cpus],
+            `--job-name=${name}`,
+            `--array=${submitted.join(',')}`,
+            `--output=${logs}/shard-%a.log`,
+            ...common,
+            experiment.engine === 'process' ? '--exclusive' : cpus,
           ],
           `${quote([...start, ...plan.shardArguments])} --shard="$SLURM_ARRAY_TASK_ID/${shards}" --out=${quote([shardsFolder])}/"$SLURM_ARRAY_TASK_ID"`,
         );

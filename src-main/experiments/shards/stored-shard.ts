@@ -56,7 +56,11 @@ export function readStoredResults(folder: string): StoredResults | undefined {
       const { title, engine, seed, fingerprint, asked } = row;
       const versions = z.record(z.string(), z.string()).parse(JSON.parse(row.versions));
       return {
-        ...{ folder, title, engine, seed, fingerprint },
+        folder,
+        title,
+        engine,
+        seed,
+        fingerprint,
         version: versions['quorum-lab'] ?? 'unknown',
         isFinished: row.finished_at !== null,
         asked: typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined,

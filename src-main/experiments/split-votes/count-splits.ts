@@ -90,8 +90,13 @@ function compareWithModel(
   const { low, high } = computeClopperPearsonInterval(splits, trials, CONFIDENCE);
   return {
     ...election,
-    ...{ trials, splits, splitVoteRate: splits / trials },
-    ...{ expected, termsExpected: computeExpectedTermsToElect(expected), from: low, to: high },
+    trials,
+    splits,
+    splitVoteRate: splits / trials,
+    expected,
+    termsExpected: computeExpectedTermsToElect(expected),
+    from: low,
+    to: high,
     holds: low <= expected && expected <= high,
   };
 }

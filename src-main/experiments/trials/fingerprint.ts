@@ -16,18 +16,26 @@ import type { Experiment } from './experiment.ts';
  * results depend on it.
  */
 const OPTIONS_IN_ORDER = [
-  ...[
-    'termStartNoOp',
-    'preVote',
-    'checkQuorum',
-    'priorities',
-    'stepDownOnRemoval',
-    'reads',
-    'clockDriftBound',
-  ],
-  ...['maxEntriesPerMessage', 'maxBytesPerMessage', 'maxInflightMessages', 'maxInflightBytes'],
-  ...['maxUncommittedBytes', 'overlapPersistence', 'conflictHints', 'snapshotEveryEntries'],
-  ...['snapshotKeepEntries', 'snapshotChunkBytes', 'clientSessions', 'electionTimeoutMs', 'heartbeatMs'],
+  'termStartNoOp',
+  'preVote',
+  'checkQuorum',
+  'priorities',
+  'stepDownOnRemoval',
+  'reads',
+  'clockDriftBound',
+  'maxEntriesPerMessage',
+  'maxBytesPerMessage',
+  'maxInflightMessages',
+  'maxInflightBytes',
+  'maxUncommittedBytes',
+  'overlapPersistence',
+  'conflictHints',
+  'snapshotEveryEntries',
+  'snapshotKeepEntries',
+  'snapshotChunkBytes',
+  'clientSessions',
+  'electionTimeoutMs',
+  'heartbeatMs',
 ];
 
 /**
@@ -41,7 +49,9 @@ export function hashExperimentInputs(
   texts: readonly string[] = points.map(({ text }) => text),
 ): string {
   const inputs = {
-    ...{ engine, seed, measures },
+    engine,
+    seed,
+    measures,
     points: points.map(({ options, system }, at) => ({ text: texts[at], options: inOrder(options), system })),
     // Leave `disks` out if it has its default value, so that the hash matches results files written before
     // that field existed.

@@ -86,7 +86,8 @@ export function buildGridPoints(
     const { scenario, text } = staged;
     const { labels, values } = combination;
     points.push({
-      ...{ labels, values },
+      labels,
+      values,
       scenario,
       text,
       ...getGridPointSetup(scenario),

@@ -50,9 +50,13 @@ export class MachineNoiseMeter {
     const [sync, timeout] = [medianOf(this.#syncMs), medianOf(this.#timeoutsMs)];
     const used = sharesSince(this.#begun, readCpuTimes());
     return {
-      ...{ timerLateMsP50: at(0.5), timerLateMsP99: at(0.99), timerLateMsMax: at(1) },
-      ...{ syncMsP50: sync, syncShare: sync === null || timeout === null ? null : sync / timeout },
-      ...{ timerLateShare: share, ...used },
+      timerLateMsP50: at(0.5),
+      timerLateMsP99: at(0.99),
+      timerLateMsMax: at(1),
+      syncMsP50: sync,
+      syncShare: sync === null || timeout === null ? null : sync / timeout,
+      timerLateShare: share,
+      ...used,
     };
   }
 }

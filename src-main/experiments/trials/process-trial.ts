@@ -38,12 +38,20 @@ export async function runProcessTrial(
   try {
     const header = createTrialHeader(experiment, key);
     const { failure, met } = await recordScenario({
-      ...{ scenario, header, options, folder: disks.folder, traceFile },
+      scenario,
+      header,
+      options,
+      folder: disks.folder,
+      traceFile,
       ...(signal === undefined ? {} : { signal }),
     });
     const readings = measure(traceFile, new MeasureCollector(experiment.measures, options), noise, failure);
     return {
-      ...{ ...key, seed: getTrialSeed(experiment.seed, key), readings, failure, trace },
+      ...key,
+      seed: getTrialSeed(experiment.seed, key),
+      readings,
+      failure,
+      trace,
       unmet: met.flatMap((one) => (one.met ? [] : [`${one.text}: ${one.measured}`])),
       noise: noise.read(),
     };

@@ -223,8 +223,14 @@ export class ResultsFile {
           VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)`,
         )
         .run(
-          ...[title, engine, seed, fingerprint ?? hashExperimentInputs(experiment), text],
-          ...[JSON.stringify(versions), JSON.stringify(machine), new Date().toISOString()],
+          title,
+          engine,
+          seed,
+          fingerprint ?? hashExperimentInputs(experiment),
+          text,
+          JSON.stringify(versions),
+          JSON.stringify(machine),
+          new Date().toISOString(),
         );
       const add = this.#database.prepare(
         'INSERT INTO point (point, parameters, scenario, system, system_version) VALUES (?, ?, ?, ?, ?)',

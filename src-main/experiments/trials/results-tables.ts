@@ -80,7 +80,11 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
     .prepare('SELECT * FROM trial WHERE point = ? AND trial <= ? ORDER BY trial')
     .all(point, count) as TrialRow[];
   return rows.map(({ trial, seed, failure, unmet, noise, trace }) => ({
-    ...{ point, number: trial, seed, failure, trace },
+    point,
+    number: trial,
+    seed,
+    failure,
+    trace,
     readings: readings.get(trial) ?? {},
     unmet: JSON.parse(unmet) as string[],
     noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),

@@ -29,7 +29,9 @@ export function computeBoxPlot(values: readonly (number | null)[]): BoxPlotStats
   const isNear = ({ value }: { value: number }): boolean =>
     threeQuarters === Infinity || (value >= quarter - reach && value <= threeQuarters + reach);
   return {
-    ...{ quarter, median, threeQuarters },
+    quarter,
+    median,
+    threeQuarters,
     low: sorted.find(isNear)?.value ?? quarter,
     high: sorted.findLast(isNear)?.value ?? threeQuarters,
     outliers: sorted

@@ -75,9 +75,18 @@ export class SvgContext {
     const { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin } = this;
     const { globalAlpha, font, textAlign, textBaseline } = this;
     this.#saved.push({
-      ...{ fillStyle, strokeStyle, lineWidth, lineCap, lineJoin },
-      ...{ globalAlpha, font, textAlign, textBaseline },
-      ...{ dash: this.#dash, offset: this.#offset, clip: this.#clip },
+      fillStyle,
+      strokeStyle,
+      lineWidth,
+      lineCap,
+      lineJoin,
+      globalAlpha,
+      font,
+      textAlign,
+      textBaseline,
+      dash: this.#dash,
+      offset: this.#offset,
+      clip: this.#clip,
     });
   }
 

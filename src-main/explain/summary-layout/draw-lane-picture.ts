@@ -97,7 +97,10 @@ function drawOutages(extents: readonly Extent[], top: number, bottom: number): S
   const isCrowded = extents.filter(isNarrow).length > WIDE_LINES_MAX;
   return dropHidden(extents).map((extent) =>
     shape('rect', {
-      ...{ x: extent.x, y: top, height: bottom - top, fill: 'var(--fault)' },
+      x: extent.x,
+      y: top,
+      height: bottom - top,
+      fill: 'var(--fault)',
       width: isNarrow(extent) && isCrowded ? 1 : extent.width,
       opacity: isNarrow(extent) ? 0.7 : extent.width < 4 * WIDTH_PX_MIN ? 0.35 : 0.15,
     }),

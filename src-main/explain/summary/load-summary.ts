@@ -77,7 +77,12 @@ export async function summarizeIncidents(
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);
   const claims = isOpen ? [] : await claimLastLeader(ask, run);
   const result = {
-    ...{ info, logs: run.logs, incidents, incidentCount: count, claims, verdict },
+    info,
+    logs: run.logs,
+    incidents,
+    incidentCount: count,
+    claims,
+    verdict,
     violated: [...new Set(findings.map(({ rule }) => rule))],
     programErrors: program.errors,
   };

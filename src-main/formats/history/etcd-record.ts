@@ -156,7 +156,9 @@ export function readEtcdRecord(file: string, line: NumberedLine, remedy: string)
       txn: Txn && {
         conditions: Txn.Conditions.map(
           ({ Key: key, ExpectedRevision: revision, ExpectedVersion: version }) => ({
-            ...{ key, revision, version },
+            key,
+            revision,
+            version,
           }),
         ),
         onSuccess: Txn.OperationsOnSuccess,

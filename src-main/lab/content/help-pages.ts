@@ -91,8 +91,12 @@ function licencesPage(): HelpPage | undefined {
           `Electron includes [Chromium and its components](${CHROMIUM_LICENCES_URL_PATH}).`,
         ];
   const markdown = [
-    ...['# Licences', 'Quorum Lab:', own, ...runtime],
-    ...['Quorum Lab includes the following software and fonts:', ...parts],
+    '# Licences',
+    'Quorum Lab:',
+    own,
+    ...runtime,
+    'Quorum Lab includes the following software and fonts:',
+    ...parts,
   ];
   return { name: LICENCES_PAGE, title: 'Licences', guide: LICENCES_PAGE, markdown: markdown.join('\n\n') };
 }

@@ -20,7 +20,9 @@ export function listSystemSummaries(noProgram?: string): Promise<SystemSummary[]
       async ({ id, name, find, adaptOptions, profile, settableOptions, needsProgram, notes = [] }) => {
         const found = await find?.();
         return {
-          ...{ id, name, notes },
+          id,
+          name,
+          notes,
           ...(found && ('missing' in found ? { missing: found.missing } : { version: found.version })),
           ...(needsProgram && { needsProgram, ...(noProgram !== undefined && { missing: noProgram }) }),
           ...(adaptOptions && { protocol: 'raft' as const }),

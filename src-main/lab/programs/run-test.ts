@@ -148,15 +148,28 @@ async function recordAndEvaluate(
   assertPlatformSupportsScenario(scenario, { file: name, text }, system);
   const { nodes, firstNode } = scenario.cluster;
   const header = createRunHeader({
-    ...{ title: scenario.title, system: await findRunSystem(system, program), program },
-    ...{ protocol, profile, options, nodes, firstNode, seed, scenario: text },
+    title: scenario.title,
+    system: await findRunSystem(system, program),
+    program,
+    protocol,
+    profile,
+    options,
+    nodes,
+    firstNode,
+    seed,
+    scenario: text,
   });
   const place = chooseRunLocation(trace === undefined ? {} : { trace }, header.runId);
   const listeners = observe?.(header);
   let failure: string | undefined;
   try {
     const result = await runScenario({
-      ...{ scenario, header, options, program, folder: place.folder, traceFile: place.traceFile },
+      scenario,
+      header,
+      options,
+      program,
+      folder: place.folder,
+      traceFile: place.traceFile,
       ...(signal && { signal }),
       ...listeners,
       endAfterFindingMs: scenario.stage && AFTER_FINDING_MS,

@@ -44,7 +44,9 @@ export async function openRange(
     startedAt: info.startedAt,
   };
   const request = {
-    ...{ traceFile: runs.saved.fileOf(runId), group, header },
+    traceFile: runs.saved.fileOf(runId),
+    group,
+    header,
     ...(replay.forMs === undefined ? {} : { forMs: replay.forMs }),
   };
   const result = await withRunFolder<ScenarioResult>(

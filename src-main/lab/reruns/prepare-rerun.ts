@@ -139,7 +139,12 @@ async function ofScenario(
   const flaw = findOptionsProblem(protocol, options, info.nodes.length);
   if (flaw !== undefined) throw new Error(`This run cannot be repeated with ${target}: ${flaw.text}.`);
   const header = createRunHeader({
-    ...{ title: againTitle(info, target), protocol, profile, options, seed, scenario: text },
+    title: againTitle(info, target),
+    protocol,
+    profile,
+    options,
+    seed,
+    scenario: text,
     system: await findSystemToRun(system, program),
     program,
     nodes: scenario.cluster.nodes,
@@ -240,14 +245,22 @@ function ofSchedule(
   const { voters } = schedule;
   const header: RunHeader = {
     ...createRunHeader({
-      ...{ title: againTitle(info, name), protocol, profile, options, seed },
+      title: againTitle(info, name),
+      protocol,
+      profile,
+      options,
+      seed,
       nodes: voters.length,
     }),
     nodes: [...voters],
   };
   const ignoredOptions = describeIgnoredOptions({ protocol, leftOut });
   return {
-    ...{ protocol, profile, seed, nodes: voters.length, simulated: true },
+    protocol,
+    profile,
+    seed,
+    nodes: voters.length,
+    simulated: true,
     notes: ignoredOptions === undefined ? [] : [`${ignoredOptions}.`],
     run: { kind: 'simulation', header, schedule: { ...schedule, protocol, options, seed } },
   };

@@ -91,7 +91,10 @@ function recordedLocation(
   const temporary = kept === 'trace';
   let older = findBackupPath(traceFile);
   const recorded = registerRecording({
-    ...{ runId, traceFile, folder, temporary },
+    runId,
+    traceFile,
+    folder,
+    temporary,
     ...(older === undefined ? {} : { older }),
   });
   if (temporary) mkdirSync(folder, { mode: 0o700 });

@@ -193,7 +193,10 @@ function describeProgram(key: string, program: ProgramCommand): TestedProgram {
   const identity = getProgramIdentity(program);
   const words = [
     ...(fieldsFile === undefined ? [] : ['--fields', fieldsFile]),
-    ...['--bin', file, ...(args.some((word) => word.startsWith('-')) ? ['--'] : []), ...args],
+    '--bin',
+    file,
+    ...(args.some((word) => word.startsWith('-')) ? ['--'] : []),
+    ...args,
   ];
   return {
     key,

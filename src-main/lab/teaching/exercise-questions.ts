@@ -19,7 +19,8 @@ export function showQuiz(
 ): ShownQuestion | null {
   if (quiz === undefined) return null;
   const choices = quiz.choices.map(({ say, why }, at) => ({
-    ...{ number: at + 1, say },
+    number: at + 1,
+    say,
     why: answers.includes(at + 1) ? why : null,
   }));
   return { id: QUIZ_ID, ask: quiz.ask, choices: shuffleChoices(choices, `${seat}/${id}/${QUIZ_ID}`) };

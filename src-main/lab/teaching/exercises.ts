@@ -263,7 +263,13 @@ export class ExerciseService {
     const answered = first?.understood === true ? 'understood' : 'missed';
     const understanding = first === undefined ? 'unanswered' : answered;
     return {
-      ...{ name, title, group, minutes, goal, summary, protocol: getExerciseProtocol(exercise) },
+      name,
+      title,
+      group,
+      minutes,
+      goal,
+      summary,
+      protocol: getExerciseProtocol(exercise),
       solved: this.#results.solved.has(name),
       understanding: quiz === undefined ? null : understanding,
     };
@@ -291,13 +297,20 @@ export class ExerciseService {
       question: showQuestion(exercise, seat),
       quiz: isQuizShown ? showQuiz(exercise, seat, graded.quiz?.answers ?? []) : null,
       isQuizAnswerable: isQuizShown && (this.#runs.live.has(runId) || firstAnswered === runId),
-      ...{ tools, oneAtATime, guidance: reading.guidance, gradedToNs: gradedToNs ?? null },
+      tools,
+      oneAtATime,
+      guidance: reading.guidance,
+      gradedToNs: gradedToNs ?? null,
       offers: Object.entries(offers).map(([name, { label }]) => ({
-        ...{ name, label },
+        name,
+        label,
         isNow: now[name] !== undefined,
         answer: reading.answerTo(name) ?? null,
       })),
-      ...{ hints, explain, source, graded },
+      hints,
+      explain,
+      source,
+      graded,
       // Use the current time, because the run's last event may be old.
       sinceMs: nowNs === undefined || graded.beganNs === null ? 0 : Math.max(0, nowNs - graded.beganNs) / 1e6,
       logs: exercise.logs,

@@ -27,7 +27,15 @@ export class GalleryService {
     return listIncidentEntries()
       .toSorted((a, b) => a.title.localeCompare(b.title, 'en'))
       .map(({ name, fixedName, title, date, story, mechanism, sources, established, model, fix }) => ({
-        ...{ name, fixedName, title, date, story, mechanism, sources, established, model },
+        name,
+        fixedName,
+        title,
+        date,
+        story,
+        mechanism,
+        sources,
+        established,
+        model,
         fix: { title: fix.title, text: fix.text },
       }));
   }

@@ -31,7 +31,9 @@ export async function createIncidentTour(scenarioName: string, ask: TraceQueryFu
   const { title, notes } = found.isFixed ? found.entry.fix : found.entry;
   const { runId, durationNs } = await ask('info', {});
   const { events } = await ask('events', {
-    ...{ fromNs: 0, toNs: durationNs + 1, limit: COMMANDS_MAX },
+    fromNs: 0,
+    toNs: durationNs + 1,
+    limit: COMMANDS_MAX,
     filter: { kinds: ['operator'] },
   });
   const unseen = new Set(notes);
@@ -46,7 +48,12 @@ export async function createIncidentTour(scenarioName: string, ask: TraceQueryFu
     unseen.delete(note);
     const { atNs } = event;
     steps.push({
-      ...{ chapter: '', title: caption, text: fill(note.text), runId, view: note.view, atNs },
+      chapter: '',
+      title: caption,
+      text: fill(note.text),
+      runId,
+      view: note.view,
+      atNs,
       play: planPlayback(steps.at(-1)?.atNs ?? 0, atNs),
       range: note.view === 'timeline' ? { fromNs: 0, toNs: durationNs } : null,
       event: null,

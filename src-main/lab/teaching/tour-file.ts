@@ -89,7 +89,12 @@ export function parseTour(file: string, text: string): Tour {
     chapter = step.chapter ?? chapter;
     const atNs = toNs(step.at);
     return {
-      ...{ chapter, title: step.title, text: step.text, runId: step.run ?? tour.run, view: step.view, atNs },
+      chapter,
+      title: step.title,
+      text: step.text,
+      runId: step.run ?? tour.run,
+      view: step.view,
+      atNs,
       play: play ? { fromNs: toNs(play.from), rate: (atNs - toNs(play.from)) / toNs(play.over) } : null,
       range: range ? { fromNs: toNs(range.from), toNs: toNs(range.to) } : null,
       event: step.event ?? null,
@@ -117,7 +122,10 @@ export async function createTourFromBookmarks(ask: TraceQueryFunction, title?: s
       `This trace has ${bookmarks.length} bookmarks, but a tour has at most ${STEPS_MAX} steps. Remove some bookmarks.`,
     );
   const steps = bookmarks.map(({ title, note, atNs, fromNs, toNs, event }) => ({
-    ...{ title, text: note, view: 'timeline', at: formatTourTime(atNs) },
+    title,
+    text: note,
+    view: 'timeline',
+    at: formatTourTime(atNs),
     ...(fromNs !== null &&
       toNs !== null &&
       fromNs < toNs && { range: { from: formatTourTime(fromNs), to: formatTourTime(toNs) } }),

@@ -63,7 +63,15 @@ export class LoadGeneratorProcess {
         : new DistantConnection((delayed) => connectDirectly(to, delayed), events, clock, latencyMs);
     };
     const session = new ClientSession({
-      ...{ clock, connect, members, recorder, timeoutMs, reads, asksAny, retries, random },
+      clock,
+      connect,
+      members,
+      recorder,
+      timeoutMs,
+      reads,
+      asksAny,
+      retries,
+      random,
     });
     const firstNumber = Math.max(0, incarnation - 1) * numbersPerIncarnation + operationsFrom;
     this.#recorder = recorder;

@@ -111,8 +111,12 @@ export async function forkSimulation(
   const { options, voters, seed } = forked;
   const header: RunHeader = {
     ...createRunHeader({
-      ...{ title: getDefaultForkTitle(forkPoint), protocol: forked.protocol, profile: 'simulation', options },
-      ...{ nodes: voters.length, seed },
+      title: getDefaultForkTitle(forkPoint),
+      protocol: forked.protocol,
+      profile: 'simulation',
+      options,
+      nodes: voters.length,
+      seed,
     }),
     nodes: [...voters],
   };

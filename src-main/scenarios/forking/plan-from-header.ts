@@ -20,7 +20,9 @@ export function planFromHeader(
   return {
     scenario: replacePlantedBug(readStoredScenario(source, header.scenario ?? ''), bug ?? 'none'),
     options: getProtocol(header.protocol).options.resolve(recorded),
-    ...{ header, folder: path.dirname(file), traceFile: file },
+    header,
+    folder: path.dirname(file),
+    traceFile: file,
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),
   };

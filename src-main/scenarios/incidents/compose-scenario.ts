@@ -25,7 +25,8 @@ export function composeIncidentScenario({ entry, isFixed }: IncidentScenario): s
   const failing = applyOverrides(name, base, entry);
   const { steps, expect, ...settings } = isFixed ? applyOverrides(name, failing, fix) : failing;
   const head = {
-    ...{ format: 'quorum-lab/scenario', version: 1 },
+    format: 'quorum-lab/scenario',
+    version: 1,
     title: isFixed ? `${title} (fixed)` : title,
     group: 'Incidents',
     description: isFixed ? fix.text : mechanism,

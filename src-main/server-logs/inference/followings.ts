@@ -34,8 +34,13 @@ export function findFollowings(
     // A former leader that an earlier line named is already known from that line.
     if (fact.former !== undefined && !hasNamedLeader)
       found.push({
-        ...{ leader: members.nodeOf(fact.former.member), term: fact.former.term, isTermAssumed: false },
-        ...{ namedUs: atUs, sinceUs: firstUs, isOngoing: true, untilUs: atUs },
+        leader: members.nodeOf(fact.former.member),
+        term: fact.former.term,
+        isTermAssumed: false,
+        namedUs: atUs,
+        sinceUs: firstUs,
+        isOngoing: true,
+        untilUs: atUs,
       });
     hasNamedLeader = true;
     if (fact.leader === undefined) continue;

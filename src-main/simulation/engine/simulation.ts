@@ -167,7 +167,10 @@ export class Simulation {
     if (this.#schedule.version === 1) {
       const { timeline, links, nodes, resolve } = this;
       return new LegacyClient(plan, ring, random, {
-        ...{ timeline, links, nodes, resolve },
+        timeline,
+        links,
+        nodes,
+        resolve,
         recorder: this.clients.recorder,
       });
     }

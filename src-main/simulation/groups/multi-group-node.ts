@@ -117,7 +117,11 @@ export class MultiGroupNode implements FaultableNode {
     this.#queue = new SharedDiskQueue(timeline);
     if (quiescence !== undefined) {
       this.heartbeats = new NodeHeartbeats(this.id, of, listPeers(this.id), {
-        ...{ timeline, links, streams, lifetime, receive },
+        timeline,
+        links,
+        streams,
+        lifetime,
+        receive,
         clock: toProcessClock(this.#clock, this.#time),
         onSend: () => this.heartbeatsSent++,
         onChange: (change) => this.#onLivenessChange(change),

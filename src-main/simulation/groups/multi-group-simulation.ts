@@ -105,7 +105,12 @@ export class MultiGroupSimulation {
     this.#lab = this.#journal.source('lab', 1);
     this.book = new SimulatedFaults({ timeline, links, nodes, node, record, version });
     const nodeWorld: MultiGroupNodeEnvironment = {
-      ...{ timeline, streams, links, environment, record, failed },
+      timeline,
+      streams,
+      links,
+      environment,
+      record,
+      failed,
       wentDown: (id, cause) => this.book.wentDown(id, cause),
       receive: (to, ...arrival) => receiveMessage(node(to).heartbeats, ...arrival),
       quiescence: plan.quiescence
@@ -119,7 +124,12 @@ export class MultiGroupSimulation {
     };
     for (const id of voters) nodes.set(id, new MultiGroupNode(id, nodeWorld));
     const shared: SharedEnvironment = {
-      ...{ timeline, links, environment, version, protocol, node },
+      timeline,
+      links,
+      environment,
+      version,
+      protocol,
+      node,
       options: () => options,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       bug: getPlantedBugByName(getProtocol(protocol), bug),

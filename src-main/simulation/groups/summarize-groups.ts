@@ -40,7 +40,11 @@ export function summarizeGroups(simulation: MultiGroupSimulation): GroupMeasures
   const nodeHeartbeats = nodes.reduce((sum, node) => sum + node.heartbeatsSent, 0);
   const calls = simulation.groups.flatMap(({ observer }) => observer.calls);
   return {
-    ...{ count: simulation.groups.length, unavailableShareMax, lastRecoveryMs, affected, unrecovered },
+    count: simulation.groups.length,
+    unavailableShareMax,
+    lastRecoveryMs,
+    affected,
+    unrecovered,
     longestOutageMs: (longest?.durationNs ?? 0) / 1e6,
     messages: simulation.groups.reduce((sum, { observer }) => sum + observer.sent, nodeHeartbeats),
     nodeHeartbeats,

@@ -80,7 +80,9 @@ function generateBasicPaxosOptions(
   const { maxEntriesPerMessage, maxBytesPerMessage, maxUncommittedBytes } = generateLimits(dice);
   const drawn = {
     ...timers,
-    ...{ maxEntriesPerMessage, maxBytesPerMessage, maxUncommittedBytes },
+    maxEntriesPerMessage,
+    maxBytesPerMessage,
+    maxUncommittedBytes,
     ...generateAcceptorOptions(dice, voters.length),
     // Always use a non-zero backoff, because competing proposers could otherwise livelock.
     backOffMs: dice.pick([20, 50, 50, 200]),

@@ -11,9 +11,18 @@ const BASE_HEARTBEAT_MS = 150;
 const MULTIPLIER_MAX = 10;
 
 export const HASHICORP_COVERAGE = createPartialCoverage({
-  ...{ roles: 'full', terms: 'full', votes: 'full', messages: 'full', messageSizes: 'full' },
-  ...{ logs: 'partial', commits: 'partial', syncs: 'partial' },
-  ...{ clients: 'full', faults: 'full', setup: 'full', times: 'exact' },
+  roles: 'full',
+  terms: 'full',
+  votes: 'full',
+  messages: 'full',
+  messageSizes: 'full',
+  logs: 'partial',
+  commits: 'partial',
+  syncs: 'partial',
+  clients: 'full',
+  faults: 'full',
+  setup: 'full',
+  times: 'exact',
   excludedRules: RULES_BEYOND_THE_OBSERVER,
 });
 

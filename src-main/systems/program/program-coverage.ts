@@ -4,7 +4,11 @@ import { createPartialCoverage, type Coverage } from '../../trace/model/coverage
 import { RULES_BEYOND_THE_OBSERVER } from '../observer/excluded-rules.ts';
 
 const PLAIN_COVERAGE = createPartialCoverage({
-  ...{ messages: 'full', messageSizes: 'full', clients: 'full', faults: 'full', setup: 'full' },
+  messages: 'full',
+  messageSizes: 'full',
+  clients: 'full',
+  faults: 'full',
+  setup: 'full',
   times: 'exact',
   subject: 'program',
   excludedRules: {
@@ -20,7 +24,11 @@ const PLAIN_COVERAGE = createPartialCoverage({
 /** Everything about Raft is partial, because a change of state shows only in the member's next message. */
 export const RAFT_COVERAGE: Coverage = {
   ...PLAIN_COVERAGE,
-  ...{ roles: 'partial', terms: 'partial', votes: 'partial', logs: 'partial', commits: 'partial' },
+  roles: 'partial',
+  terms: 'partial',
+  votes: 'partial',
+  logs: 'partial',
+  commits: 'partial',
 };
 
 const STATELESS_COVERAGE: Coverage = {

@@ -42,7 +42,11 @@ const KEPT_MAX = 65_536;
 const WAKE_MS = 50;
 
 const UNKNOWN_STATE: InitialState = {
-  ...{ term: 0, votedFor: null, lastIndex: 0, applied: 0, log: [] },
+  term: 0,
+  votedFor: null,
+  lastIndex: 0,
+  applied: 0,
+  log: [],
   untold: ['applied', 'disk', 'log'],
 };
 

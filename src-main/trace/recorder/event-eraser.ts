@@ -12,11 +12,32 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
  * are derived from them.
  */
 const RETAINED_KINDS: readonly EventKind[] = [
-  ...(['run-started', 'run-stopped', 'inherited', 'gap', 'forgotten', 'verdict'] as const),
-  ...(['process-spawned', 'process-ready', 'process-exited', 'process-paused', 'process-resumed'] as const),
-  ...(['node-started', 'node-stopped', 'operator', 'fault-started', 'fault-ended'] as const),
-  ...(['fault-applied', 'fault-lifted'] as const),
-  ...(['role', 'term', 'vote', 'tally', 'lease', 'configuration', 'transfer', 'revealed'] as const),
+  'run-started',
+  'run-stopped',
+  'inherited',
+  'gap',
+  'forgotten',
+  'verdict',
+  'process-spawned',
+  'process-ready',
+  'process-exited',
+  'process-paused',
+  'process-resumed',
+  'node-started',
+  'node-stopped',
+  'operator',
+  'fault-started',
+  'fault-ended',
+  'fault-applied',
+  'fault-lifted',
+  'role',
+  'term',
+  'vote',
+  'tally',
+  'lease',
+  'configuration',
+  'transfer',
+  'revealed',
 ];
 const SLOT_TABLES = ['density', 'log_density', 'operation_density', 'link_density', 'mark'];
 /**

@@ -89,7 +89,10 @@ async function loadEventsBefore(toNs: number): Promise<EventDetail[]> {
     ? []
     : (
         await run.query('events', {
-          ...{ fromNs: Math.max(0, toNs - BALLOTS_NS), toNs, limit: BALLOTS_SHOWN, newestFirst: true },
+          fromNs: Math.max(0, toNs - BALLOTS_NS),
+          toNs,
+          limit: BALLOTS_SHOWN,
+          newestFirst: true,
           filter: { kinds: ['ballot'], notable: true },
         })
       ).events;

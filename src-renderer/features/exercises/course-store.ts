@@ -73,7 +73,19 @@ export const useCourseStore = defineStore('course', () => {
   }
 
   return {
-    ...{ course, exercises, students, rows, notes, error },
-    ...{ load, open, close, handIn, gather, saveTable, dismissTable, nextGroup },
+    course,
+    exercises,
+    students,
+    rows,
+    notes,
+    error,
+    load,
+    open,
+    close,
+    handIn,
+    gather,
+    saveTable,
+    dismissTable,
+    nextGroup,
   };
 });

@@ -229,8 +229,25 @@ export const useExercisesStore = defineStore('exercises', () => {
   );
 
   return {
-    ...{ attempt, graded, asks, isOpen, isQuizPending, hints, next, sinceMs, isStuck, error },
-    ...{ preparing, starting, begun, isPreparing },
-    ...{ begin, leave, note, answer, press, seeSlowly },
+    attempt,
+    graded,
+    asks,
+    isOpen,
+    isQuizPending,
+    hints,
+    next,
+    sinceMs,
+    isStuck,
+    error,
+    preparing,
+    starting,
+    begun,
+    isPreparing,
+    begin,
+    leave,
+    note,
+    answer,
+    press,
+    seeSlowly,
   };
 });

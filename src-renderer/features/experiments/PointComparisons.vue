@@ -20,13 +20,13 @@ const rows = computed(() =>
     const { larger, largerP, distance, distanceP } = comparison;
     return [
       {
-        ...{ point: point.point, name: formatGridPointName(point), larger: formatPercent(larger, 0) },
+        point: point.point,
+        name: formatGridPointName(point),
+        larger: formatPercent(larger, 0),
         effect: `median ${formatMedianDifference(comparison, store.unit) ?? 'unknown'}, ${pluralize(point.trials, 'trial')}`,
-        ...{
-          largerP: formatPValue(largerP),
-          distance: distance.toFixed(2),
-          distanceP: formatPValue(distanceP),
-        },
+        largerP: formatPValue(largerP),
+        distance: distance.toFixed(2),
+        distanceP: formatPValue(distanceP),
       },
     ];
   }),

@@ -162,7 +162,8 @@ const boxes = computed(() =>
         point: point.point,
         name: formatGridPointName(point),
         colour: colourOf(point.point) ?? appearance.tokens.colour.down,
-        ...{ box, least },
+        box,
+        least,
         outliers: box.outliers.map((at) => values[at] ?? 0),
         open: rows.filter(({ open }) => open).length,
         published: isKnown ? { quarter, median, threeQuarters } : null,
@@ -207,16 +208,19 @@ const table = computed<ChartTable>(() => {
       const { larger = null, largerP = null, distance = null, distanceP = null } = found?.comparison ?? {};
       return {
         cells: [
-          ...[formatGridPointName(point), point.trials],
+          formatGridPointName(point),
+          point.trials,
           ...quantiles.flatMap((one) => {
             const { from = null, to = null } = found?.intervals[`p${one}`] ?? {};
             return [found?.quantiles[`p${one}`] ?? null, from, to];
           }),
-          ...[found?.max ?? null, found?.mean ?? null],
+          found?.max ?? null,
+          found?.mean ?? null,
           ...names.map((name) => point.rates[name] ?? null),
           point.ksDistance,
           ...(reference === undefined ? [] : [larger, largerP, distance, distanceP]),
-          ...[point.censored, point.noise?.timerLateMsP50 ?? null],
+          point.censored,
+          point.noise?.timerLateMsP50 ?? null,
           ...(hasSystems ? [formatSystems([point.system])] : []),
         ],
         go: () => store.choose(point.point),

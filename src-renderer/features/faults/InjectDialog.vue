@@ -62,7 +62,10 @@ const choices = computed<Choice[]>(() =>
   [
     ...FAULT_CATALOGUE.filter((one) => selection.links.length === 0 || getFaultScope(one) === 'links').map(
       (one) => ({
-        ...{ command: `fault.${one.type}`, group: one.group, label: getFaultListTitle(one), does: one.does },
+        command: `fault.${one.type}`,
+        group: one.group,
+        label: getFaultListTitle(one),
+        does: one.does,
         keywords: getFullFaultTitle(one),
         // A plain kill is in the node's menu, so this one is for crash points.
         obstacle: control.lacks(one.type === 'kill' ? 'crash-points' : one.type),

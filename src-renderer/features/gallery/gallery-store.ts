@@ -133,7 +133,17 @@ export const useGalleryStore = defineStore('gallery', () => {
   }
 
   return {
-    ...{ incidents, wantedName, selected, task, error, compared, obstacle },
-    ...{ load, watchIncident, watchFix, tryFix, cancel },
+    incidents,
+    wantedName,
+    selected,
+    task,
+    error,
+    compared,
+    obstacle,
+    load,
+    watchIncident,
+    watchFix,
+    tryFix,
+    cancel,
   };
 });

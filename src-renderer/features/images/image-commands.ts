@@ -8,7 +8,11 @@ export function createImageCommands(subject: 'cluster' | 'timeline'): CommandDef
   const run = useRunStore();
   const name = subject === 'cluster' ? 'the Cluster view' : 'the Timeline';
   const command = (id: string, title: string, keys: string[], action: () => void): CommandDefinition => ({
-    ...{ id: `${subject}.${id}`, title, group: 'View', keys, run: action },
+    id: `${subject}.${id}`,
+    title,
+    group: 'View',
+    keys,
+    run: action,
     when: () => run.endNs > 0 || 'nothing has been recorded yet.',
   });
   return [

@@ -171,8 +171,20 @@ export const useImageExportStore = defineStore('images', () => {
   }
 
   return {
-    ...{ isOpen, subject, format, theme, from, to, seconds, slowsElections, progress, error, hasRange },
-    ...{ open, cancel, save },
+    isOpen,
+    subject,
+    format,
+    theme,
+    from,
+    to,
+    seconds,
+    slowsElections,
+    progress,
+    error,
+    hasRange,
+    open,
+    cancel,
+    save,
   };
 });
 

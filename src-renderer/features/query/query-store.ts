@@ -114,7 +114,19 @@ export const useQueryStore = defineStore('query', () => {
   );
 
   return {
-    ...{ sql, history, description, result, error, wasCancelled, isRunning, form, page, chart },
-    ...{ describe, execute, cancel, showOnTimeline },
+    sql,
+    history,
+    description,
+    result,
+    error,
+    wasCancelled,
+    isRunning,
+    form,
+    page,
+    chart,
+    describe,
+    execute,
+    cancel,
+    showOnTimeline,
   };
 });

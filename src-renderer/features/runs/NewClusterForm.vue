@@ -95,7 +95,9 @@ watch(
 function start(): void {
   if (problem.value || !program.value) return;
   const form: NewRunRequest = {
-    ...{ nodes: nodes.value, protocol: protocol.value, profile: profile.value },
+    nodes: nodes.value,
+    protocol: protocol.value,
+    profile: profile.value,
     ...program.value,
     ...getChangedTimerOptions(readTimerValues(chosen.value ?? {}), requestedTimers.value),
   };

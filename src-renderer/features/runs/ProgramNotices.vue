@@ -13,7 +13,9 @@ const showOnTimeline = useShowFindingOnTimeline();
 const { answer } = useTraceQuery(
   'events',
   () => ({
-    ...{ fromNs: 0, toNs: Number.MAX_SAFE_INTEGER, limit: EVENTS_MAX },
+    fromNs: 0,
+    toNs: Number.MAX_SAFE_INTEGER,
+    limit: EVENTS_MAX,
     filter: { kinds: ['mistake', 'notice'] },
   }),
   () => (run.live ? Math.floor(run.endNs / 1e9) : -1),

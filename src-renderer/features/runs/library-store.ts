@@ -246,17 +246,23 @@ export const useRunLibraryStore = defineStore('library', () => {
   watch(() => view.name, dismiss, { flush: 'sync' });
 
   return {
-    ...{ busy, error, running, obstacle, open, start, stop, startScenario, startOwnScenario },
-    ...{
-      openDialog,
-      openFile,
-      openFiles,
-      openBundledTour,
-      openSample,
-      openSampleIncident,
-      rename,
-      remove,
-      dismiss,
-    },
+    busy,
+    error,
+    running,
+    obstacle,
+    open,
+    start,
+    stop,
+    startScenario,
+    startOwnScenario,
+    openDialog,
+    openFile,
+    openFiles,
+    openBundledTour,
+    openSample,
+    openSampleIncident,
+    rename,
+    remove,
+    dismiss,
   };
 });

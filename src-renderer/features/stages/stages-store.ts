@@ -108,7 +108,19 @@ export const useStagesStore = defineStore('stages', () => {
   }
 
   return {
-    ...{ overview, stages, program, running, selected, wantedKey, wantedStage, error },
-    ...{ follow, start, stop, clear, chooseProgram, openTrace },
+    overview,
+    stages,
+    program,
+    running,
+    selected,
+    wantedKey,
+    wantedStage,
+    error,
+    follow,
+    start,
+    stop,
+    clear,
+    chooseProgram,
+    openTrace,
   };
 });

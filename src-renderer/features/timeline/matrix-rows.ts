@@ -82,7 +82,10 @@ function cellOf(
   const committed = term !== null && (node.known?.[at] ?? index <= node.commit);
   const ballot = term === null ? null : (node.ballots?.[at] ?? term);
   const cell = {
-    ...{ index, term, ballot, committed },
+    index,
+    term,
+    ballot,
+    committed,
     removed: node.removed?.[at] ?? null,
     hole: term === null && index < (node.last ?? 0),
     unknownHere: chosen !== null && !committed,

@@ -50,7 +50,13 @@ async function run(engine: Engine, scenario: Scenario, { protocol, text, rule }:
   const { profile, nodes } = scenario.cluster;
   const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
   const header = createRunHeader({
-    ...{ title: scenario.title, protocol, profile, options, nodes, seed: 5, scenario: text },
+    title: scenario.title,
+    protocol,
+    profile,
+    options,
+    nodes,
+    seed: 5,
+    scenario: text,
     ...bug,
   });
   const place = { folder: mkdtempSync(path.join(folder, 'run-')), traceFile: traceOf(scenario, protocol) };

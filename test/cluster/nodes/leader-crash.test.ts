@@ -118,8 +118,14 @@ describe('the leader-crash scenario with all options enabled', () => {
       const disks = path.join(folder, 'disks');
       const flags = options.flatMap((option) => ['--option', option]);
       const ran = await runCli(
-        ...['run', patient(folder), ...flags],
-        ...['--trace', trace, '--keep-disks', disks, '--json'],
+        'run',
+        patient(folder),
+        ...flags,
+        '--trace',
+        trace,
+        '--keep-disks',
+        disks,
+        '--json',
       );
       const result = JSON.parse(ran.stdout) as ScenarioResult;
       expect(listFailures(result)).toEqual([]);

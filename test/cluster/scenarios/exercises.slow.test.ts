@@ -53,7 +53,13 @@ describe('an exercise on real processes', () => {
     'is not solved by doing nothing, and every objective gives a reason',
     async () => {
       const { code, said } = await json<AttemptGrade>(
-        ...['exercise', 'run', EXERCISE, '--play', 'nothing', '--trace', folder.trace('nothing')],
+        'exercise',
+        'run',
+        EXERCISE,
+        '--play',
+        'nothing',
+        '--trace',
+        folder.trace('nothing'),
       );
       expect(code).toBe(1);
       expect(said.objectives.map(({ verdict }) => verdict)).toEqual(['not-yet', 'not-yet']);
@@ -68,7 +74,13 @@ it('grades a folder of traces and results files into one table that contains no 
   mkdirSync(own);
   const trace = folder.trace('handed-in/solved');
   const run = await json<AttemptGrade & { runId: string }>(
-    ...['exercise', 'run', EXERCISE, '--engine', 'simulation', '--trace', trace],
+    'exercise',
+    'run',
+    EXERCISE,
+    '--engine',
+    'simulation',
+    '--trace',
+    trace,
   );
   const attempts = [{ ...run.said, solved: false }];
   const handedIn = { seat: 'K7QM', name: '@Ada', lab: '1.0.0', attempts };

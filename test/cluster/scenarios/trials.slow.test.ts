@@ -33,7 +33,9 @@ it('Trials on real processes record machine noise, keep their traces, and resume
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-trials-'));
   const experiment = parseExperiment('crashes.yaml', text);
   const results = ResultsFile.open(path.join(folder, 'results.db'), experiment, {
-    ...{ text, versions: {}, machine: {} },
+    text,
+    versions: {},
+    machine: {},
   });
   const plan = { experiment, file: 'crashes.yaml', text, results, folder, threads: 1 };
   try {

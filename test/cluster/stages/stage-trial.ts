@@ -38,18 +38,16 @@ export async function runStageTrial(
   const options = [...variants, expected?.needs, mistake].filter((one) => one !== undefined);
   const { code, stdout, stderr } = await runCliWithTimeout(
     msMax,
-    ...[
-      'test',
-      '--stage',
-      stage,
-      '--json',
-      '--trace',
-      traceFile,
-      '--bin',
-      process.execPath,
-      node,
-      ...options,
-    ],
+    'test',
+    '--stage',
+    stage,
+    '--json',
+    '--trace',
+    traceFile,
+    '--bin',
+    process.execPath,
+    node,
+    ...options,
   );
   const [result] = stdout === '' ? [] : ((JSON.parse(stdout) as { stages?: TestResult[] }).stages ?? []);
   if (result === undefined) return { isExpected: false, said: `exit code ${code}: ${stdout}${stderr}` };

@@ -62,7 +62,11 @@ it('passes only the first stage with the JavaScript starter', async () => {
   ]);
   expect(stages[1].failure).toContain('sent no messages to each other');
   expect(stages[1].atFailure.nodes[0]).toMatchObject({
-    ...{ node: 'n0', status: 'running', role: null, term: null, lastSent: null },
+    node: 'n0',
+    status: 'running',
+    role: null,
+    term: null,
+    lastSent: null,
     said: [{ text: 'n0 started' }],
   });
   expect(stderr).toMatch(/Stage elects \(2 of \d+\).*\n(?:.*\n)? {2}Waiting until .*leader/);
@@ -88,7 +92,9 @@ it('passes the first stage with a program that exits on echo, but answers a read
 
 it('ends a stage at its first finding', async () => {
   expect(await runStage('elects', 'garbage')).toMatchObject({
-    ...{ verdict: 'failed', endedAtFinding: true, interrupted: false },
+    verdict: 'failed',
+    endedAtFinding: true,
+    interrupted: false,
     firstFinding: { rule: 'well-behaved' },
   });
 });

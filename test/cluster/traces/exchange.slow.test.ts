@@ -211,12 +211,14 @@ describe('an import that exceeds its limit', () => {
     const reaper = new ChildProcessReaper();
     const importing = startImport(
       {
-        ...{ file, name: 'greedy.ndjson', format: 'auto', out: path.join(place, 'out.qlab'), force: false },
-        ...{
-          freshId: '01890a5d-ac96-774b-bcce-b302099a8059',
-          labVersion: '0',
-          now: new Date().toISOString(),
-        },
+        file,
+        name: 'greedy.ndjson',
+        format: 'auto',
+        out: path.join(place, 'out.qlab'),
+        force: false,
+        freshId: '01890a5d-ac96-774b-bcce-b302099a8059',
+        labVersion: '0',
+        now: new Date().toISOString(),
       },
       reaper,
       () => undefined,

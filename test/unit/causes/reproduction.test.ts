@@ -127,7 +127,12 @@ describe('the scenario for an incident', () => {
   it('keeps a name that looks like YAML as text', () => {
     const name = 'a"\nsteps: [{ kill: all }]\r# \u0085\u2028\u007f *x: {';
     const text = formatScenario({
-      ...{ title: name, model: [name], assumptions: [name], size: 3, profile: 'etcd', leader: 'n1' },
+      title: name,
+      model: [name],
+      assumptions: [name],
+      size: 3,
+      profile: 'etcd',
+      leader: 'n1',
       settings: { electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 100, preVote: true },
       faults: [{ type: 'pause', node: 'n1', atMs: 0, forMs: 3_000, writeMs: 0 }],
     });

@@ -19,12 +19,19 @@ const staleRead = (key: string) => ({ get: { key, read: 'read-index', node: 'n1'
 const write = (value: string, node: string) =>
   ['fig', 'plum'].map((key) => ({ put: { key, value, node, outcome: 'ok' } }));
 const cluster = {
-  ...{ nodes: 3, profile: 'raft-paper', awaitLeader: false },
+  nodes: 3,
+  profile: 'raft-paper',
+  awaitLeader: false,
   options: { electionTimeoutMs: { min: 60_000, max: 60_000 } },
 };
 const steps = [
-  ...[{ campaign: 'n1' }, { wait: 'n1 is leader' }, ...write('old', 'n1'), { partition: { isolate: 'n1' } }],
-  ...[{ campaign: 'n2' }, { wait: 'n2 is leader' }, ...write('new', 'n2')],
+  { campaign: 'n1' },
+  { wait: 'n1 is leader' },
+  ...write('old', 'n1'),
+  { partition: { isolate: 'n1' } },
+  { campaign: 'n2' },
+  { wait: 'n2 is leader' },
+  ...write('new', 'n2'),
 ];
 const traces = { sound: '', stale: '' };
 beforeAll(async () => {

@@ -8,7 +8,13 @@ import type { TestResult } from '../../../src-main/lab/programs/run-test.ts';
 
 function formatPassedTest(lost: number | null): string {
   const result = {
-    ...{ ok: true, runs: 1, seed: 7, failure: null, findings: [], elections: [], expectations: [] },
+    ok: true,
+    runs: 1,
+    seed: 7,
+    failure: null,
+    findings: [],
+    elections: [],
+    expectations: [],
     operations: { invoked: 9, acknowledged: 2, failed: 0, unknown: 7, lost },
     rules: [{ id: 'linearizability', verdict: 'holds' }],
     trace: { file: 'run.qlab', complete: true, gaps: 0 },
@@ -24,9 +30,21 @@ it('warns if a test passed although the final reads got no answer', () => {
 const line = (text: string) => ({ atMs: 1_500, node: 'n1', text });
 const node = { status: 'running', role: null, term: null, lastSent: null, said: [] };
 const STAGE = {
-  ...{ name: 'behind', hint: 'Compare the logs.', section: 'Raft §5.4.1', verdict: 'failed', attempts: 1 },
-  ...{ ok: false, runs: 1, seed: 7, findings: [], elections: [], expectations: [], rules: [] },
-  ...{ failure: 'n1 did not ask again.', reason: 'n1 did not ask again.\nSecond line', operations: {} },
+  name: 'behind',
+  hint: 'Compare the logs.',
+  section: 'Raft §5.4.1',
+  verdict: 'failed',
+  attempts: 1,
+  ok: false,
+  runs: 1,
+  seed: 7,
+  findings: [],
+  elections: [],
+  expectations: [],
+  rules: [],
+  failure: 'n1 did not ask again.',
+  reason: 'n1 did not ask again.\nSecond line',
+  operations: {},
   trace: { file: 'run.qlab', complete: true, gaps: 0 },
   atFailure: {
     atMs: 16_000,

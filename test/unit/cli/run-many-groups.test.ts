@@ -134,12 +134,21 @@ describe('an experiment with many groups', () => {
     const groups = [0, 1, 2, 3].map((id) => ({ id, startKey: `k${id}`, members: ['n1'], violations: 0 }));
     const changes = [
       ...groups.map(({ id }) => lead(id, 1, 'n1')),
-      ...[lead(0, 100, null), lead(1, 100, null), lead(2, 100, null), lead(0, 110, 'n1'), lead(1, 130, 'n1')],
+      lead(0, 100, null),
+      lead(1, 100, null),
+      lead(2, 100, null),
+      lead(0, 110, 'n1'),
+      lead(1, 130, 'n1'),
     ];
     const overview = { selected: 0, nodes: ['n1'], groups, changes, nodeChanges: [], endNs: 500e6 };
     expect(computeGroupMeasures(overview, { messages: 40, writeLatencyMs: null })).toEqual({
-      ...{ unavailableShare: 75, affectedRanges: 3, medianRecovery: 30, lastRecovery: { atLeast: 400 } },
-      ...{ clusterMessages: 80, writeLatency: null, writeLatencyP99: null },
+      unavailableShare: 75,
+      affectedRanges: 3,
+      medianRecovery: 30,
+      lastRecovery: { atLeast: 400 },
+      clusterMessages: 80,
+      writeLatency: null,
+      writeLatencyP99: null,
     });
   });
 

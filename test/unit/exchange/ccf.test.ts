@@ -29,8 +29,13 @@ class Story {
   say(id: string, what: string, more: object = {}): this {
     const { view, last, commit, role } = this.at(id);
     const state = {
-      ...{ node_id: id, current_view: view, last_idx: last, commit_idx: commit },
-      ...{ leadership_state: role, membership_state: 'Active', committable_indices: [] },
+      node_id: id,
+      current_view: view,
+      last_idx: last,
+      commit_idx: commit,
+      leadership_state: role,
+      membership_state: 'Active',
+      committable_indices: [],
     };
     const msg = { function: what, state, ...more };
     this.lines.push(JSON.stringify({ h_ts: String(this.lines.length), tag: 'raft_trace', msg }));
@@ -50,14 +55,13 @@ class Story {
   bring(leader: string, follower: string, prevTerm: number, from = this.at(follower).last): void {
     const [sender, receiver] = [this.at(leader), this.at(follower)];
     const packet = {
-      ...{
-        msg: 'raft_append_entries',
-        idx: sender.last,
-        prev_idx: from,
-        term: sender.view,
-        prev_term: prevTerm,
-      },
-      ...{ leader_commit_idx: sender.commit, term_of_idx: sender.view },
+      msg: 'raft_append_entries',
+      idx: sender.last,
+      prev_idx: from,
+      term: sender.view,
+      prev_term: prevTerm,
+      leader_commit_idx: sender.commit,
+      term_of_idx: sender.view,
     };
     this.say(leader, 'send_append_entries', { packet, to_node_id: follower, match_idx: 0, sent_idx: from });
     this.say(follower, 'recv_append_entries', { packet, from_node_id: leader });
@@ -153,7 +157,9 @@ describe('a CCF consensus trace', () => {
       ]);
       expect(states[1]?.configuration?.configuration.voters).toEqual(['n0', 'n1', 'n2']);
       expect(trace.query('elections', {}).elections.at(-1)).toMatchObject({
-        ...{ term: 3, leader: 'n1', voters: ['n1', 'n2'] },
+        term: 3,
+        leader: 'n1',
+        voters: ['n1', 'n2'],
       });
       const { rows } = trace.query('messages', { fromNs: 0, toNs: 1e12, limit: 50, heartbeats: true });
       expect(rows.filter(({ type }) => type === 'AppendEntries')).toHaveLength(4);

@@ -113,8 +113,12 @@ describe('a Jepsen or Maelstrom history', () => {
   it('treats a cas that failed with no error as a failed comparison', async () => {
     const thread = 'INFO [2026-01-01 10:00:00,500] jepsen worker 0 - jepsen.util 0';
     const ops = [
-      ...[':invoke :write 1', ':ok :write 1', ':invoke :cas [1 2]', ':fail :cas [1 2] :refused'],
-      ...[':invoke :cas [1 2]', ':fail :cas [1 2]'],
+      ':invoke :write 1',
+      ':ok :write 1',
+      ':invoke :cas [1 2]',
+      ':fail :cas [1 2] :refused',
+      ':invoke :cas [1 2]',
+      ':fail :cas [1 2]',
     ];
     const judged = async (lines: readonly string[]) => {
       const text = lines.map((op) => `${thread} ${op}`).join('\n');

@@ -65,7 +65,9 @@ describe('a redacted copy of a lab run', () => {
     const schedule = generateSchedule(7);
     await writeSimulatedTrace(schedule, run, {
       ...sampleHeader([...schedule.voters]),
-      ...{ title: 'zqxjtitle', profile: 'zqxjprofile', scenario: 'title: zqxjscenario' },
+      title: 'zqxjtitle',
+      profile: 'zqxjprofile',
+      scenario: 'title: zqxjscenario',
       machine: { os: 'zqxjsystem', cpu: 'zqxjmodel', cores: 2 },
     });
     addBookmark(run);

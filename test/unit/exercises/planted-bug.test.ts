@@ -29,7 +29,9 @@ let seq = 0;
 const at = (source: string) => ({ source, incarnation: 1, seq: ++seq, atNs: seq * 1e6, step: 1 });
 const operator = (command: object): TraceEvent => ({
   ...at('lab'),
-  ...{ kind: 'operator', origin: 'window', command },
+  kind: 'operator',
+  origin: 'window',
+  command,
 });
 
 /**

@@ -13,21 +13,28 @@ import { parseStudentResults, serializeStudentResults } from '../../../src-main/
 /** Builds a graded attempt. Runs are numbered in the order in which they started. */
 function attempt(run: number, met: number, more: Partial<GradedRun> = {}): GradedRun {
   const objectives = ['one', 'two'].map((id, at) => ({
-    ...{ id, text: id, reason: 'Done.', event: null, atNs: null },
+    id,
+    text: id,
+    reason: 'Done.',
+    event: null,
+    atNs: null,
     verdict: at < met ? ('met' as const) : ('not-yet' as const),
   }));
   return {
     runId: `01a29eef-0000-7000-8000-00000000000${run}`,
-    ...{
-      exercise: 'duel',
-      drawn: null,
-      solved: met === 2,
-      played: null,
-      beganNs: 1,
-      tookMs: met === 2 ? 90_000 : null,
-    },
-    ...{ objectives, bonus: [], questions: [], help: { hints: 0, stuckMs: 0, isStuck: false } },
-    ...{ quiz: null, understood: false, picks: 0 },
+    exercise: 'duel',
+    drawn: null,
+    solved: met === 2,
+    played: null,
+    beganNs: 1,
+    tookMs: met === 2 ? 90_000 : null,
+    objectives,
+    bonus: [],
+    questions: [],
+    help: { hints: 0, stuckMs: 0, isStuck: false },
+    quiz: null,
+    understood: false,
+    picks: 0,
     ...more,
   };
 }

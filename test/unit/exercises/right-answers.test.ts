@@ -47,7 +47,10 @@ const release = (on: string, from: string) => ({ after: '200ms', release: { on, 
 const DETOURS: Readonly<Record<string, readonly object[]>> = {
   'votes-by-hand': [
     { campaign: 'n2' },
-    ...[release('n3', 'n2'), release('n4', 'n2'), release('n2', 'n3'), release('n2', 'n4')],
+    release('n3', 'n2'),
+    release('n4', 'n2'),
+    release('n2', 'n3'),
+    release('n2', 'n4'),
     { after: '2s', say: 'Another node was elected first' },
   ],
   'worth-of-a-majority': [...['n2', 'n3', 'n4', 'n5'].map((kill) => ({ kill })), { after: '8s', say: '.' }],

@@ -196,7 +196,10 @@ describe('a claim', () => {
     const out = findOrCreateOutputFolder(root, claims);
     const ended = new AbortController();
     const interrupted = await runClaimExperiments({
-      ...{ claims, folder: out, threads: 1, signal: ended.signal },
+      claims,
+      folder: out,
+      threads: 1,
+      signal: ended.signal,
       progress: () => ended.abort(),
     });
     expect(interrupted).toEqual([]);

@@ -84,8 +84,12 @@ it('creates an experiment from two election timeout ranges, and stores it like a
   expect(queryHandlers.compareTimeouts(root, { ranges })).toMatchObject({
     // The generated experiment has no published curves.
     description: expect.not.stringContaining('published') as string,
-    ...{ name: 'timeouts-150-300-and-25-26-5', title: 'Election timeouts of 150-300 and 25-26.5 ms' },
-    ...{ trials: 200, points: { simulation: 2 }, isOwn: true, flaw: null },
+    name: 'timeouts-150-300-and-25-26-5',
+    title: 'Election timeouts of 150-300 and 25-26.5 ms',
+    trials: 200,
+    points: { simulation: 2 },
+    isOwn: true,
+    flaw: null,
   });
   expect(await own()).toHaveLength(1);
 });

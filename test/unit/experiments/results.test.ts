@@ -92,7 +92,12 @@ describe('results of experiments', () => {
     const results = await queryHandlers.results(root, {});
     expect(results).toHaveLength(1);
     expect(results[0]).toMatchObject({
-      ...{ id: ID, title: 'Crashes', engine: 'simulation', state: 'interrupted', done: 16, wanted: 24 },
+      id: ID,
+      title: 'Crashes',
+      engine: 'simulation',
+      state: 'interrupted',
+      done: 16,
+      wanted: 24,
     });
   });
 
@@ -163,7 +168,9 @@ measures: [election]
     results.close();
     const begun: string[] = [];
     await runExperimentRequest({
-      ...{ root, order: { id }, signal: new AbortController().signal },
+      root,
+      order: { id },
+      signal: new AbortController().signal,
       begun: (one) => begun.push(one),
       progress: () => undefined,
     });
@@ -239,7 +246,9 @@ describe('the SQL shown with an experiment chart', () => {
     );
     const box = computeBoxPlot(values);
     expect(ask(buildBoxPlotSql('election'))[0]).toMatchObject({
-      ...{ quarter: box?.quarter, median: box?.median, three_quarters: box?.threeQuarters },
+      quarter: box?.quarter,
+      median: box?.median,
+      three_quarters: box?.threeQuarters,
     });
     const slowest = Math.max(...values.map((value) => value ?? 0));
     expect(ask(buildTrialsSql('election', 0))[0]).toMatchObject({ value: slowest, seed: expect.any(Number) });
@@ -303,8 +312,12 @@ describe('the SQL shown with a chart of a run', () => {
     );
     expect(ask(buildOperationsSql(bucketNs), trace)).toEqual(
       drawn.map(({ fromNs, acknowledged, p50Ms, p99Ms, maxMs }) => ({
-        ...{ from_s: fromNs / 1e9, acknowledged, per_second: acknowledged / (bucketNs / 1e9) },
-        ...{ p50_ms: p50Ms, p99_ms: p99Ms, longest_ms: maxMs },
+        from_s: fromNs / 1e9,
+        acknowledged,
+        per_second: acknowledged / (bucketNs / 1e9),
+        p50_ms: p50Ms,
+        p99_ms: p99Ms,
+        longest_ms: maxMs,
       })),
     );
     const took = ask(buildDistributionSql('operation'), trace);

@@ -50,7 +50,11 @@ function writeShard(
 ): string {
   const shard = { index, count };
   const results = ResultsFile.open(path.join(folder, 'results.db'), parse(text), {
-    ...{ text, ...describeEnvironment(), machine: { cpu: `model ${index}` }, shard, ...head },
+    text,
+    ...describeEnvironment(),
+    machine: { cpu: `model ${index}` },
+    shard,
+    ...head,
   });
   mkdirSync(path.join(folder, 'traces'), { recursive: true });
   for (const point of [0, 1])
@@ -178,8 +182,13 @@ describe('submitting to Slurm', () => {
     enqueue();
     vi.stubEnv('PATH', `${root}${path.delimiter}${process.env['PATH']}`);
     plan = {
-      ...{ experiment: parse(), shards: 3, threads: 1, folder: path.join(root, `it's "$HOME" 100%j`) },
-      ...{ command: ['printf', '%s\\n'], shardArguments: ['my $file.yaml'], mergeArguments: [] },
+      experiment: parse(),
+      shards: 3,
+      threads: 1,
+      folder: path.join(root, `it's "$HOME" 100%j`),
+      command: ['printf', '%s\\n'],
+      shardArguments: ['my $file.yaml'],
+      mergeArguments: [],
     };
   });
 

@@ -34,8 +34,14 @@ function plant(
   { nodes = ['alpha'], outcome = '', lines = history.lines } = {},
 ): Verdict {
   const incident = {
-    ...{ number: 1, kind: 'leader-lost', atNs: 0, toNs: 2e9, lostLeader: null, leaderless: null },
-    ...{ recovered: 'unknown', causes: [cause('unknown', null, 'unknown')] },
+    number: 1,
+    kind: 'leader-lost',
+    atNs: 0,
+    toNs: 2e9,
+    lostLeader: null,
+    leaderless: null,
+    recovered: 'unknown',
+    causes: [cause('unknown', null, 'unknown')],
     claims: claims.map((claim) => ({ certainty: 'logged', evidence: [1], ...claim })),
     ...more,
   };

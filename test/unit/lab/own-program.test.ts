@@ -95,7 +95,9 @@ it('lets no scenario or link name a program', async () => {
     ).rejects.toThrow(field);
   }
   expect(parseLink(`quorum-lab://run/${RUN_ID}/timeline?bin=./raft&program=./raft&finding=first`)).toEqual({
-    ...{ runId: RUN_ID, view: 'timeline', finding: 'first' },
+    runId: RUN_ID,
+    view: 'timeline',
+    finding: 'first',
   });
 });
 

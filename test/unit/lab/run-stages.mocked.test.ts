@@ -13,8 +13,15 @@ const [echo, ...raftStages] = listStages();
 const THREE = raftStages.slice(0, 3);
 
 const PASSED = {
-  ...{ ok: true, failure: null, interrupted: false, findings: [], expectations: [], notices: [] },
-  ...{ elections: [{}], messages: { sent: 9 }, operations: { acknowledged: 5 } },
+  ok: true,
+  failure: null,
+  interrupted: false,
+  findings: [],
+  expectations: [],
+  notices: [],
+  elections: [{}],
+  messages: { sent: 9 },
+  operations: { acknowledged: 5 },
   trace: { file: 'run.qlab', complete: true, gaps: 0 },
 };
 const SETUP = { ...PASSED, ok: false, failure: 'Step 2 failed.', blame: 'setup' };

@@ -55,8 +55,15 @@ function setUp() {
   /** Each result has its own store, as if another process wrote it. */
   const record = (outcome: StoredStageOutcome, more: Partial<StageRecord> = {}): void =>
     new StageRecordStore(root.stages).write({
-      ...{ lab: getAppVersion(), program, files: readProgramFiles([script]) },
-      ...{ stage: FIRST.name, stageHash: hash(FIRST.text), outcome, reason: null, notices: [], nodes: [] },
+      lab: getAppVersion(),
+      program,
+      files: readProgramFiles([script]),
+      stage: FIRST.name,
+      stageHash: hash(FIRST.text),
+      outcome,
+      reason: null,
+      notices: [],
+      nodes: [],
       finishedAt: new Date(++seconds * 1000).toISOString(),
       trace: { runId: RUN_ID, file: path.join(folder, 'run.qlab'), atMs: 1.5 },
       ...more,

@@ -151,7 +151,12 @@ describe('the incidents of a lab run', () => {
     expect([incidents, unknowns]).toEqual([[], []]);
     expect(summary.join(' ')).toMatch(/no fault.*no leader/i);
     expect([...text.matchAll(/<h2 id="(.*?)"/g)].map(([, id]) => id)).toEqual([
-      ...['findings', 'elections', 'figures', 'latency', 'settings', 'run'],
+      'findings',
+      'elections',
+      'figures',
+      'latency',
+      'settings',
+      'run',
     ]);
   });
 });
@@ -183,15 +188,13 @@ describe('grouping', () => {
   const period = (fromMs: number, toMs: number) =>
     ({ leader: 'n1', fromNs: fromMs * 1e6, toNs: toMs * 1e6, endedBy: 'election', election: 2 }) as const;
   const fault = (type: string, fromMs: number) => ({
-    ...{
-      id: type,
-      type,
-      targets: ['n1'],
-      parameters: {},
-      event: 'lab/1/1',
-      fromNs: fromMs * 1e6,
-      toNs: null,
-    },
+    id: type,
+    type,
+    targets: ['n1'],
+    parameters: {},
+    event: 'lab/1/1',
+    fromNs: fromMs * 1e6,
+    toNs: null,
   });
 
   it('joins two losses only if the leader between them hardly lasted', () => {

@@ -27,7 +27,12 @@ const unknown = { kind: 'unknown', certainty: 'unknown', title: 'Unknown', evide
 function incident(number: number, atNs: number, forNs: number, more: object = {}) {
   const toNs = atNs + forNs;
   return {
-    ...{ number, atNs, toNs, kind: 'leader-lost', faults: [], causes: [slowDisk] },
+    number,
+    atNs,
+    toNs,
+    kind: 'leader-lost',
+    faults: [],
+    causes: [slowDisk],
     claims: [{ type: 'leaderless', fromNs: atNs, toNs }],
     row: { when: '10:00:00', noLeader: '3.0 s', what: 'ada stalled.' },
     ...more,

@@ -36,7 +36,11 @@ beforeAll(async () => {
   const scenario = parseScenario('first', text);
   const { options } = readProfile('workshop');
   const header = createRunHeader({
-    ...{ title: scenario.title, profile: 'workshop', options, nodes: 1, seed: 5 },
+    title: scenario.title,
+    profile: 'workshop',
+    options,
+    nodes: 1,
+    seed: 5,
     scenario: text,
   });
   await recordSimulatedScenario({ scenario, header, options, folder, traceFile: first });

@@ -103,7 +103,9 @@ describe('the trace of a simulated scenario', () => {
     const header = createRunHeader({ ...plan, scenario: first });
     const traceFile = path.join(folder, 'first.qlab');
     await recordSimulatedScenario({
-      ...{ scenario: parseScenario('first', first), header, options },
+      scenario: parseScenario('first', first),
+      header,
+      options,
       folder,
       traceFile,
     });

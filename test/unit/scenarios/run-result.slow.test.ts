@@ -18,11 +18,11 @@ async function evaluate(audit: Partial<RunAudit>, expectations: object[] = []) {
   const traceFile = await simulate(folder, {
     cluster: { nodes: 3, profile: 'raft-paper', awaitLeader: false, options },
     steps: [
-      ...[{ campaign: 'n1' }, { wait: 'n1 is leader' }, { workload: { clients: 1, perSecond: 100 } }],
-      ...[
-        { after: '100ms', pause: 'n1', for: '1500ms' },
-        { after: '1700ms', end: 'run' },
-      ],
+      { campaign: 'n1' },
+      { wait: 'n1 is leader' },
+      { workload: { clients: 1, perSecond: 100 } },
+      { after: '100ms', pause: 'n1', for: '1500ms' },
+      { after: '1700ms', end: 'run' },
     ],
     expect: expectations,
   });

@@ -15,8 +15,15 @@ async function imported(...logs: string[]): Promise<string> {
   const out = folder.file('qlab');
   await importTrace(
     {
-      ...{ file, more: more.map((other) => ({ file: other })), format: 'auto', out, part: `${out}.part` },
-      ...{ force: false, freshId: FRESH_ID, labVersion: '0.0.0', now: '2026-05-02T00:00:00.000Z' },
+      file,
+      more: more.map((other) => ({ file: other })),
+      format: 'auto',
+      out,
+      part: `${out}.part`,
+      force: false,
+      freshId: FRESH_ID,
+      labVersion: '0.0.0',
+      now: '2026-05-02T00:00:00.000Z',
     },
     () => undefined,
   );

@@ -20,8 +20,15 @@ function imported(...texts: string[]): Promise<ImportOutcome & { out: string }> 
 async function importedFiles(file: string, ...more: string[]): Promise<ImportOutcome & { out: string }> {
   const out = folder.file('qlab');
   const asked: ImportOptions = {
-    ...{ file, more: more.map((other) => ({ file: other })), format: 'auto', out, part: `${out}.part` },
-    ...{ force: false, freshId: FRESH_ID, labVersion: '0.0.0', now: '2026-05-02T00:00:00.000Z' },
+    file,
+    more: more.map((other) => ({ file: other })),
+    format: 'auto',
+    out,
+    part: `${out}.part`,
+    force: false,
+    freshId: FRESH_ID,
+    labVersion: '0.0.0',
+    now: '2026-05-02T00:00:00.000Z',
   };
   return { ...(await importTrace(asked, () => undefined)), out };
 }

@@ -2,8 +2,15 @@ import { expect, it } from 'vitest';
 import { createPatternFilter } from '../../../src-main/server-logs/facts/pattern-filter.ts';
 
 const PATTERNS = [
-  ...[/^lost (?<peer>\w+)/, /^won (?<peer>\w+)/, /^Slow sync$/i, /^Slow disk$/, /^start|restart/],
-  ...[/took (\d+) ms$/, /^(?!LOST)\w+ ada$/, /^lost/i, /^\d+$/],
+  /^lost (?<peer>\w+)/,
+  /^won (?<peer>\w+)/,
+  /^Slow sync$/i,
+  /^Slow disk$/,
+  /^start|restart/,
+  /took (\d+) ms$/,
+  /^(?!LOST)\w+ ada$/,
+  /^lost/i,
+  /^\d+$/,
 ];
 const findPatterns = createPatternFilter(PATTERNS, (pattern) => pattern);
 

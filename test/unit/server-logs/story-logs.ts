@@ -111,11 +111,17 @@ const elections = [
 export const STORIES: readonly StoryLogs[] = [
   { name: 'etcd', isZoned: true, namesWriter: true, elections, lines: etcdLines },
   {
-    ...{ name: 'Consul', isZoned: true, namesWriter: false, elections },
+    name: 'Consul',
+    isZoned: true,
+    namesWriter: false,
+    elections,
     lines: consulLines((atMs, zoneMin) => formatLocal(atMs, zoneMin) + formatZone(zoneMin)),
   },
   {
-    ...{ name: 'Consul in local time', isZoned: false, namesWriter: false, elections },
+    name: 'Consul in local time',
+    isZoned: false,
+    namesWriter: false,
+    elections,
     lines: consulLines((atMs, zoneMin) => formatLocal(atMs, zoneMin).replaceAll('-', '/').replace('T', ' ')),
   },
 ];

@@ -24,7 +24,10 @@ function generateMessage(random: Random, from: string): Message {
   const [first, term] = [big() + 1, big()];
   const entries = (more: object): object[] =>
     Array.from({ length: random.pick([0, 1, 12]) }, (_, at) => ({
-      ...{ index: first + at, term, kind: random.pick(['command', 'no-op']), data: random.pick(TEXTS) },
+      index: first + at,
+      term,
+      kind: random.pick(['command', 'no-op']),
+      data: random.pick(TEXTS),
       ...random.pick([{}, { id: `c1/${at}` }]),
       ...more,
     }));

@@ -39,7 +39,14 @@ it('replaying the events of a Paxos run reproduces the state of its replicas, in
       const folded = state.nodes.find((node) => node.id === id);
       const { runs, commitIndex, appliedIndex, lastIndex, term, leader } = status;
       expect({ seed, id, ...folded }).toMatchObject({
-        ...{ seed, id, log: runs, commit: commitIndex, applied: appliedIndex, lastIndex, term, leader },
+        seed,
+        id,
+        log: runs,
+        commit: commitIndex,
+        applied: appliedIndex,
+        lastIndex,
+        term,
+        leader,
       });
       compared++;
     }

@@ -99,7 +99,12 @@ it('reads MessagePack values of every width', () => {
   const long = Array.from({ length: 16 }, () => null);
   const reader = new MessagePackReader(pack([numbers, texts, long, 2n ** 40n, 0.5, new Date(0), true]));
   expect(reader.read()).toEqual([
-    ...[numbers, texts.map((text) => Buffer.from(text)), long, 2 ** 40],
-    ...[expect.any(Buffer), expect.any(Buffer), true],
+    numbers,
+    texts.map((text) => Buffer.from(text)),
+    long,
+    2 ** 40,
+    expect.any(Buffer),
+    expect.any(Buffer),
+    true,
   ]);
 });

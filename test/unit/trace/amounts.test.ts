@@ -12,17 +12,30 @@ import {
 } from '../../../src-main/text/time-format.ts';
 
 it.each([
-  ...[[0, '0 B'] as const, [999, '999 B'] as const, [1_000, '1.0 kB'] as const],
-  ...[[99_949, '99.9 kB'] as const, [99_950, '0.1 MB'] as const, [999_949, '1.0 MB'] as const],
-  ...[[999_949_999, '999.9 MB'] as const, [999_950_000, '1.00 GB'] as const, [20e9, '20.00 GB'] as const],
+  [0, '0 B'] as const,
+  [999, '999 B'] as const,
+  [1_000, '1.0 kB'] as const,
+  [99_949, '99.9 kB'] as const,
+  [99_950, '0.1 MB'] as const,
+  [999_949, '1.0 MB'] as const,
+  [999_949_999, '999.9 MB'] as const,
+  [999_950_000, '1.00 GB'] as const,
+  [20e9, '20.00 GB'] as const,
 ])('formats %d bytes as %s', (bytes, text) => {
   expect(formatSize(bytes)).toBe(text);
 });
 
 it.each([
-  ...[[0, '0 ms'] as const, [10, '10.0 s'] as const, [59.94, '59.9 s'] as const, [59.96, '1 min'] as const],
-  ...[[119.4, '1 min 59 s'] as const, [119.6, '2 min'] as const, [3_599.4, '59 min 59 s'] as const],
-  ...[[3_599.6, '1 h 0 min'] as const, [7_169, '1 h 59 min'] as const, [7_171, '2 h 0 min'] as const],
+  [0, '0 ms'] as const,
+  [10, '10.0 s'] as const,
+  [59.94, '59.9 s'] as const,
+  [59.96, '1 min'] as const,
+  [119.4, '1 min 59 s'] as const,
+  [119.6, '2 min'] as const,
+  [3_599.4, '59 min 59 s'] as const,
+  [3_599.6, '1 h 0 min'] as const,
+  [7_169, '1 h 59 min'] as const,
+  [7_171, '2 h 0 min'] as const,
 ])('formats %d seconds as %s', (seconds, text) => {
   expect(formatDuration(seconds * 1e9)).toBe(text);
 });
@@ -32,8 +45,12 @@ it('carries a rounded estimate from seconds into minutes', () => {
 });
 
 it.each([
-  ...[[0.994, '994 µs'] as const, [0.9996, '1.00 ms'] as const, [99.94, '99.9 ms'] as const],
-  ...[[99.96, '100 ms'] as const, [999.4, '999 ms'] as const, [999.6, '1.00 s'] as const],
+  [0.994, '994 µs'] as const,
+  [0.9996, '1.00 ms'] as const,
+  [99.94, '99.9 ms'] as const,
+  [99.96, '100 ms'] as const,
+  [999.4, '999 ms'] as const,
+  [999.6, '1.00 s'] as const,
 ])('formats %d milliseconds as %s', (ms, text) => {
   expect(formatMilliseconds(ms)).toBe(text);
 });

@@ -27,7 +27,11 @@ export async function duelTrace(): Promise<DuelTrace> {
   const { title, cluster } = scenario;
   const { protocol, options } = resolveClusterSetup(scenario, {});
   const header = createRunHeader({
-    ...{ title, protocol, options, seed: 7, scenario: text },
+    title,
+    protocol,
+    options,
+    seed: 7,
+    scenario: text,
     profile: cluster.profile,
     nodes: cluster.nodes,
   });

@@ -79,7 +79,13 @@ function comparable(query: QueryName, answer: unknown): unknown {
   if (query === 'elections')
     return (answer as { elections: ElectionRow[] }).elections.map(
       ({ number, term, leader, previousLeader, electedNs, firstCommitNs, event }) => ({
-        ...{ number, term, leader, previousLeader, electedNs, firstCommitNs, event },
+        number,
+        term,
+        leader,
+        previousLeader,
+        electedNs,
+        firstCommitNs,
+        event,
       }),
     );
   // Round the bucket bounds. They are computed by exponentiation, so their last digit depends on the system

@@ -198,8 +198,12 @@ describe('the state of a node', () => {
 
   it('has no self-vote for a candidate that was removed from the configuration', () => {
     const configuration = {
-      ...{ voters: ['n2', 'n3'], outgoing: [], learners: [], learnersNext: [] },
-      ...{ autoLeave: false, storage: {} },
+      voters: ['n2', 'n3'],
+      outgoing: [],
+      learners: [],
+      learnersNext: [],
+      autoLeave: false,
+      storage: {},
     };
     const removed = { ...n1(started), configuration: { configuration, index: 4, committed: false } };
     const state = { ...createInitialClusterState([]), nodes: [{ ...removed, role: 'candidate' as const }] };

@@ -98,8 +98,11 @@ describe('A sleeping range', () => {
       expect(leaderless.map(({ fromNs }) => fromNs)).toEqual([faultNs]);
       const changes = trace.query('groups', {})!.changes.filter(({ group }) => group === 0);
       expect(changes.map(({ leader, isAsleep }) => (isAsleep ? 'asleep' : leader))).toEqual([
-        ...[elections[0]?.leader, 'asleep', null],
-        ...[elections[1]?.leader, 'asleep'],
+        elections[0]?.leader,
+        'asleep',
+        null,
+        elections[1]?.leader,
+        'asleep',
       ]);
       expect(changes[2]?.atNs).toBe(faultNs);
     },

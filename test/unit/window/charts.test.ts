@@ -123,7 +123,11 @@ describe('a box plot with timed-out trials', () => {
       threeQuarters: Infinity,
     });
     expect(computeBoxPlot([10, Infinity, Infinity, Infinity, Infinity])).toMatchObject({
-      ...{ low: 10, quarter: Infinity, median: Infinity, high: Infinity, outliers: [] },
+      low: 10,
+      quarter: Infinity,
+      median: Infinity,
+      high: Infinity,
+      outliers: [],
     });
     expect(computeBoxPlot([10, 11, 12, 13, Infinity])).toMatchObject({ median: 12, high: 13, outliers: [4] });
   });
@@ -250,7 +254,8 @@ describe('a curve label', () => {
       x: middle - 100 + step,
       y: plot.height / (1 + Math.exp((step - 100) / spread)),
     })),
-    ...{ colour: `colour ${at}`, label },
+    colour: `colour ${at}`,
+    label,
   });
   const distance = ({ left, top, width, height }: Box, points: readonly { x: number; y: number }[]) =>
     Math.min(

@@ -195,8 +195,15 @@ describe('the table of metrics', () => {
 
   it('starts with the cost metrics, and does not compare Raft terms with Paxos ballots', () => {
     const costs: ConsensusCosts = {
-      ...{ messages: 4, bytes: 379.7, syncs: 3, roundTrips: 1, downtimeMs: 188.9 },
-      ...{ changeMessages: 3, changeBytes: 192, slotsRecovered: 0, noOps: 2 },
+      messages: 4,
+      bytes: 379.7,
+      syncs: 3,
+      roundTrips: 1,
+      downtimeMs: 188.9,
+      changeMessages: 3,
+      changeBytes: 192,
+      slotsRecovered: 0,
+      noOps: 2,
     };
     const raft = { ...run([election(1)]), costs };
     const paxos: RunMetricsInput = {

@@ -44,8 +44,13 @@ const point: GridPointResults = {
   failure: null,
   figures: {
     election: {
-      ...{ quantiles: { p50: 170 }, intervals: { p50: { from: 120, to: 400 } }, max: 400, mean: 230 },
-      ...{ medianFrom: 120, medianTo: 400, comparison: null },
+      quantiles: { p50: 170 },
+      intervals: { p50: { from: 120, to: 400 } },
+      max: 400,
+      mean: 230,
+      medianFrom: 120,
+      medianTo: 400,
+      comparison: null,
     },
   },
   medianNotWithin: null,
@@ -150,7 +155,9 @@ describe('the results of an experiment', () => {
     await settle();
     await store.openTrial(0, 2);
     expect(lab.calls.find(({ method }) => method === 'openTrial')?.params).toEqual({
-      ...{ resultsId: ID, point: 0, trial: 2 },
+      resultsId: ID,
+      point: 0,
+      trial: 2,
     });
     expect(useViewStore().name).toBe('timeline');
     expect(useCursorStore().atNs).toBe(2e9);
@@ -253,7 +260,8 @@ describe('a file dropped on the window', () => {
     await useRunLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
     await useRunLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
     expect(lab.calls.find(({ method }) => method === 'addExperiment')?.params).toEqual({
-      ...{ file: 'mine.yaml', text: 'title: Mine' },
+      file: 'mine.yaml',
+      text: 'title: Mine',
     });
     expect(useViewStore().name).toBe('experiments');
     expect(store.experiments).toEqual([own]);
@@ -268,7 +276,9 @@ describe('a file dropped on the window', () => {
     });
     await library.openFile(file('mine.yaml', text), { stopAtFinding: true });
     expect(lab.calls.find(({ method }) => method === 'startOwnScenario')?.params).toEqual({
-      ...{ file: 'mine.yaml', text, stopAtFinding: true },
+      file: 'mine.yaml',
+      text,
+      stopAtFinding: true,
     });
     expect(useViewStore().name).toBe('home');
     expect(library.error).toEqual({ task: 'scenario', text: 'mine.yaml:2:1: unknown field "titel".' });
@@ -312,10 +322,16 @@ describe('a file dropped on the window', () => {
 describe('the comparison of two configurations', () => {
   const compared = (p50: number, largerP: number, referenceMedian = 170): GridPointResults => ({
     ...point,
-    ...{ point: 1, labels: { range: '150-155' } },
+    point: 1,
+    labels: { range: '150-155' },
     figures: {
       election: {
-        ...{ quantiles: { p50 }, intervals: {}, max: 900, mean: 290, medianFrom: null, medianTo: null },
+        quantiles: { p50 },
+        intervals: {},
+        max: 900,
+        mean: 290,
+        medianFrom: null,
+        medianTo: null,
         comparison: {
           median: p50,
           referenceMedian,

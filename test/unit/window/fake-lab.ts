@@ -163,7 +163,10 @@ export class FakeLab implements BackendConnection {
     this.onQuery('elections', () => ({ elections: [] }));
     this.onQuery('leaderless', () => ({ leaderless: [] }));
     this.onQuery('keyMoments', () => ({
-      ...{ leaderLost: null, recovered: null, unanswered: null, firstFinding: null },
+      leaderLost: null,
+      recovered: null,
+      unanswered: null,
+      firstFinding: null,
       upNs: 0,
     }));
     this.onQuery('faults', () => ({ faults: [] }));

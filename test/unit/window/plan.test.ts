@@ -55,8 +55,12 @@ describe('the form of a plan', () => {
 describe('the chart of a plan', () => {
   const row = (needlessElectionsPerMonth: PlanRange | null, more: Partial<PlanRow> = {}): PlanRow =>
     ({
-      ...{ members: 3, timers: { heartbeatMs: 100, electionMs: 1000 }, problems: [] },
-      ...{ failoverMs: { p50: 1300, p99: 1900 }, needlessElectionsPerMonth, writeStallSecondsPerMonth: null },
+      members: 3,
+      timers: { heartbeatMs: 100, electionMs: 1000 },
+      problems: [],
+      failoverMs: { p50: 1300, p99: 1900 },
+      needlessElectionsPerMonth,
+      writeStallSecondsPerMonth: null,
       ...more,
     }) as PlanRow;
 

@@ -139,17 +139,23 @@ describe('the report page', () => {
       coverage: { ...getImportFormatCoverage('server-logs', true), faults: 'none' as const },
     };
     const election = {
-      ...{
-        number: 1,
-        term: 5,
-        leader: 'n1',
-        previousLeader: 'n2',
-        event: 'n1/1/9',
-        candidates: ['n1'],
-        voters: ['n1'],
-      },
-      ...{ lostNs: 1e9, startedNs: 1e9, firstCandidacyNs: 1e9, electedNs: 1.9e9, firstCommitNs: null },
-      ...{ detectionMs: 0, campaignMs: 900, firstCommitMs: null, downtimeMs: null, splitVotes: 0 },
+      number: 1,
+      term: 5,
+      leader: 'n1',
+      previousLeader: 'n2',
+      event: 'n1/1/9',
+      candidates: ['n1'],
+      voters: ['n1'],
+      lostNs: 1e9,
+      startedNs: 1e9,
+      firstCandidacyNs: 1e9,
+      electedNs: 1.9e9,
+      firstCommitNs: null,
+      detectionMs: 0,
+      campaignMs: 900,
+      firstCommitMs: null,
+      downtimeMs: null,
+      splitVotes: 0,
     };
     const crash = { id: 'lab/1/2', text: 'n2 has crashed', event: { atNs: 1e9 } };
     const markup = await page({

@@ -15,7 +15,11 @@ import { listFacts } from '../../support/facts.ts';
 
 const LEFT_OUT = 'Options ignored because Paxos does not have them: preVote.';
 const PLAN: RerunPlan = {
-  ...{ protocol: 'paxos', profile: 'etcd', seed: 7, nodes: 3, simulated: false },
+  protocol: 'paxos',
+  profile: 'etcd',
+  seed: 7,
+  nodes: 3,
+  simulated: false,
   notes: [LEFT_OUT],
 };
 

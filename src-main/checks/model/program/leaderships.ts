@@ -77,8 +77,15 @@ export class Leaderships {
     const known = this.find(node, term);
     if (known?.incarnation === incarnation) return known;
     const leadership = {
-      ...{ node, term, incarnation, firstRequest: undefined, firstAppend: undefined, announced: undefined },
-      ...{ grants: new Map(), log: new LogTermRanges(), followers: new Map() },
+      node,
+      term,
+      incarnation,
+      firstRequest: undefined,
+      firstAppend: undefined,
+      announced: undefined,
+      grants: new Map(),
+      log: new LogTermRanges(),
+      followers: new Map(),
     };
     const terms = this.#byNode.get(node) ?? new BoundedRecentEntriesMap(undefined, TERMS_KEPT);
     this.#byNode.set(node, terms);
@@ -130,8 +137,12 @@ export class Leaderships {
     const followers = leader === node ? undefined : this.find(leader, term)?.followers;
     if (followers?.has(node) === false)
       followers.set(node, {
-        ...{ delivered: undefined, accepted: 0, confirmed: 0, isGuessed: false },
-        ...{ confirmedBy: undefined, refusedBy: undefined },
+        delivered: undefined,
+        accepted: 0,
+        confirmed: 0,
+        isGuessed: false,
+        confirmedBy: undefined,
+        refusedBy: undefined,
       });
     return followers?.get(node);
   }

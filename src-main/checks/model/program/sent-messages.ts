@@ -131,7 +131,10 @@ export class SentMessages {
       if (isCount(fields['ownFirstIndex'])) this.ownFirstIndex = fields['ownFirstIndex'];
       const { count, terms } = isRecord(fields['entries']) ? fields['entries'] : ({} as typeof fields);
       return {
-        ...{ type, ...envelope, prev, last: prev + readCount(count) },
+        type,
+        ...envelope,
+        prev,
+        last: prev + readCount(count),
         prevTerm: readCount(fields['prevLogTerm']),
         commit: readCount(fields['leaderCommit']),
         terms: Array.isArray(terms) ? terms.filter(isRange) : [],
@@ -149,7 +152,9 @@ export class SentMessages {
       };
     if (type !== 'AppendEntriesReply' || typeof success !== 'boolean') return undefined;
     return {
-      ...{ type, ...(success ? accepted : envelope), isYes: success },
+      type,
+      ...(success ? accepted : envelope),
+      isYes: success,
       request: request?.type === 'AppendEntries' ? request : undefined,
       confirmed: success ? this.#findConfirmed(request) : 0,
     };

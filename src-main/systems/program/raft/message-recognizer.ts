@@ -124,13 +124,21 @@ export class MessageRecognizer {
     switch (type) {
       case 'AppendEntries':
         return {
-          ...{ type, term, key, prevLogIndex: prevLogIndex ?? 0, leaderCommit },
+          type,
+          term,
+          key,
+          prevLogIndex: prevLogIndex ?? 0,
+          leaderCommit,
           prevLogTerm: this.#find(fields, 'prevLogTerm', isTerm),
           entries: this.#findEntries(fields),
         };
       case 'RequestVote':
         return {
-          ...{ type, term, key, isPre, lastLogIndex: lastLogIndex ?? 0 },
+          type,
+          term,
+          key,
+          isPre,
+          lastLogIndex: lastLogIndex ?? 0,
           lastLogTerm: this.#find(fields, 'lastLogTerm', isTerm),
         };
       case 'RequestVoteReply':

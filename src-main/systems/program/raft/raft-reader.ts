@@ -133,7 +133,10 @@ export class RaftReader implements MessageReader {
       }
     }
     return {
-      ...{ type: isPre ? 'PreVote' : 'RequestVote', term, body: { lastLogIndex, lastLogTerm }, isRaft: true },
+      type: isPre ? 'PreVote' : 'RequestVote',
+      term,
+      body: { lastLogIndex, lastLogTerm },
+      isRaft: true,
       delivered: (id) =>
         getInbox(this.#running.get(to)?.votes, raft.id).add({ term, isPre }, key, id, this.#wire.now()),
     };

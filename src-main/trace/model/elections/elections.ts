@@ -299,7 +299,9 @@ export class ElectionDetector {
       // A repeated pre-vote for the same term extends the current period.
       if (event.from !== 'pre-candidate')
         this.#preCandidacies.push({
-          ...{ node, term: term + 1, atNs },
+          node,
+          term: term + 1,
+          atNs,
           toNs: this.#endedNs.get(node) === atNs ? atNs : null,
         });
     } else this.#leavePreCandidacy(node, atNs);

@@ -7,7 +7,11 @@ export function applyBallotEvent(node: NodeState, event: Extract<TraceEvent, { k
   if (ballot > node.term) node.term = ballot;
   const begunNs = stage === 'begun' || node.ownBallot === undefined ? atNs : node.ownBallot.begunNs;
   node.ownBallot = {
-    ...{ ballot, slot, stage, begunNs, atNs },
+    ballot,
+    slot,
+    stage,
+    begunNs,
+    atNs,
     ...(by === undefined ? {} : { by }),
     ...(pauseMs === undefined ? {} : { pauseMs }),
   };

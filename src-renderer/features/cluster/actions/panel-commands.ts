@@ -14,7 +14,12 @@ export function createPanelCommands(): CommandDefinition[] {
     title: string,
     when: () => boolean,
   ): CommandDefinition => ({
-    ...{ id: `cluster.${name}`, title, group: 'View', keys: [], menu, when },
+    id: `cluster.${name}`,
+    title,
+    group: 'View',
+    keys: [],
+    menu,
+    when,
     isOn: () => panels[name],
     run: () => (panels[name] = !panels[name]),
   });

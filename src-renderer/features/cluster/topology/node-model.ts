@@ -111,14 +111,20 @@ export function buildNodeModels(
     const tally =
       votes && `${votes.count} of ${votes.quorum} ${node.role === 'candidate' ? words.votes : ''}`.trim();
     return {
-      ...{ timer, isTimerOff: timer !== null && isTimerOff(timer) },
+      timer,
+      isTimerOff: timer !== null && isTimerOff(timer),
       role: isNodeDown(node) ? 'down' : getRoleOrStatusLabel(node, words),
       term: isUp ? nameTerm(node, words) : '',
       note: isCutOff ? CANNOT_COMMIT_LABEL : (tally ?? getNote(node, detail, membership, isOutside, words)),
       summary: [describeNodeStatus(node, atNs, words), membership, isUp && (waiting ?? votes?.text ?? detail)]
         .filter(Boolean)
         .join(' · '),
-      ...{ node, membership, isOutside, isCutOff, votes, faults: own },
+      node,
+      membership,
+      isOutside,
+      isCutOff,
+      votes,
+      faults: own,
       word: [isCutOff ? CANNOT_COMMIT_LABEL : getRoleOrStatusLabel(node, words), membership]
         .filter(Boolean)
         .join(' · '),

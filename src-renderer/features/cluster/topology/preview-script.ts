@@ -81,8 +81,19 @@ export function getPreviewState(elapsedMs: number): ClusterState {
 function animate(from: string, to: string, type: string, sentMs: number): MessageAnimation {
   const [startNs, endNs] = [sentMs * 1e6, (sentMs + FLIGHT_MS) * 1e6];
   const row: MessageRow = {
-    ...{ id: '', from, to, type, term: 0, sentNs: startNs, arrivedNs: endNs, deliveredNs: endNs },
-    ...{ fate: 'delivered', reason: null, bytes: 0, entries: 0, granted: null },
+    id: '',
+    from,
+    to,
+    type,
+    term: 0,
+    sentNs: startNs,
+    arrivedNs: endNs,
+    deliveredNs: endNs,
+    fate: 'delivered',
+    reason: null,
+    bytes: 0,
+    entries: 0,
+    granted: null,
   };
   return { row, startNs, endNs };
 }

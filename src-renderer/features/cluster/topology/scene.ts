@@ -46,7 +46,11 @@ export function buildScene(
     troubles,
   );
   return {
-    ...{ size, layout, nodes, links, troubles },
+    size,
+    layout,
+    nodes,
+    links,
+    troubles,
     outsiders: new Set(nodes.filter((node) => isNonMember(node, configuration)).map(({ id }) => id)),
     held: layoutHeldMessages(links, nodes, rem),
     sides: findPartitionSides(nodes, faults),

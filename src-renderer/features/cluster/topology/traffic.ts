@@ -65,7 +65,9 @@ export function planTraffic(
       (one) => one.row.to === row.node && isReply(one.row) && isDuring(one.row, row),
     );
     const answerNs = Math.max(
-      ...[row.completedNs ?? Infinity, request.endNs, seenNs.get(getAnswerKey(row)) ?? 0],
+      row.completedNs ?? Infinity,
+      request.endNs,
+      seenNs.get(getAnswerKey(row)) ?? 0,
       ...replies.map(({ endNs }) => endNs),
     );
     return { ...request, answerNs };

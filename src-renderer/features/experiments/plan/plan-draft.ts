@@ -52,8 +52,15 @@ export function createPlanDraft(): PlanDraft {
     zones: ['a', 'b', 'c'].map((name, key) => ({ key, name, members: 1 })),
     roundTripMs: {},
     clientsIn: null,
-    ...{ disk: 'time', fsyncMs: '', pastedScrape: '', scrapeFile: null, fsyncsPerSecond: '' },
-    ...{ heartbeatMs: '', electionMs: '', multiplier: '', stallMs: '' },
+    disk: 'time',
+    fsyncMs: '',
+    pastedScrape: '',
+    scrapeFile: null,
+    fsyncsPerSecond: '',
+    heartbeatMs: '',
+    electionMs: '',
+    multiplier: '',
+    stallMs: '',
   };
 }
 

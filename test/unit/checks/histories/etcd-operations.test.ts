@@ -78,7 +78,10 @@ describe('operations from etcd’s robustness tests', () => {
       output: done(2, 2),
     } as const;
     const all = (pairs: Readonly<Record<string, string>>): Done => ({
-      ...{ client: 2, at: [15, 30], input: range('k', 'l'), output: found(2, pairs) },
+      client: 2,
+      at: [15, 30],
+      input: range('k', 'l'),
+      output: found(2, pairs),
     });
     expect(await judged(both, all({ k1: '1', k2: '2' }))).toMatchObject({ verdict: 'linearizable' });
     expect(await judged(both, all({}))).toMatchObject({ verdict: 'linearizable' });
@@ -87,7 +90,9 @@ describe('operations from etcd’s robustness tests', () => {
 
   it('treat a successful condition as a read of the key', async () => {
     const swap = (revision: number): Done => ({
-      ...{ client: 2, at: [50, 60], output: done(4) },
+      client: 2,
+      at: [50, 60],
+      output: done(4),
       input: {
         Type: 'txn',
         Txn: { Conditions: [{ Key: 'a', ExpectedRevision: revision }], OperationsOnSuccess: [put('a', '7')] },
@@ -107,7 +112,10 @@ describe('operations from etcd’s robustness tests', () => {
       output: { Error: 'timed out' },
     } as const;
     const read = (value: string, from: number): Done => ({
-      ...{ client: 2, at: [from, from + 5], input: range('a'), output: found(2, { a: value }) },
+      client: 2,
+      at: [from, from + 5],
+      input: range('a'),
+      output: found(2, { a: value }),
     });
     expect(await judged(write, lost, read('5', 50), read('6', 60))).toMatchObject({
       verdict: 'linearizable',

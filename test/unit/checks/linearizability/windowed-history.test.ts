@@ -130,8 +130,14 @@ function listedBy({ calls }: HistoryFinding): Operation[] {
 
 function sequential(...operations: readonly Partial<Operation>[]): Operation[] {
   return operations.map((fields, at) => ({
-    ...{ id: `o${at}`, process: 'c1', call: 'read', key: 'k', result: null },
-    ...{ invoked: 20 * at, completed: 20 * at + 1, ...fields },
+    id: `o${at}`,
+    process: 'c1',
+    call: 'read',
+    key: 'k',
+    result: null,
+    invoked: 20 * at,
+    completed: 20 * at + 1,
+    ...fields,
   }));
 }
 

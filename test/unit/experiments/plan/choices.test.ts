@@ -100,8 +100,14 @@ describe('the timers of a plan', () => {
 describe('the error of the model', () => {
   it("is Nomad's for Vault, and names what was not compared", () => {
     const error = computeModelError({
-      ...{ id: 'x', system: 'nomad', version: '1.0', quantity: 'election', setting: '3 members' },
-      ...{ realValues: [2000], simulated: 1850, simulatedTrials: 100 },
+      id: 'x',
+      system: 'nomad',
+      version: '1.0',
+      quantity: 'election',
+      setting: '3 members',
+      realValues: [2000],
+      simulated: 1850,
+      simulatedTrials: 100,
     });
     const { measuredOn, summary, comparisons } = describeModelError('vault', [error]);
     expect(measuredOn).toBe('nomad');

@@ -27,8 +27,16 @@ describe('quorum-lab experiment', () => {
     expect(code).toBe(0);
     const report = JSON.parse(stdout) as { ranges: Record<string, unknown>[] };
     expect(report.ranges.map(({ range }) => range)).toEqual([
-      ...['150-150', '150-151', '150-155', '150-175', '150-200'],
-      ...['150-300', '100-200', '50-100', '25-50', '12-24'],
+      '150-150',
+      '150-151',
+      '150-155',
+      '150-175',
+      '150-200',
+      '150-300',
+      '100-200',
+      '50-100',
+      '25-50',
+      '12-24',
     ]);
     for (const range of report.ranges)
       expect(Object.keys(range)).toEqual(

@@ -72,10 +72,16 @@ function generateExperiment(seed: number): string {
     ),
   ];
   return JSON.stringify({
-    ...{ format: 'quorum-lab/experiment', version: 1, title: `Generated ${seed}`, seed, trials: 100 },
+    format: 'quorum-lab/experiment',
+    version: 1,
+    title: `Generated ${seed}`,
+    seed,
+    trials: 100,
     scenario: {
       cluster: {
-        ...{ nodes: pick(3, 5), protocol, profile: 'raft-paper' },
+        nodes: pick(3, 5),
+        protocol,
+        profile: 'raft-paper',
         options: { ...options, heartbeatMs: timers.heartbeatMs, electionTimeoutMs: { min: 30, max: 90 } },
       },
       workload: { clients: 2, perSecond: pick(20, 300) },

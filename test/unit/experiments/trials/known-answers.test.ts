@@ -145,7 +145,9 @@ it('measures the latency of a write from when it was due, which can be long befo
   write('c1/1', 100, {});
   write('c1/2', 190, { waitedNs: 50e6 });
   expect(await measure(300, 'commitLatency', 'commitLatencyP99', 'throughput')).toEqual({
-    ...{ commitLatency: 10, commitLatencyP99: 60, throughput: 20 },
+    commitLatency: 10,
+    commitLatencyP99: 60,
+    throughput: 20,
   });
 });
 

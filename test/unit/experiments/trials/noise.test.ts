@@ -31,8 +31,14 @@ describe('the noise of a run', () => {
 
   it('produces a warning if timers are late, fsyncs are slow or the CPUs are contended', () => {
     const quiet: MachineTimingNoise = {
-      ...{ timerLateMsP50: 1, timerLateMsP99: 2, timerLateMsMax: 3, timerLateShare: 0.01 },
-      ...{ syncMsP50: 1, syncShare: 0.01, stolen: 0, busy: 0.3 },
+      timerLateMsP50: 1,
+      timerLateMsP99: 2,
+      timerLateMsMax: 3,
+      timerLateShare: 0.01,
+      syncMsP50: 1,
+      syncShare: 0.01,
+      stolen: 0,
+      busy: 0.3,
     };
     expect(getMachineNoiseWarning([quiet, quiet])).toBeUndefined();
     expect(getMachineNoiseWarning([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers fired 8% late');

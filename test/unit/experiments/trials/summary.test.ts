@@ -8,7 +8,11 @@ const upTo = (count: number, from = 1) => Array.from({ length: count }, (_, at) 
 function trialsOf(values: readonly MeasuredValue[]): TrialResult[] {
   const nothing = { failure: null, unmet: [], noise: null, trace: null };
   return values.map((election, at) => ({
-    ...{ point: 0, number: at + 1, seed: at, readings: { election, splitVotes: 0 }, ...nothing },
+    point: 0,
+    number: at + 1,
+    seed: at,
+    readings: { election, splitVotes: 0 },
+    ...nothing,
   }));
 }
 const asked = { measures: ['election' as const, 'splitVotes' as const], quantiles: [50, 90], trials: 100 };
@@ -24,7 +28,9 @@ describe('the metrics of a configuration', () => {
     expect([p90?.from, p90?.to]).toEqual([83, 95]);
     const given = trialsOf([...upTo(92), ...upTo(8).map(() => ({ atLeast: 200 }))]);
     expect(summarizeGridPoint(asked, point, given, null).figures['election']).toMatchObject({
-      ...{ quantiles: { p90: 90 }, intervals: { p90: { from: 83, to: null } }, comparison: null },
+      quantiles: { p90: 90 },
+      intervals: { p90: { from: 83, to: null } },
+      comparison: null,
     });
   });
 

@@ -172,7 +172,8 @@ it('plans the experiments of a claim that etcd can run, and says why it skips th
   expect(await plan('simulation')).toMatchObject({ version: null, parts: [] });
   install(undefined);
   expect(await plan()).toMatchObject({
-    ...{ version: null, parts: [] },
+    version: null,
+    parts: [],
     notes: [expect.stringContaining('not an executable file')],
   });
 });

@@ -109,8 +109,21 @@ it('the nemesis draws only faults that etcd supports and must tolerate', () => {
   expect(new Set(Array.from({ length: 2_000 }, () => generator.kind()))).toEqual(
     new Set([
       'transfer',
-      ...['kill', 'kill-leader', 'pause', 'stop', 'partition', 'isolate-leader', 'one-way', 'bridge'],
-      ...['delay', 'loss', 'duplicate', 'reorder', 'replay', 'rate', 'clog'],
+      'kill',
+      'kill-leader',
+      'pause',
+      'stop',
+      'partition',
+      'isolate-leader',
+      'one-way',
+      'bridge',
+      'delay',
+      'loss',
+      'duplicate',
+      'reorder',
+      'replay',
+      'rate',
+      'clog',
     ]),
   );
 });

@@ -13,7 +13,11 @@ import { simulateSteps } from '../simulate-steps.ts';
 describe('an entry of the gallery', () => {
   const { entry } = findIncidentEntry('incidents/stale-reads-2014')!;
   const note = (after: IncidentNote['after'], more: Partial<IncidentNote> = {}): IncidentNote => ({
-    ...{ after, title: 'Look', text: 'Here.', highlight: [], view: 'cluster' },
+    after,
+    title: 'Look',
+    text: 'Here.',
+    highlight: [],
+    view: 'cluster',
     ...more,
   });
   const compose = (changes: Partial<IncidentVariant>) =>

@@ -34,8 +34,13 @@ export const PAPER: Dialect = {
   }),
   voteReply: ({ id, term, isYes }) => ({ type: 'ask_ok', in_reply_to: id, term, vote_granted: isYes }),
   append: ({ id, term, prev, prevTerm, entries, commit }) => ({
-    ...{ type: 'copy', msg_id: id, term, entries },
-    ...{ prev_log_index: prev, prev_log_term: prevTerm, leader_commit: commit },
+    type: 'copy',
+    msg_id: id,
+    term,
+    entries,
+    prev_log_index: prev,
+    prev_log_term: prevTerm,
+    leader_commit: commit,
   }),
   appendReply: ({ id, term, isYes }) => ({ type: 'copy_ok', in_reply_to: id, term, success: isYes }),
 };
@@ -87,7 +92,11 @@ export const DIALECTS = {
     }),
     voteReply: ({ id, term, isYes }) => ({ in_reply_to: id, epoch: term, agreed: isYes }),
     append: ({ id, term, prev, prevTerm, entries, commit }) => ({
-      ...{ msg_id: id, epoch: term, prefix_length: prev, prefix_epoch: prevTerm, stable_length: commit },
+      msg_id: id,
+      epoch: term,
+      prefix_length: prev,
+      prefix_epoch: prevTerm,
+      stable_length: commit,
       suffix: entries.map(({ term: epoch, op }) => ({ epoch, op })),
     }),
     appendReply: ({ id, term, isYes }) => ({ in_reply_to: id, epoch: term, stored: isYes }),

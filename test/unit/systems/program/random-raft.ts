@@ -16,8 +16,14 @@ interface Node {
 
 export function runRandomRaft(run: Conversation, size: number, random: () => number, steps: number): void {
   const nodes = Array.from({ length: size }, (_, at): Node => ({
-    ...{ id: `n${at}`, log: [0], term: 0, votedFor: undefined, role: 'follower', commit: 0 },
-    ...{ match: new Map(), unsent: [] },
+    id: `n${at}`,
+    log: [0],
+    term: 0,
+    votedFor: undefined,
+    role: 'follower',
+    commit: 0,
+    match: new Map(),
+    unsent: [],
   }));
   const network: (() => void)[] = [];
   const pick = (count: number): number => Math.floor(random() * count);

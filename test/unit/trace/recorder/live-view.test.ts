@@ -65,8 +65,12 @@ it('A live view samples one heartbeat per link and second, with its reply, and e
   send(view, 'n2>n3', 'PreVote', 1_990);
   send(view, 'n2>n3', 'RequestVote', 1_991);
   expect(view.snapshot(2e9, 2e9).traffic.messages.map(({ id }) => id)).toEqual([
-    ...['n1>n2 0', 'n2>n1 1', 'n1>n2 1000', 'n2>n1 1001'],
-    ...['n2>n3 1990', 'n2>n3 1991'],
+    'n1>n2 0',
+    'n2>n1 1',
+    'n1>n2 1000',
+    'n2>n1 1001',
+    'n2>n3 1990',
+    'n2>n3 1991',
   ]);
 });
 

@@ -13,23 +13,31 @@ import { reporting } from '../../../support/facts.ts';
 
 function message(type: string, body: object, given: Partial<MessageDetail> = {}): MessageDetail {
   return {
-    ...{
-      id: 'n1/1/7',
-      from: 'n1',
-      to: 'n2',
-      type,
-      term: 3,
-      sentNs: 0,
-      arrivedNs: null,
-      deliveredNs: null,
-      endedNs: null,
-    },
-    ...{ fate: 'under-way', reason: null, bytes: 10, entries: 0, granted: null, body },
+    id: 'n1/1/7',
+    from: 'n1',
+    to: 'n2',
+    type,
+    term: 3,
+    sentNs: 0,
+    arrivedNs: null,
+    deliveredNs: null,
+    endedNs: null,
+    fate: 'under-way',
+    reason: null,
+    bytes: 10,
+    entries: 0,
+    granted: null,
+    body,
     ...given,
   };
 }
 const receiver: ReceiverState = {
-  ...{ id: 'n2', term: 3, votedFor: null, lastIndex: 6, commit: 4, snapshot: null },
+  id: 'n2',
+  term: 3,
+  votedFor: null,
+  lastIndex: 6,
+  commit: 4,
+  snapshot: null,
   log: [
     { first: 1, last: 4, term: 1 },
     { first: 5, last: 6, term: 2 },
@@ -89,7 +97,12 @@ describe('the predicted effect of a held message', () => {
 
 describe('held messages', () => {
   const waiting = (id: string, from: string, to: string, sinceNs: number): HeldMessageWithDestination => ({
-    ...{ id, from, to, type: 'AppendEntries', term: 3, sinceNs },
+    id,
+    from,
+    to,
+    type: 'AppendEntries',
+    term: 3,
+    sinceNs,
   });
   const messages = [
     waiting('a', 'n1', 'n2', 1),

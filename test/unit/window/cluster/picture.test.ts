@@ -44,13 +44,35 @@ function message(
   const [from = '', to = ''] = link.split('>');
   const [sentNs, deliveredNs] = [sentMs * MS, (sentMs + 0.1) * MS];
   return {
-    ...{ id, from, to, type, term: 1, sentNs, arrivedNs: deliveredNs, deliveredNs },
-    ...{ fate: 'delivered', reason: null, bytes: 9, entries: 0, granted: null, ...changes },
+    id,
+    from,
+    to,
+    type,
+    term: 1,
+    sentNs,
+    arrivedNs: deliveredNs,
+    deliveredNs,
+    fate: 'delivered',
+    reason: null,
+    bytes: 9,
+    entries: 0,
+    granted: null,
+    ...changes,
   };
 }
 const WRITE: OperationRow = {
-  ...{ id: 'console/1', client: 'console', call: 'put', key: 'lamp', value: 'on', node: 'n1', index: 2 },
-  ...{ invokedNs: 0, completedNs: 3 * MS, outcome: 'ok', result: null, error: null },
+  id: 'console/1',
+  client: 'console',
+  call: 'put',
+  key: 'lamp',
+  value: 'on',
+  node: 'n1',
+  index: 2,
+  invokedNs: 0,
+  completedNs: 3 * MS,
+  outcome: 'ok',
+  result: null,
+  error: null,
 };
 function fault(type: string, targets: string[], parameters = {}): ActiveFault {
   return { id: type, type, targets, parameters, startedNs: 0 };
@@ -201,7 +223,9 @@ describe('a write', () => {
 describe('a node’s box', () => {
   const modelOf = (changes: Partial<NodeState>) =>
     buildNodeModels({ nodes: [node('n1', changes), node('n2'), node('n3')], faults: [] }, 1e9, {
-      ...{ words: RAFT_VOCABULARY, coverage: FULL_COVERAGE, options: {} },
+      words: RAFT_VOCABULARY,
+      coverage: FULL_COVERAGE,
+      options: {},
     })[0];
 
   it('says “down”, however the node got there', () => {

@@ -33,7 +33,11 @@ it('does not report a lost quorum at the end of a run, even if a node was killed
 
 it('reports a lost quorum if faults stopped the nodes', async () => {
   const stop = (id: string, target: string) => ({
-    ...{ id, type: 'stop', targets: [target], parameters: {}, startedNs: 0 },
+    id,
+    type: 'stop',
+    targets: [target],
+    parameters: {},
+    startedNs: 0,
   });
   const text = await told(['running', 'stopped', 'stopped'], [stop('f1', 'n2'), stop('f2', 'n3')]);
   expect(text).toMatch(/quorum[^.<]*\b2\b/);

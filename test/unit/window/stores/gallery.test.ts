@@ -7,12 +7,28 @@ import { useViewStore } from '../../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from '../fake-lab.ts';
 
 const INCIDENT: GalleryIncident = {
-  ...{ name: 'incidents/one', fixedName: 'incidents/one-fixed', title: 'One', story: '', mechanism: '' },
-  ...{ sources: [], established: [], model: [], fix: { title: 'Turn on PreVote', text: '' } },
+  name: 'incidents/one',
+  fixedName: 'incidents/one-fixed',
+  title: 'One',
+  story: '',
+  mechanism: '',
+  sources: [],
+  established: [],
+  model: [],
+  fix: { title: 'Turn on PreVote', text: '' },
 };
 const NOTE: TourStep = {
-  ...{ chapter: '', title: 'A note', text: '', runId: RUN, view: 'cluster', atNs: 1e9 },
-  ...{ play: null, range: null, event: null, highlight: [], hide: [] },
+  chapter: '',
+  title: 'A note',
+  text: '',
+  runId: RUN,
+  view: 'cluster',
+  atNs: 1e9,
+  play: null,
+  range: null,
+  event: null,
+  highlight: [],
+  hide: [],
 };
 
 /** Opens the gallery on a lab whose runs end when the test says so. */

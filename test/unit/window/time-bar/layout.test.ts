@@ -4,7 +4,10 @@ import { chooseMark, groupMarks, type TimeMark } from '../../../../src-renderer/
 import { toThroughputLine } from '../../../../src-renderer/features/time-bar/throughput.ts';
 
 const mark = (kind: TimeMark['kind'], atNs: number, number?: number): TimeMark => ({
-  ...{ kind, atNs, text: '', go: () => undefined },
+  kind,
+  atNs,
+  text: '',
+  go: () => undefined,
   ...(number && { number }),
 });
 

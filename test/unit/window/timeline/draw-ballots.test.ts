@@ -31,8 +31,17 @@ const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
 function ballot(given: Partial<BallotRow>): BallotRow {
   const { ballot: number = 101 } = given;
   return {
-    ...{ ballot: number, proposer: `n${number % 100}`, slot: 1, begunNs: 0, endedNs: 2e8 },
-    ...{ end: 'chosen', by: null, pauseMs: 0, value: null, reason: 'accepted by n1, n2', event: 'n1/1/9' },
+    ballot: number,
+    proposer: `n${number % 100}`,
+    slot: 1,
+    begunNs: 0,
+    endedNs: 2e8,
+    end: 'chosen',
+    by: null,
+    pauseMs: 0,
+    value: null,
+    reason: 'accepted by n1, n2',
+    event: 'n1/1/9',
     ...given,
   };
 }
@@ -52,7 +61,9 @@ const lost = ballot({
   reason: 'n1 sent a Prepare with a higher ballot',
 });
 const won = ballot({
-  ...{ ballot: 201, begunNs: 2.9e8, endedNs: 6e8 },
+  ballot: 201,
+  begunNs: 2.9e8,
+  endedNs: 6e8,
   value: value('n2', 'the value that n2 accepted in ballot 102'),
 });
 
@@ -96,7 +107,10 @@ describe('a ballot on its lane', () => {
 describe('thousands of ballots', () => {
   const quick = Array.from({ length: 5_000 }, (_, at) =>
     ballot({
-      ...{ ballot: (at + 1) * 100 + 1, slot: at + 1, begunNs: at * 2e5, endedNs: at * 2e5 + 1.5e5 },
+      ballot: (at + 1) * 100 + 1,
+      slot: at + 1,
+      begunNs: at * 2e5,
+      endedNs: at * 2e5 + 1.5e5,
       ...(at % 10 === 0 ? { end: 'outbid', by: 902 } : {}),
     }),
   );
@@ -111,8 +125,11 @@ describe('thousands of ballots', () => {
 
   it('are drawn from counts if the query returns only counts', () => {
     const crowds = [0, 1, 2].map((at) => ({
-      ...{ node: 'n3', fromNs: at * 1e8, toNs: (at + 1) * 1e8 },
-      ...{ chosen: 70, outbid: at },
+      node: 'n3',
+      fromNs: at * 1e8,
+      toNs: (at + 1) * 1e8,
+      chosen: 70,
+      outbid: at,
     }));
     const { runs } = layoutBallots({ ballots: [], crowds }, layout, axis, 1e9);
     expect(runs).toMatchObject([{ chosen: 210, outbid: 3, x: 0, endX: 300, lane: { node: 'n3' } }]);
@@ -138,7 +155,9 @@ describe('the description of a ballot', () => {
 
   it('lists the proposers that currently compete for a slot', () => {
     const node = (id: string, own: Partial<NodeBallot>) => ({
-      ...{ id, status: 'running' as const, commit: 4 },
+      id,
+      status: 'running' as const,
+      commit: 4,
       ownBallot: { ballot: 101, slot: 5, stage: 'begun' as const, begunNs: 0, atNs: 0, ...own },
     });
     const nodes = [node('n1', {}), node('n2', { ballot: 102, stage: 'outbid' }), node('n3', { slot: 4 })];

@@ -19,15 +19,13 @@ function moment(where: string, stage: LifecycleStage, atMs: number): LifecycleSt
 }
 function story(moments: LifecycleStep[], never: string[] = [], index = 7): EntryLifecycle {
   return {
-    ...{
-      index,
-      term: 2,
-      otherTerms: [],
-      command: 'put lamp on',
-      operation: 'c1/7',
-      messages: [],
-      replies: [],
-    },
+    index,
+    term: 2,
+    otherTerms: [],
+    command: 'put lamp on',
+    operation: 'c1/7',
+    messages: [],
+    replies: [],
     moments,
     missing: never.map((node) => ({ node, text: `never replicated to ${node}: it was down` })),
   };
@@ -51,7 +49,8 @@ const held = (of: EntryLifecycle): string =>
 describe('the outcome of an entry', () => {
   it('says when it was committed and which nodes have it', () => {
     expect(summarizeEntryOutcome(committed, raft)).toMatchObject({
-      ...{ isCommitted: true, tone: 'ok' },
+      isCommitted: true,
+      tone: 'ok',
       sentence: reporting(['1.01 s', '14.0 ms', 'n1'], /^committed/i),
     });
     expect(held(committed)).toBe('n1 has, n2 has, n3 never');

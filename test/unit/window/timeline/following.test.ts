@@ -178,7 +178,8 @@ describe('a followed entry', () => {
 
   it('shows each Paxos ballot with its proposer and acceptors', () => {
     const story: EntryLifecycle = {
-      ...{ ...ENTRY, term: 103 },
+      ...ENTRY,
+      term: 103,
       moments: [
         { ...moment('n3', 'created', 1_000, 2), ballot: 103 },
         { ...moment('n1', 'adopted', 3_000, 8), ballot: 201 },

@@ -174,8 +174,11 @@ describe('a label above the lanes', () => {
   it('selects its item when clicked, and moves the cursor to the start of that item', () => {
     const vote = election({ number: 3, startedNs: 1e8, electedNs: 1.01e8, firstCommitNs: 1.02e8 });
     const period: LeaderlessPeriodRow = {
-      ...{ leader: 'n4', fromNs: 6e8, toNs: 6.01e8 },
-      ...{ endedBy: 'commit', election: null },
+      leader: 'n4',
+      fromNs: 6e8,
+      toNs: 6.01e8,
+      endedBy: 'commit',
+      election: null,
     };
     const step = fault({ id: 'f7', type: 'clock-step', fromNs: 5e8, toNs: 5e8 });
     const data = { elections: [vote], interruptions: [period] };

@@ -16,8 +16,11 @@ import { buckets, election, fault } from './timeline-rows.ts';
 describe('the election metrics of a run', () => {
   it('use the median of the leaderless periods that have ended', () => {
     const period = (ms: number | null): LeaderlessPeriodRow => ({
-      ...{ leader: 'n1', fromNs: 1e9, toNs: ms === null ? null : 1e9 + ms * 1e6 },
-      ...{ endedBy: ms === null ? null : 'commit', election: null },
+      leader: 'n1',
+      fromNs: 1e9,
+      toNs: ms === null ? null : 1e9 + ms * 1e6,
+      endedBy: ms === null ? null : 'commit',
+      election: null,
     });
     const elections = [election({ splitVotes: 1 }), election({})];
     const figures = summarizeElections(elections, [115, 215, 910, null].map(period));

@@ -41,7 +41,10 @@ const holding: ClaimReport = {
 const waiting: ClaimReport = { ...holding, verdict: 'waits', waitsFor: 'Paxos' };
 const unmeasured: ClaimReport = {
   ...holding,
-  ...{ verdict: 'unknown', when: 'not measured yet', measured: [], measuredAt: null },
+  verdict: 'unknown',
+  when: 'not measured yet',
+  measured: [],
+  measuredAt: null,
 };
 
 describe('the description of a claim', () => {

@@ -169,7 +169,12 @@ export function toLifecycleStep(
   const { id, text } = toEventDetail(trace, event);
   const outcome = event.kind === 'answer' || event.kind === 'complete' ? event.outcome : null;
   return {
-    ...{ where: event.source, stage, atNs: event.atNs, event: id, message, outcome },
+    where: event.source,
+    stage,
+    atNs: event.atNs,
+    event: id,
+    message,
+    outcome,
     ...(event.kind === 'accept' || event.kind === 'choose' ? { ballot: event.ballot } : {}),
     text,
   };
