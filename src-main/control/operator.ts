@@ -4,6 +4,7 @@
  * before a command completes, the command is retried on the new leader.
  */
 import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
+import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
 import { assertRunning } from '../trace/model/commands/node-preconditions.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
@@ -272,8 +273,7 @@ export class ClusterOperator {
   async setOptions(options: AnyProtocolOptionChanges, order: CommandContext): Promise<void> {
     const { protocol, options: current, simulationVersion } = this.#cluster;
     const flaw = getProtocol(protocol).options.validateChanges(current, options);
-    // Version 2 of the simulation sent invalid changes to the nodes, and reported success.
-    if (flaw !== undefined && simulationVersion !== 2)
+    if (flaw !== undefined && hasBehaviour(simulationVersion, 'rejectsInvalidOptions'))
       throw new RequestRejectedError('invalid-options', `The option ${flaw}.`);
     const deadline = this.#deadline(order);
     const { cause } = order;

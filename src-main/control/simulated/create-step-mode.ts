@@ -3,28 +3,30 @@ import { MessageStepModeController, type StepModeFaults, type SteppedNode } from
 import type { SimNode } from '../../simulation/engine/sim-node.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { ScheduleVersion } from '../../simulation/schedule/schedule.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import { isLinkFault } from '../../trace/model/faults/fault.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 
 export function createStepMode(simulation: Simulation, version: ScheduleVersion): MessageStepModeController {
+  const stepsLikeProcesses = hasBehaviour(version, 'stepsLikeProcesses');
   const toStepped = (node: SimNode): SteppedNode => ({
     id: node.id,
     links: {
       // A paused node cannot release a message, so the step goes to another node.
       heldSinceNs: () =>
-        Promise.resolve(node.paused && version >= 3 ? Infinity : (node.heldSinceNs ?? Infinity)),
+        Promise.resolve(node.paused && stepsLikeProcesses ? Infinity : (node.heldSinceNs ?? Infinity)),
       release: (which, how, cause) => Promise.resolve(simulation.book.release(node.id, which, how, cause)),
     },
   });
   const nodes = {
     get present(): SteppedNode[] {
       const present = [...simulation.nodes.values()].map(toStepped);
-      return version >= 3 ? present.sort((a, b) => compareNodeIds(a.id, b.id)) : present;
+      return stepsLikeProcesses ? present.sort((a, b) => compareNodeIds(a.id, b.id)) : present;
     },
   };
   return new MessageStepModeController(
     nodes,
-    version >= 3 ? simulation.book : createVersion2Faults(simulation),
+    stepsLikeProcesses ? simulation.book : createVersion2Faults(simulation),
   );
 }
 

@@ -3,6 +3,7 @@
  * time.
  */
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import { createOperatorEvent, RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { HealResult } from '../../trace/model/faults/active-faults.ts';
@@ -113,7 +114,8 @@ export class SimulatedCluster implements ControllableCluster {
       this.#simulation = this.groups;
     }
     this.protocol = plan.protocol;
-    this.#book.refusesWipedDisk = schedule.version >= 3 && plan.bug !== 'wiped-node-rejoins';
+    this.#book.refusesWipedDisk =
+      hasBehaviour(schedule.version, 'refusesWipedDisk') && plan.bug !== 'wiped-node-rejoins';
     const { timeline } = this.#simulation;
     this.clock = {
       nowMs: () => timeline.nowNs / MS,
@@ -138,7 +140,7 @@ export class SimulatedCluster implements ControllableCluster {
 
   start(simulated: SimulatedScenarioSettings): void {
     const version = this.simulationVersion;
-    this.#simulation.start(version < 3 ? simulated : { ...simulated, version });
+    this.#simulation.start(hasBehaviour(version, 'recordsVersion') ? { ...simulated, version } : simulated);
   }
 
   /** Schedules `task` for the given time in the run. */
@@ -251,7 +253,8 @@ export class SimulatedCluster implements ControllableCluster {
   async addNode(id: NodeId, cause?: EventId, staysDown = false): Promise<void> {
     assertCanJoin(id, [...this.#simulation.nodes.keys()]);
     const node = this.#single.admit(id);
-    if (this.#stepping.on && this.simulationVersion >= 3) await this.#stepping.include(id, cause);
+    if (this.#stepping.on && hasBehaviour(this.simulationVersion, 'stepsLikeProcesses'))
+      await this.#stepping.include(id, cause);
     if (!staysDown) node.start(cause);
   }
 

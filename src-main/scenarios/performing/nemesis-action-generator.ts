@@ -6,6 +6,7 @@ import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
 import type { DelayDistribution, Fault } from '../../trace/model/faults/fault.ts';
 import {
@@ -237,8 +238,7 @@ export class NemesisActionGenerator {
       case 'isolate-leader': {
         if (leader === undefined) return undefined;
         const rest = nodes.filter((id) => id !== leader);
-        // Version 2 of the simulation also cut the links among the other nodes, and its runs must replay unchanged.
-        const sides = simulationVersion === 2 ? [[leader]] : [[leader], rest];
+        const sides = hasBehaviour(simulationVersion, 'isolatesOnlyLeader') ? [[leader], rest] : [[leader]];
         return {
           type: 'partition',
           links: listLinksBetweenGroups(sides, [leader, ...rest]),

@@ -4,6 +4,7 @@
  */
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { isQuorum, listVoters } from '../../consensus/members.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -63,9 +64,10 @@ export class Nemesis {
   }
 
   async perform(plan: NemesisPlan, random: () => number): Promise<void> {
-    const { protocol, systemAbilities, platform, simulationVersion = 0 } = this.#cluster;
-    // Before version 3, the simulated nemesis also drew faults that the simulation then rejected.
-    const engine = simulationVersion >= 3 ? 'simulation' : undefined;
+    const { protocol, systemAbilities, platform, simulationVersion } = this.#cluster;
+    const isSimulated = simulationVersion !== undefined;
+    const engine =
+      isSimulated && hasBehaviour(simulationVersion, 'drawsOnlySupportedFaults') ? 'simulation' : undefined;
     const missing = getAbilities({ protocol, systemAbilities, platform, engine });
     const generator = new NemesisActionGenerator(random, plan.weights, protocol, missing);
     const { clock } = this.#live;

@@ -6,6 +6,7 @@ import { getQuantileForZScore } from '../../node/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import type { ScheduleVersion } from '../schedule/schedule.ts';
+import { hasBehaviour } from '../schedule/version-behaviours.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
@@ -69,8 +70,8 @@ export function applyNodeFault(
       node.holdApply();
       return () => node.releaseApply();
     case 'slow-disk': {
-      // Since version 3, the node samples the delay of each write itself.
-      if (version >= 3) return undefined;
+      // The node samples the delay of each write itself.
+      if (hasBehaviour(version, 'samplesDiskDelays')) return undefined;
       const time = {
         min: getQuantileForZScore(fault.write, -WIDEST_Z) * 1e6,
         max: getQuantileForZScore(fault.write, WIDEST_Z) * 1e6,

@@ -22,6 +22,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { EventId, EventPayload, ExitReason, Nanoseconds } from '../../trace/model/events.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 import type { ScheduleVersion, SimulatedEnvironment } from '../schedule/schedule.ts';
+import { hasBehaviour } from '../schedule/version-behaviours.ts';
 import type { LegacyCrashPoint } from '../version-1/actions.ts';
 import { LegacyAwareCrashPoints } from '../version-1/points.ts';
 import type { EventJournal, ProcessEventJournal } from './journal.ts';
@@ -244,7 +245,7 @@ export class SimNode implements ConnectionTarget {
       applied: machine.applied,
       random: streams.of(`replica ${this.id}`, of),
       now: this.#time.now(),
-      restartsSnapshotTransfers: this.#world.version < 3,
+      restartsSnapshotTransfers: !hasBehaviour(this.#world.version, 'continuesSnapshotTransfers'),
       ...(bug === undefined ? undefined : { bug }),
     });
     const replica = this.#host?.wrap(core, streams.of(`host ${this.id}`, of)) ?? core;
@@ -404,7 +405,7 @@ export class SimNode implements ConnectionTarget {
   /** Returns the time by which a `slow-disk` fault delays the next write, or 0 if there is no such fault. */
   #sampleWriteDelay(random: RandomStream): Nanoseconds {
     const fault = this.#faults.find((active) => active.fault.type === 'slow-disk')?.fault;
-    if (fault?.type !== 'slow-disk' || this.#world.version < 3) return 0;
+    if (fault?.type !== 'slow-disk' || !hasBehaviour(this.#world.version, 'samplesDiskDelays')) return 0;
     return getQuantileForZScore(fault.write, sampleStandardNormal(random)) * 1e6;
   }
 

@@ -20,6 +20,7 @@ import type {
   SimulatedScenarioSettings,
 } from '../../trace/model/events.ts';
 import type { ClientPlan, NodeRef, Schedule } from '../schedule/schedule.ts';
+import { hasBehaviour } from '../schedule/version-behaviours.ts';
 import { LegacyClient } from '../version-1/client.ts';
 import { LegacyFaults } from '../version-1/faults.ts';
 import { SimulatedClients } from './clients.ts';
@@ -164,7 +165,7 @@ export class Simulation {
    */
   addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | LegacyClient {
     const random = this.streams.of(`client ${plan.id}`);
-    if (this.#schedule.version === 1) {
+    if (!hasBehaviour(this.#schedule.version, 'usesRealClients')) {
       const { timeline, links, nodes, resolve } = this;
       return new LegacyClient(plan, ring, random, {
         timeline,

@@ -11,7 +11,7 @@ import type { scheduleFields } from './schedule-schema.ts';
 export const SCHEDULE_FORMAT = 'quorum-lab-schedule';
 /**
  * The versions of the schedule format. A version also selects how the simulation behaves, so that a stored
- * schedule or simulated trace replays exactly. `simulation/README.md` lists the differences.
+ * schedule or simulated trace replays exactly. `version-behaviours.ts` lists the differences.
  */
 export const SCHEDULE_VERSIONS = [1, 2, 3] as const;
 export type ScheduleVersion = (typeof SCHEDULE_VERSIONS)[number];
