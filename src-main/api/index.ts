@@ -94,7 +94,7 @@ export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
 export * from '../experiments/statistics/cdf.ts';
-export { sortAscending, quantile } from '../experiments/statistics/quantiles.ts';
+export { median, quantile, sortAscending } from '../runtime/quantile.ts';
 export type { Configuration, FollowerProgressState, ReadMode } from '../consensus/replica.ts';
 export type { Entry, LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
 export * from '../formats/model/exchange-formats.ts';

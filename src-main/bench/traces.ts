@@ -5,6 +5,7 @@
 import { mkdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ChildProcessReaper } from '../processes/reaper.ts';
+import { quantile, sortAscending } from '../runtime/quantile.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { TraceVerifier } from '../trace-tasks/verification.ts';
 import { createSeededRandom } from '../node/random.ts';
@@ -180,10 +181,15 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: ChildProce
         await queryTimelineTimeRange(trace, window, info.durationNs);
         took.push(performance.now() - startedMs);
       }
-      zooms.push({ spanNs, samples: took.length, p50Ms: quantile(took, 0.5), p95Ms: quantile(took, 0.95) });
+      zooms.push({
+        spanNs,
+        samples: took.length,
+        p50Ms: roundedQuantile(took, 0.5),
+        p95Ms: roundedQuantile(took, 0.95),
+      });
     }
     return {
-      stateAtMsP95: quantile(states, 0.95),
+      stateAtMsP95: roundedQuantile(states, 0.95),
       windowQueryMsP95: Math.max(...zooms.map(({ p95Ms }) => p95Ms)),
       zooms,
     };
@@ -192,12 +198,8 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: ChildProce
   }
 }
 
-/**
- * Returns a quantile of the values, using the nearest-rank method. `of` selects the quantile, from 0 to 1.
- */
-function quantile(values: readonly number[], of: number): number {
-  const ascending = [...values].sort((a, b) => a - b);
-  return round(ascending[Math.ceil(of * ascending.length) - 1] ?? 0);
+function roundedQuantile(values: readonly number[], share: number): number {
+  return values.length === 0 ? 0 : round(quantile(sortAscending(values), share));
 }
 
 function round(value: number): number {

@@ -1,5 +1,6 @@
 /** Implements the `writeLatency` expectation. */
 import type { WriteTimes } from '../checks/disks/audit-messages.ts';
+import { getQuantileRank } from '../runtime/quantile.ts';
 import { formatMeasurement } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
 import type { Expectation } from './language/expectation.ts';
@@ -25,7 +26,7 @@ export function checkWriteLatency(
     const bounds = expected[name as keyof typeof PERCENTILES];
     if (bounds === undefined) return [];
     const { atLeast, atMost } = bounds;
-    const rank = Math.ceil((percent * all.length) / 100) - 1;
+    const rank = getQuantileRank(percent / 100, all.length) - 1;
     const [low = 0, high = Infinity] = [shortest[rank], longest[rank]];
     const limits = [
       ...(atLeast === undefined ? [] : [`at least ${atLeast} ms`]),

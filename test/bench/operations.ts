@@ -1,5 +1,5 @@
 /** Counts the acknowledged operations in a time range of a run, using its trace. */
-import { sortAscending, quantile } from '../../src-main/experiments/statistics/quantiles.ts';
+import { sortAscending, quantile } from '../../src-main/runtime/quantile.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../src-main/trace/model/queries/queries.ts';
 
 export type QueryTrace = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;

@@ -13,6 +13,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { quantile, sortAscending } from '../../src-main/runtime/quantile.ts';
 import { skipIfMissing } from '../runner/missing.ts';
 import { launchDesktop, findMissingRequirement } from '../e2e/harness/launch.ts';
 import { goTo } from '../e2e/harness/navigation.ts';
@@ -51,11 +52,6 @@ function traceFile(): string {
   return file;
 }
 
-function quantile(values: readonly number[], share: number): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.min(Math.ceil(sorted.length * share), sorted.length) - 1] ?? 0;
-}
-
 interface Figures {
   readonly gesture: Gesture;
   readonly frames: number;
@@ -88,16 +84,13 @@ function figuresOf(gesture: Gesture, recorded: Recorded, work: FrameWork): Figur
     pageFrames: intervalsMs.length,
     smoothShare: intervalsMs.filter((ms) => ms < LIMITS.smoothMs).length / intervalsMs.length,
     longestMs: Math.max(...intervalsMs),
-    workMsP95: quantile(work.workMs, 0.95),
-    clockMsP95: quantile(work.clockMs, 0.95),
+    workMsP95: quantile(sortAscending(work.workMs), 0.95),
+    clockMsP95: quantile(sortAscending(work.clockMs), 0.95),
     work,
-    drawMsP95: quantile(
-      frames.map(({ drawMs }) => drawMs),
-      0.95,
-    ),
-    tilesMsP95: quantile(tilesMs, 0.95),
+    drawMsP95: quantile(sortAscending(frames.map(({ drawMs }) => drawMs)), 0.95),
+    tilesMsP95: quantile(sortAscending(tilesMs), 0.95),
     primitivesMin: Math.min(...primitives),
-    primitivesMedian: quantile(primitives, 0.5),
+    primitivesMedian: quantile(sortAscending(primitives), 0.5),
     lanesMin: Math.min(...frames.map(({ lanes }) => lanes)),
   };
 }
@@ -106,7 +99,7 @@ function line(of: Figures): string {
   return [
     of.gesture.padEnd(9),
     `${of.frames} drawn of ${of.pageFrames} frames, ${(of.smoothShare * 100).toFixed(2)}% under ${LIMITS.smoothMs} ms, longest ${of.longestMs.toFixed(1)} ms`,
-    `script and draw p95 ${of.workMsP95.toFixed(2)} ms, median ${quantile(of.work.workMs, 0.5).toFixed(2)} (wall clock p95 ${of.clockMsP95.toFixed(2)}, Timeline drawing p95 ${of.drawMsP95.toFixed(2)})`,
+    `script and draw p95 ${of.workMsP95.toFixed(2)} ms, median ${quantile(sortAscending(of.work.workMs), 0.5).toFixed(2)} (wall clock p95 ${of.clockMsP95.toFixed(2)}, Timeline drawing p95 ${of.drawMsP95.toFixed(2)})`,
     `mean by category: ${[...of.work.partsMs].map(([part, ms]) => `${part} ${ms.toFixed(2)}`).join(', ')}`,
     `input to correct tiles p95 ${of.tilesMsP95.toFixed(0)} ms`,
     `primitives at least ${of.primitivesMin}, median ${of.primitivesMedian}, lanes at least ${of.lanesMin}`,
@@ -173,9 +166,9 @@ it('The time bar of a million events follows the pointer, and the view catches u
   for (const view of ['Timeline', 'Cluster']) {
     await goTo(page, view);
     const { intervalsMs, lagPxMax, updatesPerSecond, settleMs } = await dragTimeBar(page, FRAMES_MIN);
-    const frameMsP95 = quantile(intervalsMs, 0.95);
+    const frameMsP95 = quantile(sortAscending(intervalsMs), 0.95);
     console.log(
-      `drag, ${view}: frames median ${quantile(intervalsMs, 0.5).toFixed(1)} ms, p95 ${frameMsP95.toFixed(1)} ms, longest ${Math.max(...intervalsMs).toFixed(1)} ms; handle at most ${lagPxMax.toFixed(1)} px behind; ${updatesPerSecond.toFixed(1)} view updates per second; settled after ${settleMs.toFixed(0)} ms`,
+      `drag, ${view}: frames median ${quantile(sortAscending(intervalsMs), 0.5).toFixed(1)} ms, p95 ${frameMsP95.toFixed(1)} ms, longest ${Math.max(...intervalsMs).toFixed(1)} ms; handle at most ${lagPxMax.toFixed(1)} px behind; ${updatesPerSecond.toFixed(1)} view updates per second; settled after ${settleMs.toFixed(0)} ms`,
     );
     expect.soft(frameMsP95, `${view}: frame time`).toBeLessThanOrEqual(DRAG_LIMITS.frameMsP95);
     expect.soft(lagPxMax, `${view}: lag of the handle`).toBeLessThanOrEqual(DRAG_LIMITS.lagPx);

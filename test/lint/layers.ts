@@ -60,7 +60,7 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   checks: ['checks/model'],
   experiments: ['experiments/figure', 'experiments/statistics', 'experiments/model'],
   exercises: ['exercises/model'],
-  runtime: ['runtime/error-message.ts'],
+  runtime: ['runtime/error-message.ts', 'runtime/quantile.ts'],
   consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts'],
 };
 
@@ -150,6 +150,7 @@ const belowApi = [
   main('experiments/figure'),
   main('exercises/model'),
   main('runtime/error-message.ts'),
+  main('runtime/quantile.ts'),
   main('consensus'),
   main('consensus/members.ts'),
 ];
@@ -165,6 +166,7 @@ export const layers: readonly Layer[] = [
   {
     path: main('trace/model'),
     mayImport: [
+      main('runtime/quantile.ts'),
       main('text'),
       main('consensus'),
       main('consensus/members.ts'),
@@ -182,15 +184,27 @@ export const layers: readonly Layer[] = [
   })),
   {
     path: main('checks/model'),
-    mayImport: [main('trace/model'), main('text'), main('consensus'), main('consensus/members.ts')],
+    mayImport: [
+      main('trace/model'),
+      main('runtime/quantile.ts'),
+      main('text'),
+      main('consensus'),
+      main('consensus/members.ts'),
+    ],
     packages: [],
   },
   { path: main('runtime/error-message.ts'), mayImport: [], packages: [] },
-  { path: main('experiments/statistics'), mayImport: [], packages: [] },
+  { path: main('runtime/quantile.ts'), mayImport: [], packages: [] },
+  { path: main('experiments/statistics'), mayImport: [main('runtime/quantile.ts')], packages: [] },
   { path: main('experiments/model'), mayImport: [], packages: [] },
   {
     path: main('experiments/figure'),
-    mayImport: [main('experiments/model'), main('experiments/statistics'), main('text')],
+    mayImport: [
+      main('experiments/model'),
+      main('experiments/statistics'),
+      main('runtime/quantile.ts'),
+      main('text'),
+    ],
     packages: [],
   },
   { path: main('exercises/model'), mayImport: [main('trace/model'), main('text')], packages: ['zod'] },

@@ -2,6 +2,7 @@
  * Measures how far stale reads lagged behind the latest commit. Staleness is reported for information and is
  * not a violation.
  */
+import { median } from '../../runtime/quantile.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
@@ -45,16 +46,12 @@ export class StalenessSampler {
     if (this.#answers === 0) return null;
     return {
       answers: this.#answers,
-      medianMs: medianOf(this.#kept.map(([ns]) => ns)) / 1e6,
+      medianMs: (median(this.#kept.map(([ns]) => ns)) ?? 0) / 1e6,
       worstMs: this.#worstNs / 1e6,
-      medianEntries: medianOf(this.#kept.map(([, entries]) => entries)),
+      medianEntries: median(this.#kept.map(([, entries]) => entries)) ?? 0,
       worstEntries: this.#worstEntries,
     };
   }
-}
-
-function medianOf(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
 }
 
 /** Summarises the staleness in one sentence. */

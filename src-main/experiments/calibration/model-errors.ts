@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { mean, quantile, sortAscending } from '../statistics/quantiles.ts';
+import { quantile, sortAscending } from '../../runtime/quantile.ts';
+import { mean } from '../statistics/quantiles.ts';
 import { getBuiltInExperimentsFolder } from '../trials/experiment.ts';
 
 const comparisonSchema = z.object({

@@ -1,9 +1,10 @@
 /** Computes a claim's metrics from the trials of its experiments. */
+import { quantile } from '../../runtime/quantile.ts';
 import { appendUnit } from '../../text/amounts.ts';
 import type { ClaimMetric } from '../model/claim.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import { estimateGrowthExponent } from '../statistics/growth.ts';
-import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
+import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import type { ExperimentGridPoint } from '../trials/grid-points.ts';
 import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';

@@ -1,8 +1,8 @@
 /** Selects the data and the default labels of an experiment's figure. */
+import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
 import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
-import { quantile, sortAscending } from '../statistics/quantiles.ts';
 import { withUnit } from './figure.ts';
 import type { Figure, FigureKind, FigurePoint, FigureSeries } from './figure.ts';
 

@@ -1,8 +1,8 @@
 /** Computes the measures of a trial with many Raft groups. They describe all groups, so they need no trace. */
+import { quantile } from '../../runtime/quantile.ts';
 import type { GroupMeasures } from '../../simulation/groups/summarize-groups.ts';
 import { computeGroupOutages } from '../../trace/model/group-outages.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
-import { quantile } from '../statistics/quantiles.ts';
 import type { GroupMeasureId } from './definitions.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 

@@ -1,7 +1,8 @@
 /** Runs the simulated trials of a plan on worker threads. */
+import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { MeasureId } from '../measures/definitions.ts';
 import type { FailoverQuantiles, PlanExperiment, PlanProgress } from '../model/plan.ts';
-import { getMinSampleSize, quantile, sortAscending } from '../statistics/quantiles.ts';
+import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { parseExperiment } from '../trials/experiment.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { TrialBatch } from '../trials/worker-messages.ts';

@@ -1,28 +1,9 @@
 /**
- * Quantiles and their confidence intervals. A trial that timed out has the value Infinity, so it sorts last.
+ * Confidence intervals of quantiles. A trial that timed out has the value Infinity, so it sorts last.
  * A quantile that equals Infinity is treated as unknown.
  */
+import { getQuantileRank, quantile } from '../../runtime/quantile.ts';
 import { computeBinomialUpperTail, type Interval } from './binomial.ts';
-
-export function sortAscending(values: Iterable<number>): Float64Array {
-  return Float64Array.from(values).sort();
-}
-
-/**
- * Returns the nearest-rank quantile: the smallest value that at least `share` of the values do not exceed.
- * NaN if there are no values.
- */
-export function quantile(sorted: ArrayLike<number>, share: number): number {
-  return sorted[rankOf(share, sorted.length) - 1] ?? Number.NaN;
-}
-
-/**
- * Returns the 1-based rank of a quantile. The epsilon guards against rounding errors, so that the 0.1
- * quantile of 10 values has rank 1.
- */
-function rankOf(share: number, count: number): number {
-  return Math.min(count, Math.max(1, Math.ceil(share * count - 1e-9)));
-}
 
 /**
  * Returns the minimum sample size for a meaningful estimate of a quantile, such as 100 for the 99th
@@ -46,7 +27,7 @@ export function computeQuantileInterval(
 ): Interval {
   const count = sorted.length;
   if (count === 0) return { low: Number.NaN, high: Number.NaN };
-  const rank = rankOf(share, count);
+  const rank = getQuantileRank(share, count);
   const reach = (chance: number): number => {
     let low = 1;
     let high = count;

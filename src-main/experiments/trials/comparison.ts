@@ -1,7 +1,7 @@
 /** Compares the trials of two grid points (parameter combinations), one measure at a time. */
+import { quantile } from '../../runtime/quantile.ts';
 import type { StatisticalComparison } from '../model/results.ts';
 import { runKolmogorovSmirnovTest, runMannWhitneyTest } from '../statistics/distributions.ts';
-import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 

@@ -1,8 +1,8 @@
 /** Measures machine noise during a run on real processes: timer lateness, fsync time and CPU contention. */
 import { readFileSync } from 'node:fs';
+import { sortAscending, quantile, median } from '../../runtime/quantile.ts';
 import { formatPercent } from '../../text/amounts.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
-import { sortAscending, quantile } from '../statistics/quantiles.ts';
 
 export interface MachineTimingNoise {
   /** How late the nodes' timers fired. Null if none fired. */
@@ -47,7 +47,7 @@ export class MachineNoiseMeter {
     const late = sortAscending(this.#lateMs);
     const at = (share: number): number | null => (late.length === 0 ? null : quantile(late, share));
     const share = late.length === 0 ? null : quantile(sortAscending(this.#lateShares), 0.5);
-    const [sync, timeout] = [medianOf(this.#syncMs), medianOf(this.#timeoutsMs)];
+    const [sync, timeout] = [median(this.#syncMs), median(this.#timeoutsMs)];
     const used = sharesSince(this.#begun, readCpuTimes());
     return {
       timerLateMsP50: at(0.5),
@@ -59,10 +59,6 @@ export class MachineNoiseMeter {
       ...used,
     };
   }
-}
-
-function medianOf(values: readonly number[]): number | null {
-  return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
 }
 
 interface CpuTimes {
@@ -113,7 +109,7 @@ export function summarizeNoise(
   const noise = trials.flatMap((trial) => trial.noise ?? []);
   if (noise.length === 0) return null;
   const middle = (of: (one: MachineTimingNoise) => number | null): number | null =>
-    medianOf(noise.flatMap((one) => of(one) ?? []));
+    median(noise.flatMap((one) => of(one) ?? []));
   return {
     timerLateMsP50: middle((one) => one.timerLateMsP50),
     timerLateMsP99: middle((one) => one.timerLateMsP99),

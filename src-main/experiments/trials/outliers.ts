@@ -1,5 +1,6 @@
 /** Selects the trials whose traces are worth keeping. */
-import { computeOutlierThreshold, quantile } from '../statistics/quantiles.ts';
+import { quantile } from '../../runtime/quantile.ts';
+import { computeOutlierThreshold } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { getSortedMeasureValues } from './values.ts';
 

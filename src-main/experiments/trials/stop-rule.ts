@@ -1,4 +1,5 @@
-import { quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
+import { quantile } from '../../runtime/quantile.ts';
+import { computeQuantileInterval } from '../statistics/quantiles.ts';
 import { getSortedMeasureValues } from './values.ts';
 import type { TrialResult } from './trial.ts';
 

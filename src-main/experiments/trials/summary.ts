@@ -1,9 +1,10 @@
 /** Summarizes an experiment's results, with one row of statistics per grid point (parameter combination). */
+import { quantile } from '../../runtime/quantile.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts';
 import type { ConfidenceInterval, MeasureStatistics } from '../model/results.ts';
 import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
-import { mean, quantile, computeQuantileInterval } from '../statistics/quantiles.ts';
+import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment } from './experiment.ts';

@@ -1,4 +1,4 @@
-import { sortAscending } from '../statistics/quantiles.ts';
+import { sortAscending } from '../../runtime/quantile.ts';
 import type { TrialResult } from './trial.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Computes box plot statistics (Tukey, Exploratory Data Analysis, 1977). */
+import { quantile } from '../../runtime/quantile.ts';
 
 export interface BoxPlotStats {
   /** The ends of the whiskers: the outermost values within 1.5 interquartile ranges of the box. */
@@ -22,9 +23,10 @@ export function computeBoxPlot(values: readonly (number | null)[]): BoxPlotStats
     .flatMap((value, at) => (value === null ? [] : [{ value, at }]))
     .sort((one, other) => one.value - other.value);
   if (sorted.length === 0) return null;
-  const quantile = (share: number): number =>
-    sorted[Math.max(0, Math.ceil(share * sorted.length - 1e-9) - 1)]?.value ?? 0;
-  const [quarter, median, threeQuarters] = [quantile(0.25), quantile(0.5), quantile(0.75)];
+  const ascending = sorted.map(({ value }) => value);
+  const quarter = quantile(ascending, 0.25);
+  const median = quantile(ascending, 0.5);
+  const threeQuarters = quantile(ascending, 0.75);
   const reach = WHISKER_IQR_FACTOR * (threeQuarters - quarter);
   const isNear = ({ value }: { value: number }): boolean =>
     threeQuarters === Infinity || (value >= quarter - reach && value <= threeQuarters + reach);

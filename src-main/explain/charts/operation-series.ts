@@ -3,8 +3,8 @@
  * Cluster view and the report.
  */
 import type { OperationBucket } from '../../api/index.ts';
+import { median } from '../../runtime/quantile.ts';
 import { TICK_INTERVALS_NS } from '../drawing/ticks.ts';
-import { median } from './statistics.ts';
 
 export interface TimeSeriesPoint {
   /** Seconds since the start of the run. */

@@ -1,6 +1,6 @@
 /** Summary statistics for the charts of a run. */
-import { sortAscending, quantile } from '../../api/index.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../../api/index.ts';
+import { median } from '../../runtime/quantile.ts';
 import { listLeaderlessDurationsMs } from './distribution-metrics.ts';
 
 export interface ElectionSummary {
@@ -22,12 +22,4 @@ export function summarizeElections(
     medianLeaderlessMs: median(listLeaderlessDurationsMs(leaderless)),
     splitVotes: elections.reduce((sum, row) => sum + row.splitVotes, 0),
   };
-}
-
-/**
- * Returns the median, or null if there are no values. It uses the same quantile definition as experiment
- * results.
- */
-export function median(values: readonly number[]): number | null {
-  return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
 }

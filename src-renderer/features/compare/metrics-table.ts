@@ -5,6 +5,7 @@ import {
   formatMeasurement,
   getLeaderlessTimeMs,
   getVocabulary,
+  median,
 } from '../../../src-main/api/index.ts';
 import type {
   BallotOutcomeCounts,
@@ -19,7 +20,6 @@ import type {
   RunMetricName,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
-import { median } from '../../../src-main/explain/charts/statistics.ts';
 import { listLeaderlessDurationsMs } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import { formatLabelledElectionTerm } from '../../../src-main/explain/wording/election-times.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';

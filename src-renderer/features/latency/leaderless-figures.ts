@@ -1,6 +1,5 @@
 import type { Coverage, LeaderlessPeriodRow } from '../../../src-main/api/index.ts';
-import { getMeasureCertainty } from '../../../src-main/api/index.ts';
-import { median } from '../../../src-main/explain/charts/statistics.ts';
+import { getMeasureCertainty, median } from '../../../src-main/api/index.ts';
 import { formatKnownTime } from '../../../src-main/explain/summary/leaderless-time.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 

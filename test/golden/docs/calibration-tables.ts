@@ -8,10 +8,8 @@ import {
   computeClopperPearsonInterval,
   type Interval,
 } from '../../../src-main/experiments/statistics/binomial.ts';
-import {
-  computeQuantileInterval,
-  sortAscending,
-} from '../../../src-main/experiments/statistics/quantiles.ts';
+import { computeQuantileInterval } from '../../../src-main/experiments/statistics/quantiles.ts';
+import { sortAscending } from '../../../src-main/runtime/quantile.ts';
 import { readSystem } from '../../../src-main/scenarios/system-setup.ts';
 import { formatNumber, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';

@@ -1,4 +1,5 @@
 /** Computes latency percentiles and histograms. This module does no I/O. */
+import { quantile } from '../../../runtime/quantile.ts';
 import type { Nanoseconds } from '../events.ts';
 import type { OperationBucket } from './timeline-rows.ts';
 
@@ -27,8 +28,7 @@ export function summarizeOperations(
  * and 1.
  */
 export function getPercentileMs(ascendingNs: ArrayLike<number>, share: number): number | null {
-  const ns = ascendingNs[Math.max(0, Math.ceil(share * ascendingNs.length) - 1)];
-  return ns === undefined ? null : ns / 1e6;
+  return ascendingNs.length === 0 ? null : quantile(ascendingNs, share) / 1e6;
 }
 
 /** The number of histogram buckets per doubling of latency. Values in one bucket differ by at most 4.5%. */

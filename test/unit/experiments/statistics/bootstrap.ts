@@ -1,5 +1,5 @@
-import { sortAscending, quantile } from '../../../../src-main/experiments/statistics/quantiles.ts';
 import type { Interval } from '../../../../src-main/experiments/statistics/binomial.ts';
+import { sortAscending, quantile } from '../../../../src-main/runtime/quantile.ts';
 
 const RESAMPLES = 2_000;
 

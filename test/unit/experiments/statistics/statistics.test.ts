@@ -5,6 +5,7 @@ import {
   incompleteBeta,
   logGamma,
 } from '../../../../src-main/experiments/statistics/binomial.ts';
+import { sortAscending, quantile } from '../../../../src-main/runtime/quantile.ts';
 import { computeBootstrapInterval } from './bootstrap.ts';
 import {
   computeDistanceToQuantiles,
@@ -14,10 +15,8 @@ import {
   empiricalCdf,
 } from '../../../../src-main/experiments/statistics/distributions.ts';
 import {
-  sortAscending,
   computeOutlierThreshold,
   mean,
-  quantile,
   computeQuantileInterval,
   getMinSampleSize,
 } from '../../../../src-main/experiments/statistics/quantiles.ts';

@@ -5,8 +5,9 @@ import {
   isIsolatedDataPoint,
   buildOperationSeries,
 } from '../../../../src-main/explain/charts/operation-series.ts';
-import { summarizeElections, median } from '../../../../src-main/explain/charts/statistics.ts';
+import { summarizeElections } from '../../../../src-main/explain/charts/statistics.ts';
 import { findElection, findFault } from '../../../../src-main/explain/drawing/spans.ts';
+import { median } from '../../../../src-main/runtime/quantile.ts';
 import { findPeriodWithClosestDuration } from '../../../../src-renderer/features/latency/latency-samples.ts';
 import { computePowerOfTenRange } from '../../../../src-main/explain/charts/curves.ts';
 import { describeLatencyChart } from '../../../../src-main/explain/charts/describe-charts.ts';

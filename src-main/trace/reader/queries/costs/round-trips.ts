@@ -2,6 +2,7 @@
  * Counts the round trips of a write by following its causal chain, which shows how many consecutive messages
  * were needed before the client got its reply.
  */
+import { median } from '../../../../runtime/quantile.ts';
 import { splitEventId } from '../../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../../model/events.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
@@ -28,11 +29,10 @@ interface Cause {
  * writes. Returns null if no client got a reply.
  */
 export function computeMedianRoundTrips(trace: QueryableTrace, endNs: Nanoseconds): number | null {
-  const messages = [...answeredWrites(trace, endNs).values()]
-    .map((cause) => messagesBefore(trace, cause))
-    .sort((a, b) => a - b);
-  const median = messages[Math.ceil(messages.length / 2) - 1];
-  return median === undefined ? null : median / 2;
+  const messages = median(
+    [...answeredWrites(trace, endNs).values()].map((cause) => messagesBefore(trace, cause)),
+  );
+  return messages === null ? null : messages / 2;
 }
 
 /**

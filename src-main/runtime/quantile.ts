@@ -1,0 +1,26 @@
+/** The lab's definition of a quantile. This module is pure, so the models and the window can use it. */
+
+export function sortAscending(values: Iterable<number>): Float64Array {
+  return Float64Array.from(values).sort();
+}
+
+/**
+ * Returns the nearest-rank quantile: the smallest value that at least `share` of the values do not exceed.
+ * NaN if there are no values.
+ */
+export function quantile(sorted: ArrayLike<number>, share: number): number {
+  return sorted[getQuantileRank(share, sorted.length) - 1] ?? Number.NaN;
+}
+
+/**
+ * Returns the 1-based rank of a quantile. The epsilon guards against rounding errors, so that the 0.1
+ * quantile of 10 values has rank 1.
+ */
+export function getQuantileRank(share: number, count: number): number {
+  return Math.min(count, Math.max(1, Math.ceil(share * count - 1e-9)));
+}
+
+/** Returns the nearest-rank median of values in any order, or null if there are none. */
+export function median(values: readonly number[]): number | null {
+  return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
+}
