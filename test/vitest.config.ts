@@ -5,6 +5,7 @@ import { compileCacheFolder } from '../src-main/processes/compile-cache.ts';
 import { FILES_AT_ONCE, windowsAtOnce } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 import { ALONE } from './runner/named-files.ts';
+import { TEST_SEED } from './support/seed.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** These files mock modules, so each needs its own module instances. */
@@ -53,10 +54,15 @@ export default defineConfig({
   root,
   plugins: [vue()],
   test: {
+    runner: path.join(root, 'test/runner/file-sandbox.ts'),
     sequence: { sequencer: LongestFirst },
-    // Hundreds of processes and threads start from the same sources. Compiling them once halves their CPU
-    // time.
-    env: { NODE_COMPILE_CACHE: compileCacheFolder },
+    env: {
+      // Hundreds of processes and threads start from the same sources. Compiling them once halves their CPU
+      // time.
+      NODE_COMPILE_CACHE: compileCacheFolder,
+      // A run without a seed would draw one, whether a command, the API or a window starts it.
+      QUORUM_LAB_RUN_SEED: String(TEST_SEED),
+    },
     // On CPUs with memory protection keys, V8 sometimes loses track of code that threads compile
     // concurrently, and crashes the process (nodejs/node#64500).
     execArgv: process.platform === 'linux' ? ['--no-memory-protection-keys'] : [],

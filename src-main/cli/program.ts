@@ -38,7 +38,7 @@ function rejectEmptyArguments(command: Command): void {
 }
 
 /** Returns the exit code: 0 on success, 1 if a check or expectation failed, 2 for invalid usage or input. */
-async function main(args: string[]): Promise<number> {
+export async function main(args: string[]): Promise<number> {
   let code = 0;
   const program = new Command(formatCliCommand('').trim())
     .description('Run, record and inspect real consensus clusters, and inject faults into them.')
@@ -67,11 +67,14 @@ async function main(args: string[]): Promise<number> {
   return code;
 }
 
-// Ignore EPIPE: the reader may close the pipe early, as `| head` does.
-for (const stream of [process.stdout, process.stderr]) {
-  stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error;
-  });
+/** Runs the command that this process was started with. */
+export async function runAsProcess(): Promise<void> {
+  // Ignore EPIPE: the reader may close the pipe early, as `| head` does.
+  for (const stream of [process.stdout, process.stderr]) {
+    stream.on('error', (error: NodeJS.ErrnoException) => {
+      if (error.code !== 'EPIPE') throw error;
+    });
+  }
+  exitWhenNpmExits('lab');
+  process.exitCode = await main(process.argv.slice(2));
 }
-exitWhenNpmExits('lab');
-process.exitCode = await main(process.argv.slice(2));

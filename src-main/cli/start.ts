@@ -12,4 +12,7 @@ if (compileCacheFolder !== undefined) {
 const [asked, ...others] = process.argv.slice(2);
 // Answer `--version` here, because loading the commands would take much longer.
 if (asked === '--version' && others.length === 0) console.log(getAppVersion());
-else await import('./program.ts');
+else {
+  const { runAsProcess } = await import('./program.ts');
+  await runAsProcess();
+}

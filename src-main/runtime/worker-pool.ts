@@ -73,7 +73,11 @@ export async function runWorkerPool<Task, Result>(plan: WorkerPoolPlan<Task, Res
 }
 
 function resolveEntryPath({ folder, bundled }: WorkerPoolPlan<unknown, unknown>['entry']): string {
-  if (import.meta.filename.endsWith('.ts')) return path.join(folder, 'worker.ts');
+  if (import.meta.filename.endsWith('.ts')) {
+    // As for child processes, tests can name a build, whose scripts start much faster.
+    const built = process.env['QUORUM_LAB_CHILDREN'];
+    return built ? path.resolve(built, `${bundled}.js`) : path.join(folder, 'worker.ts');
+  }
   // In a bundle, all entry files are in one folder, but the bundler may have put this module in a subfolder
   // of it.
   const beside = path.join(import.meta.dirname, `${bundled}.js`);

@@ -66,7 +66,7 @@ export function createRunHeader(plan: RunHeaderInput): RunHeader {
 
 export const SEED_MAX = 2 ** 48;
 
-/** Returns a random seed, for runs that do not specify one. */
+/** Returns a random seed, for runs that do not specify one. The tests fix it with `QUORUM_LAB_RUN_SEED`. */
 export function generateRandomSeed(): number {
-  return Math.floor(Math.random() * 1_000_000);
+  return Number(process.env['QUORUM_LAB_RUN_SEED']) || Math.floor(Math.random() * 1_000_000);
 }

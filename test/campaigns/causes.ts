@@ -23,6 +23,7 @@ import { reproduce, scoreScenario, SEEDS } from '../servers/causes/reproduce.ts'
 import { isMet, judgeRun, listFalseClaims, listRates, type JudgedView } from '../servers/causes/score.ts';
 import { readRuns, writeLogs } from '../servers/causes/stored-runs.ts';
 import { choosePrograms } from '../servers/programs.ts';
+import { TEST_SEED } from '../support/seed.ts';
 
 const RESULTS = path.resolve(import.meta.dirname, '../.results/causes');
 
@@ -31,7 +32,7 @@ const { values, positionals } = parseArgs({
   options: {
     cases: { type: 'string' },
     parallel: { type: 'string', default: '2' },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string', default: String(TEST_SEED) },
     view: { type: 'string' },
     keep: { type: 'string' },
   },

@@ -8,6 +8,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
+import { TEST_SEED } from '../support/seed.ts';
 import {
   checkRandomFaults,
   simulateGroups,
@@ -18,7 +19,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     runs: { type: 'string', default: '200' },
-    'first-seed': { type: 'string', default: '1' },
+    'first-seed': { type: 'string', default: String(TEST_SEED) },
     /** Set in the child processes of `scale`. */
     measure: { type: 'string' },
   },

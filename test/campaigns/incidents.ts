@@ -2,7 +2,7 @@
  * `npm run campaign -- incidents [NAME…] [--engines A,B] [--seeds N] [--keep FOLDER]`: checks that each incident of the
  * gallery shows its failure, that its fix prevents or shortens it, and that both runs reach all their notes.
  *
- * Each scenario runs with the seeds 1 to N in the simulation (default: 20), once on real processes, and once on each
+ * Each scenario runs with N consecutive seeds in the simulation (default: 20), once on real processes, and once on each
  * of its entry's `realSystems`. A scenario that cannot be simulated runs 5 times on processes.
  *
  * A NAME is an entry, such as `cloudflare-2020`. `--engines` selects from `simulation`, `process` and the real
@@ -20,7 +20,8 @@ import {
 } from '../../src-main/scenarios/incidents/incident-entry.ts';
 import { loadBuiltInScenario, type BuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { listIncidentProblems, simulateScenario } from '../cluster/harness/incident-runs.ts';
-import { runCliWithTimeout } from '../cluster/harness/run-cli.ts';
+import { runCliWith } from '../cluster/harness/run-cli.ts';
+import { TEST_SEED } from '../support/seed.ts';
 
 const RUNS_WITHOUT_SIMULATION = 5;
 const RUN_MS_MAX = 300_000;
@@ -72,7 +73,7 @@ async function check(
     return listIncidentProblems(name, await simulateScenario(source, seed, folder));
   const system = engine === 'process' ? [] : ['--system', engine];
   const flags = [...system, '--seed', String(seed), '--trace', path.join(folder, 'run.qlab'), '--json'];
-  const { code, stdout, stderr } = await runCliWithTimeout(RUN_MS_MAX, 'run', name, ...flags);
+  const { code, stdout, stderr } = await runCliWith({ timeout: RUN_MS_MAX }, 'run', name, ...flags);
   if (code !== 0 && code !== 1) return [stderr.trim()];
   return listIncidentProblems(name, JSON.parse(stdout) as ScenarioResult);
 }
@@ -99,7 +100,7 @@ if (series.length === 0)
 
 for (const { source, engine, runs } of series) {
   let passed = 0;
-  for (let seed = 1; seed <= runs; seed++) {
+  for (let seed = TEST_SEED; seed < TEST_SEED + runs; seed++) {
     const folder = path.resolve(values.keep, `${path.basename(source.name)}-${engine}-${seed}`);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });

@@ -14,6 +14,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import { TEST_SEED } from '../support/seed.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const rounds = Number(process.argv[2] ?? '50');
@@ -31,7 +32,8 @@ function hold(file: string, times: number): boolean {
 
 /** Runs a shipped scenario, prints its result, and returns true if it passed. */
 function runScenario(name: string, run: number, runs: number): boolean {
-  const lab = spawnSync(process.execPath, [path.join(root, 'src-main/cli/main.ts'), 'run', name, '--json'], {
+  const args = ['run', name, '--seed', String(TEST_SEED + run), '--json'];
+  const lab = spawnSync(process.execPath, [path.join(root, 'src-main/cli/main.ts'), ...args], {
     cwd: root,
     encoding: 'utf8',
   });

@@ -1,7 +1,7 @@
 /**
  * `npm run campaign -- scenarios [ROUNDS [NAME…] [--at-once N] [--keep FOLDER]]`: runs every shipped scenario
  * with each of its protocols, ROUNDS times on real processes (default: 10) and once in the simulation if it
- * supports that. `random` uses the seeds 1 to ROUNDS. Each planted-bug scenario, `bugs/ID`, runs both with
+ * supports that. The rounds use consecutive seeds. Each planted-bug scenario, `bugs/ID`, runs both with
  * and without its bug. With the bug, it must be found during the run and again in the saved trace. Without
  * it, there must be no finding.
  *
@@ -24,6 +24,7 @@ import {
   type BuiltInScenario,
 } from '../../src-main/scenarios/scenario.ts';
 import { getSystem } from '../../src-main/systems/systems.ts';
+import { TEST_SEED } from '../support/seed.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const { values, positionals } = parseArgs({
@@ -131,10 +132,10 @@ function runsOf({ name, scenario }: BuiltInScenario, sound = false): Run[] {
       ...Array.from({ length: engines.includes('process') ? Number(rounds) : 0 }, (_, at): Run => ({
         ...of,
         engine: 'process',
-        seed: at + 1,
+        seed: TEST_SEED + at,
       })),
       ...(engines.includes('simulation')
-        ? [{ ...of, engine: 'simulation', seed: 1, places: 1 } as const]
+        ? [{ ...of, engine: 'simulation', seed: TEST_SEED, places: 1 } as const]
         : []),
     ];
   });

@@ -6,7 +6,7 @@
  * - every planted bug is found within 10,000 schedules, from three different first seeds;
  * - the trace hash does not depend on the number of workers.
  *
- * FIRST_SEED defaults to 1. Exits with 0 if everything passed.
+ * FIRST_SEED defaults to a new seed. Exits with 0 if everything passed.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { PROTOCOLS, type ProtocolId } from '../../src-main/consensus/protocols.ts';
 import { listSimulatedBugs } from '../../src-main/simulation/schedule/bias.ts';
+import { TEST_SEED } from '../support/seed.ts';
 
 interface Report {
   violations: { seed: number; rule: string; shrunkEvents: number; trace: string; text: string }[];
@@ -24,7 +25,7 @@ interface Report {
 }
 
 const cli = path.resolve(import.meta.dirname, '../../src-main/cli/main.ts');
-const first = Number(process.argv[2] ?? '1');
+const first = Number(process.argv[2] ?? TEST_SEED);
 const out = mkdtempSync(path.join(tmpdir(), 'quorum-lab-campaign-'));
 let failed = 0;
 

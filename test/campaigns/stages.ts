@@ -22,6 +22,7 @@ import {
   type Variant,
 } from '../cluster/stages/node-options.ts';
 import { runStageTrial, writeRaftNode, type StageTrial } from '../cluster/stages/stage-trial.ts';
+import { TEST_SEED } from '../support/seed.ts';
 
 /** Three attempts with election timeouts of several seconds. */
 const TRIAL_MS_MAX = 600_000;
@@ -107,7 +108,8 @@ async function work(): Promise<void> {
     const { series, run } = next;
     const traceFile = path.join(folder, `${series.stage}-${series.name}-${run}.qlab`);
     rmSync(traceFile, { force: true });
-    const { isExpected, said } = await runStageTrial(series, node, traceFile, TRIAL_MS_MAX).catch(
+    const trial = { ...series, seed: TEST_SEED + run - 1 };
+    const { isExpected, said } = await runStageTrial(trial, node, traceFile, TRIAL_MS_MAX).catch(
       (error: unknown) => ({
         isExpected: false,
         said: String(error),

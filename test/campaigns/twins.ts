@@ -7,6 +7,7 @@
  */
 import { parseArgs } from 'node:util';
 import { getSystem } from '../../src-main/systems/systems.ts';
+import { TEST_SEED } from '../support/seed.ts';
 import { compareTwins } from '../twins/compare-twins.ts';
 import { RUN_KINDS, type RunId, type RunKind } from '../twins/generate-run.ts';
 import { TWINS } from '../twins/twins.ts';
@@ -17,7 +18,7 @@ const { values, positionals } = parseArgs({
     simulated: { type: 'string', default: '100' },
     real: { type: 'string', default: '10' },
     imported: { type: 'string', default: '20' },
-    'first-seed': { type: 'string', default: '1' },
+    'first-seed': { type: 'string', default: String(TEST_SEED) },
     only: { type: 'string', multiple: true },
   },
 });

@@ -1,4 +1,4 @@
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import {
   copyFileSync,
   mkdirSync,
@@ -12,9 +12,10 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { callCli } from '../support/call-cli.ts';
 import { startCluster } from './harness/test-cluster.ts';
-import { cli, root } from './harness/run-cli.ts';
+import { cli, root, runCli, type CliResult } from './harness/run-cli.ts';
 
 const shipped = readFileSync(path.join(root, 'resources/scenarios/leader-crash.yaml'), 'utf8');
 
@@ -22,24 +23,16 @@ let given: string;
 let home: string;
 let temporary: string;
 
-interface Ended {
-  code: number;
-  stdout: string;
-  stderr: string;
-}
-
-function lab(args: readonly string[], environment: Record<string, string> = {}): Promise<Ended> {
-  const env = { ...process.env, QUORUM_LAB_HOME: home, TMPDIR: temporary, ...environment };
-  return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [cli, ...args],
-      { cwd: given, env, timeout: 20_000 },
-      (error, stdout, stderr) => {
-        resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, stdout, stderr });
-      },
-    );
-  });
+async function lab(args: readonly string[], environment: Record<string, string> = {}): Promise<CliResult> {
+  const env = { QUORUM_LAB_HOME: home, TMPDIR: temporary, ...environment };
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+  process.chdir(given);
+  try {
+    return await callCli(...args);
+  } finally {
+    process.chdir(root);
+    vi.unstubAllEnvs();
+  }
 }
 
 /**
@@ -78,6 +71,15 @@ beforeAll(() => {
 });
 afterAll(() => {
   for (const folder of [given, home, temporary]) rmSync(folder, { recursive: true, force: true });
+});
+
+// The other tests call the commands in this process.
+it('a real process exits with 2 after it prints the error', async () => {
+  expect(await runCli('run', 'leader-crash', '--for', 'soon')).toEqual({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringMatching(/^--for "soon" is not a valid duration.*\n$/),
+  });
 });
 
 describe('quorum-lab run reports the file, line and problem of an invalid scenario, and leaves no files behind', () => {

@@ -1,5 +1,4 @@
-/** Checks that the commands in the manual run. Slow commands are shortened. */
-import { execFile } from 'node:child_process';
+/** Checks that the commands in the manual are valid, and that they run. Slow commands are shortened. */
 import {
   cpSync,
   existsSync,
@@ -13,29 +12,28 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
+import { Command } from 'commander';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { COMMANDS } from '../../src-main/cli/commands.ts';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
-import { sized } from '../support/full-size.ts';
+import { sized, isFullSize } from '../support/full-size.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { withRateLimit } from './harness/scenario-folder.ts';
-import { cli, runCli, root } from './harness/run-cli.ts';
+import { runCli, root, runCliWith } from './harness/run-cli.ts';
 
 const DOCS = path.join(root, 'resources/docs');
 const LOGS = path.join(root, 'test/servers/causes/runs/etcd-3.5-json-pause-leader');
 const SCRAPE = path.join(root, 'test/unit/experiments/plan/etcd-3.4-metrics.txt');
 /**
  * Text replacements, applied in order, that make the manual's commands faster. The regular suite also
- * simulates trials, planted bugs and options, because other tests cover them on real processes.
+ * simulates trials and options, because other tests cover them on real processes.
  */
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['run random', 'run paced-random.yml'],
   ['run leader-crash', 'run paced-leader-crash.yml'],
   ...sized(
     [
-      ['simulate --schedules 10000', 'simulate --schedules 20'],
-      ['paxos --schedules 10000', 'paxos --schedules 20'],
       ['--engine process', '--engine simulation'],
-      ['run bugs/commit-old-term', 'run bugs/commit-old-term --engine simulation'],
       ['.yml --option', '.yml --engine simulation --option'],
     ] as [string, string][],
     [],
@@ -47,6 +45,20 @@ const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['experiment my.yaml', 'experiment my.yaml --trials 2 --quantiles 50'],
   ['experiment election-latency', 'experiment election-latency --trials 2 --quantiles 50'],
 ];
+/** Pages that run only in the full campaign, each with the slow test that runs the same commands in the suite. */
+const RUN_ELSEWHERE: Readonly<Record<string, string>> = {
+  'break-a-cluster.md': 'cluster/faults/planted-bugs',
+  'causes.md': 'cluster/traces/diagnose',
+  'choose-timeouts.md': 'unit/experiments/plan/plan',
+  'exchange.md': 'cluster/traces/exchange',
+  'incidents.md': 'cluster/scenarios/incidents',
+  'many-groups.md': 'unit/scenarios/shipped/shipped-scenarios',
+  'own-programs.md': 'cluster/systems/starters',
+  'real-systems.md': 'cluster/faults/wiped-disk',
+  'reproduce.md': 'cluster/traces/diagnose',
+  'sharing.md': 'cluster/traces/report',
+  'simulation.md': 'unit/simulation/command-line',
+};
 /** Commands that are meant to find a violation or miss an expectation, and exit with code 1. */
 const FINDS: readonly string[] = [
   'check bug.qlab',
@@ -84,12 +96,20 @@ function writeFiles(folder: string, text: string, commands: readonly string[]): 
     writeFileSync(path.join(folder, `paced-${name}.yml`), withRateLimit(loadBuiltInScenario(name).text));
 }
 
-function runIn(folder: string, args: readonly string[]): Promise<{ code: number; said: string }> {
-  return new Promise((resolve) => {
-    execFile(process.execPath, [cli, ...args], { cwd: folder, maxBuffer: 2 ** 24 }, (error, stdout, stderr) =>
-      resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, said: stdout + stderr }),
-    );
-  });
+function splitArguments(command: string): string[] {
+  const words = command.replace(/^quorum-lab /, '').matchAll(/"([^"]*)"|\S+/g);
+  return [...words].map(([word, quoted]) => quoted ?? word);
+}
+
+/** Parses a command without running it. Rejects an unknown command, flag or scenario, and a missing argument. */
+async function parseCommand(command: string): Promise<void> {
+  const program = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
+  for (const load of Object.values(COMMANDS)) (await load())(program, () => undefined);
+  for (const one of program.commands.flatMap((parent) => [parent, ...parent.commands]))
+    one.action(() => undefined);
+  const args = splitArguments(command);
+  await program.parseAsync(args, { from: 'user' });
+  if (args[0] === 'run' && !args[1].endsWith('.yaml')) loadBuiltInScenario(args[1]);
 }
 
 /** Emulates the `sqlite3` program, which may not be installed. */
@@ -107,35 +127,48 @@ function query(folder: string, command: string): void {
 }
 
 describe('the commands in the manual', () => {
-  it.for(pages)('run as written in $page', async ({ text, commands }, context) => {
-    if (commands.some((command) => command.includes('--system etcd')))
-      skipIfMissing(context, missingTools({ etcd: 'etcd-server' }));
-    const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-docs-'));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-    writeFiles(folder, text, commands);
-    for (const command of commands) {
-      if (command.includes('store/latest')) {
-        mkdirSync(path.join(folder, 'store/latest'), { recursive: true });
-        writeFileSync(path.join(folder, 'store/latest/history.edn'), HISTORY);
-      }
-      if (command.includes(' logs/')) cpSync(LOGS, path.join(folder, 'logs'), { recursive: true });
-      if (command.includes(' metrics.txt')) cpSync(SCRAPE, path.join(folder, 'metrics.txt'));
-      const trace = path.join(folder, 'run.qlab');
-      if (/sqlite3|(diagnose|report|export|query) run\.qlab /.test(command) && !existsSync(trace))
-        await runCli('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
-      if (command.includes('sqlite3')) {
-        query(folder, command);
-        continue;
-      }
-      const short = SHORTER.reduce((line, [from, to]) => line.replace(from, to), command);
-      const words = short.replace(/^quorum-lab /, '').matchAll(/"([^"]*)"|\S+/g);
-      const args = [...words].map(([word, quoted]) => quoted ?? word);
-      const { code, said } = await runIn(folder, args);
-      expect({ command, code, said }).toMatchObject({
-        code: FINDS.some((one) => command.endsWith(one)) ? 1 : 0,
-      });
-    }
+  it.for(pages)('are valid in $page', async ({ commands }) => {
+    for (const command of commands.filter((line) => !line.includes('sqlite3')))
+      await expect(parseCommand(command), command).resolves.toBeUndefined();
   });
+
+  it.for(['walk', 'plan --zones a=3 --zone b', 'trace exprot a.qlab', 'check', 'run leader-crsh'])(
+    'would be invalid as "%s"',
+    async (command) => {
+      await expect(parseCommand(command)).rejects.toThrow();
+    },
+  );
+
+  it.for(pages.filter(({ page }) => isFullSize || !(page in RUN_ELSEWHERE)))(
+    'run as written in $page',
+    async ({ text, commands }, context) => {
+      if (commands.some((command) => command.includes('--system etcd')))
+        skipIfMissing(context, missingTools({ etcd: 'etcd-server' }));
+      const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-docs-'));
+      onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+      writeFiles(folder, text, commands);
+      for (const command of commands) {
+        if (command.includes('store/latest')) {
+          mkdirSync(path.join(folder, 'store/latest'), { recursive: true });
+          writeFileSync(path.join(folder, 'store/latest/history.edn'), HISTORY);
+        }
+        if (command.includes(' logs/')) cpSync(LOGS, path.join(folder, 'logs'), { recursive: true });
+        if (command.includes(' metrics.txt')) cpSync(SCRAPE, path.join(folder, 'metrics.txt'));
+        const trace = path.join(folder, 'run.qlab');
+        if (/sqlite3|(diagnose|report|export|query) run\.qlab /.test(command) && !existsSync(trace))
+          await runCli('run', 'figure-8', '--engine', 'simulation', '--trace', trace);
+        if (command.includes('sqlite3')) {
+          query(folder, command);
+          continue;
+        }
+        const short = SHORTER.reduce((line, [from, to]) => line.replace(from, to), command);
+        const { code, stdout, stderr } = await runCliWith({ cwd: folder }, ...splitArguments(short));
+        expect({ command, code, said: stdout + stderr }).toMatchObject({
+          code: FINDS.some((one) => command.endsWith(one)) ? 1 : 0,
+        });
+      }
+    },
+  );
 });
 
 const HISTORY = `{:process 0, :type :invoke, :f :write, :value 1, :time 1000, :index 0}

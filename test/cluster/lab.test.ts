@@ -44,7 +44,10 @@ function ask<T>(file: string, sql: string): T[] {
   }
 }
 
-async function recordedTrace(): Promise<Buffer> {
+let recorded: Promise<Buffer> | undefined;
+const recordedTrace = () => (recorded ??= recordTrace());
+
+async function recordTrace(): Promise<Buffer> {
   const run = await startCluster(1);
   try {
     await run.leader();
@@ -231,7 +234,7 @@ describe('an invalid command', () => {
     await lab.call('execute', { runId, command: { kind: 'kill', node: 'n3' } });
     const fixed = (ms: number) => ({ kind: 'fixed', ms });
     await expect(inject({ type: 'hold', links: ['n1>n2'] })).rejects.toThrow('conflicts with fault f1');
-    await expect(inject({ type: 'pause', node: 'n9' })).rejects.toThrow('There is no node n9');
+    await expect(inject({ type: 'kill', node: 'n9' })).rejects.toThrow('There is no node n9');
     await expect(inject({ type: 'clock-freeze', node: 'n3' })).rejects.toThrow('n3 is down');
     await expect(inject({ type: 'delay', links: ['n1>n2'], delay: fixed(-5) })).rejects.toThrow(
       'must not be negative',

@@ -3,6 +3,7 @@
  * script runs in this process, so it receives signals and sets the exit code itself. If the name is missing or unknown,
  * lists the names and exits with 2.
  */
+import { randomInt } from 'node:crypto';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { SCRIPTS } from './scripts.ts';
@@ -11,9 +12,13 @@ const [command, name, ...args] = process.argv.slice(2) as [keyof typeof SCRIPTS,
 const scripts = SCRIPTS[command];
 
 if (name !== undefined && Object.hasOwn(scripts, name)) {
-  const { run, env } = scripts[name]!;
+  const { run, env, isSeeded } = scripts[name]!;
   const file = path.resolve(import.meta.dirname, '../..', run[0]);
   Object.assign(process.env, env);
+  if (isSeeded) {
+    const seed = (process.env['QUORUM_LAB_SEED'] ||= String(randomInt(1, 1_000_000)));
+    console.error(`The default seed is ${seed}. To repeat this campaign, set QUORUM_LAB_SEED=${seed}.`);
+  }
   process.argv.splice(1, Infinity, file, ...run.slice(1), ...args);
   await import(pathToFileURL(file).href);
 } else {

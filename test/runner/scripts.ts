@@ -6,6 +6,8 @@ interface Script {
   /** The file, relative to the checkout, and the arguments that precede the user's. */
   readonly run: readonly [file: string, ...args: string[]];
   readonly env?: Readonly<Record<string, string>>;
+  /** True if the script uses `TEST_SEED`. It then gets a new seed, unless `QUORUM_LAB_SEED` is set. */
+  readonly isSeeded?: true;
 }
 
 type Scripts = Readonly<Record<string, Script>>;
@@ -16,15 +18,22 @@ const CAMPAIGNS: Scripts = {
   full: {
     summary: 'runs every test with all seeds, engines and hosts; accepts stages and paths',
     run: ['test/run.ts', 'full'],
+    isSeeded: true,
   },
-  kills: { summary: 'repeats the tests that kill processes, many times', run: ['test/campaigns/kills.ts'] },
+  kills: {
+    summary: 'repeats the tests that kill processes, many times',
+    run: ['test/campaigns/kills.ts'],
+    isSeeded: true,
+  },
   scenarios: {
     summary: 'runs every shipped scenario on real processes, many times',
     run: ['test/campaigns/scenario.ts'],
+    isSeeded: true,
   },
   incidents: {
     summary: 'runs each incident of the gallery and its fix, simulated and on real processes',
     run: ['test/campaigns/incidents.ts'],
+    isSeeded: true,
   },
   soak: {
     summary: 'injects random faults into a real cluster for ten minutes',
@@ -33,12 +42,18 @@ const CAMPAIGNS: Scripts = {
   simulation: {
     summary: 'searches random simulated schedules for rule violations',
     run: ['test/campaigns/simulation.ts'],
+    isSeeded: true,
   },
   groups: {
     summary: 'runs many Raft groups under random faults, and measures how their cost grows',
     run: ['test/campaigns/groups.ts'],
+    isSeeded: true,
   },
-  twins: { summary: 'compares two routes to one answer on generated runs', run: ['test/campaigns/twins.ts'] },
+  twins: {
+    summary: 'compares two routes to one answer on generated runs',
+    run: ['test/campaigns/twins.ts'],
+    isSeeded: true,
+  },
   exercises: {
     summary: 'solves every exercise on real processes, three times',
     run: [LAB, 'exercise', 'check', 'all', '--engine', 'process', '--seeds', '3'],
@@ -46,6 +61,7 @@ const CAMPAIGNS: Scripts = {
   stages: {
     summary: "runs each stage for programs on a correct Raft, and on one with the stage's bug",
     run: ['test/campaigns/stages.ts'],
+    isSeeded: true,
   },
   servers: {
     summary: 'injects faults into real servers, and checks what the lab reads from their logs',
@@ -54,10 +70,12 @@ const CAMPAIGNS: Scripts = {
   causes: {
     summary: 'injects known causes into real servers, and checks every claim of the diagnosis',
     run: ['test/campaigns/causes.ts'],
+    isSeeded: true,
   },
   systems: {
     summary: 'repeats scenarios and random faults on an installed etcd, Consul and Nomad',
     run: ['test/campaigns/systems.ts'],
+    isSeeded: true,
   },
   calibration: {
     summary: 'compares the profiles with an installed etcd, Consul and Nomad, and stores the errors',

@@ -8,8 +8,11 @@ import { measureSpoolBytes } from '../spool/reader.ts';
 
 /** The largest backlog that is postponed. Beyond it, the recorder keeps pace with the cluster. */
 export const BACKLOG_BYTES_MAX = 512 * 1024 * 1024;
-/** Spools that grow more slowly cost about 5% of a core to record. */
-const BUSY_BYTES_PER_SECOND = 512 * 1024;
+/**
+ * Spools that grow more slowly cost about 5% of a core to record. A test lowers the threshold, so that it needs no
+ * minimum speed of the machine.
+ */
+const BUSY_BYTES_PER_SECOND = Number(process.env['QUORUM_LAB_BUSY_BYTES_PER_SECOND'] || 512 * 1024);
 /** How long the cluster must be idle before the recorder resumes. Most elections are shorter. */
 const IDLE_MS_MIN = 500;
 const SAMPLE_MS = 100;

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { cli } from '../harness/run-cli.ts';
 
-const cli = path.resolve(import.meta.dirname, '../../../src-main/cli/main.ts');
 const SCENARIO = `format: quorum-lab/scenario
 version: 1
 title: Ended

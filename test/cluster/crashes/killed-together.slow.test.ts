@@ -10,9 +10,11 @@ import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { auditDiskFolders } from '../../../src-main/checks/disks/audit.ts';
 import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import type { TraceInfo } from '../../../src-main/trace/model/queries/queries.ts';
 import { measureSpoolBytes } from '../../../src-main/trace/spool/reader.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { cli } from '../harness/run-cli.ts';
 
 /** The number of repetitions. `npm run campaign -- kills` sets it to 100. */
@@ -20,6 +22,7 @@ const ROUNDS = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
 const ROUND_MS_MAX = 60_000;
 /** The kill happens at a random time within this interval, while the run is under load. */
 const MOMENT_MS_MAX = 1_500;
+const random = createSeededRandom(TEST_SEED);
 
 let home: string;
 let lab: AppBackend;
@@ -52,7 +55,7 @@ describe('a lab that is killed together with its recorder', () => {
         });
         const doomed = await firstLine(killed.stdout);
         try {
-          await wait(Math.random() * MOMENT_MS_MAX);
+          await wait(random() * MOMENT_MS_MAX);
           killed.kill('SIGKILL');
           process.kill(doomed.recorder, 'SIGKILL');
           while ([...doomed.pids, doomed.recorder].some(isAlive)) await wait(20);
@@ -104,21 +107,29 @@ describe('a command-line run whose trace is behind', () => {
         const [traceFile, spools] = [path.join(folder, 'run.qlab'), path.join(folder, 'spool')];
         const killed = spawn(process.execPath, [cli, 'run', scenario, '--keep-disks', folder], {
           stdio: 'ignore',
+          // Any growth counts as busy, so that the trace falls behind however slow the machine is.
+          env: { ...process.env, QUORUM_LAB_BUSY_BYTES_PER_SECOND: '0' },
         });
         const exited = once(killed, 'exit');
+        const waitUntil = async (holds: () => boolean): Promise<void> => {
+          while (!holds()) {
+            expect(killed.exitCode ?? killed.signalCode, 'the run ended before it was killed').toBeNull();
+            await wait(20);
+          }
+        };
         try {
-          while (!existsSync(`${traceFile}-behind`) && killed.exitCode === null) await wait(20);
+          await waitUntil(() => existsSync(`${traceFile}-behind`) && measureSpoolBytes(spools) > 300e3);
           if (round === 0) {
             const before = readSpools(spools);
             await runJsonCommand('trace', 'query', traceFile, 'SELECT count(*) FROM operation');
             expect(missingIn(traceFile, before)).toEqual([]);
           }
-          await wait(Math.random() * MOMENT_MS_MAX);
+          await wait(random() * MOMENT_MS_MAX);
           // Every other round kills the lab while it writes the backlog, or shortly before.
           if (round % 2 === 1) {
-            while (measureSpoolBytes(spools) < 20e6) await wait(20);
+            await waitUntil(() => measureSpoolBytes(spools) >= 20e6);
             killed.kill('SIGINT');
-            await wait(Math.random() * 300);
+            await wait(random() * 300);
           }
         } finally {
           killed.kill('SIGKILL');

@@ -12,6 +12,7 @@ import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.
 import { appliesToProtocol } from '../../../src-main/scenarios/language/expectation.ts';
 import { listPlantedBugScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
 import { replacePlantedBug } from '../../../src-main/scenarios/with-bug.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { isFullSize, sized } from '../../support/full-size.ts';
 import { runCli } from '../harness/run-cli.ts';
 
@@ -131,7 +132,7 @@ describe('The scenario of a planted bug on real processes', () => {
     expect((await runCli('check', trace)).code).toBe(1);
     expect((await runCli(...flags, '--protocol', 'paxos', '--bug', 'none')).code).toBe(0);
     expect((await runCli('check', trace)).code).toBe(0);
-    const onDisks = await runCli(
+    const onDisks = await callCli(
       'run',
       'lost-reply',
       '--engine',

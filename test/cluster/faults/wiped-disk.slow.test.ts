@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { missingTools, skipIfMissing } from '../../runner/missing.ts';
-import { runCliWithTimeout } from '../harness/run-cli.ts';
+import { runCliWith } from '../harness/run-cli.ts';
 import { listFailures, RUN_MS_MAX, SCENARIO_MS_MAX, ScenarioFolder } from '../harness/scenario-folder.ts';
 import { runWipedDiskReturns } from './wiped-disk.ts';
 
@@ -26,7 +26,7 @@ describe('a wiped member that returns under its old name', { timeout: SCENARIO_M
   it('solves the exercise about it', async (context) => {
     skipIfMissing(context, missingTools({ etcd: 'etcd-server' }));
     const args = ['exercise', 'run', 'wiped-etcd-member', '--trace', folder.trace(), '--json'];
-    const { stdout } = await runCliWithTimeout(RUN_MS_MAX, ...args);
+    const { stdout } = await runCliWith({ timeout: RUN_MS_MAX }, ...args);
     expect(JSON.parse(stdout)).toMatchObject({ failure: null, solved: true, questions: [{ truth: 3 }] });
   });
 });

@@ -27,12 +27,12 @@ const LAB_MS_MAX = 110_000;
  * and rejects with its stderr.
  */
 export function runCli(...args: string[]): Promise<CliResult> {
-  return runCliWithTimeout(LAB_MS_MAX, ...args);
+  return runCliWith({}, ...args);
 }
 
-/** Like {@link runCli}, with a custom timeout in milliseconds. */
-export function runCliWithTimeout(timeout: number, ...args: string[]): Promise<CliResult> {
-  const options = { cwd: root, maxBuffer: 2 ** 24, timeout, killSignal: 'SIGKILL' } as const;
+/** Like {@link runCli}, with another working folder or timeout in milliseconds. */
+export function runCliWith({ cwd = root, timeout = LAB_MS_MAX }, ...args: string[]): Promise<CliResult> {
+  const options = { cwd, maxBuffer: 2 ** 24, timeout, killSignal: 'SIGKILL' } as const;
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [cli, ...args], options, (error, stdout, stderr) => {
       if (error?.killed === true)

@@ -6,7 +6,8 @@ import { expect } from 'vitest';
 import { isMap, parseDocument } from 'yaml';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
-import { runCliWithTimeout } from './run-cli.ts';
+import { withRelaxedTimers } from './relaxed-timers.ts';
+import { runCliWith } from './run-cli.ts';
 
 /**
  * The timeout of a scenario run. The longest scenario takes a minute when it runs alone, and longer when
@@ -31,8 +32,8 @@ export class ScenarioFolder {
 
   /** Runs `quorum-lab run SCENARIO …` and waits for it to exit. */
   async run(scenario: string, flags: readonly string[] = [], name?: string): Promise<ScenarioOutcome> {
-    const ran = await runCliWithTimeout(
-      RUN_MS_MAX,
+    const ran = await runCliWith(
+      { timeout: RUN_MS_MAX },
       'run',
       scenario,
       '--trace',
@@ -43,9 +44,10 @@ export class ScenarioFolder {
     return { code: ran.code, result: JSON.parse(ran.stdout) as ScenarioResult, stderr: ran.stderr };
   }
 
-  /** Runs a bundled scenario with rate-limited clients. See {@link withRateLimit}. */
-  runPaced(name: string, flags: readonly string[] = []): Promise<ScenarioOutcome> {
-    return this.run(this.write(`${name}.yaml`, withRateLimit(loadBuiltInScenario(name).text)), flags, name);
+  /** Runs a bundled scenario with {@link withRateLimit} and {@link withRelaxedTimers}. */
+  runPaced(name: string, flags: readonly string[] = [], perSecond?: number): Promise<ScenarioOutcome> {
+    const text = withRelaxedTimers(withRateLimit(loadBuiltInScenario(name).text, perSecond));
+    return this.run(this.write(`${name}.yaml`, text), flags, name);
   }
 
   /** Calls {@link runPaced} and asserts that the run succeeds and meets all its expectations. */

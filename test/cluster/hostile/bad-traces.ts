@@ -9,6 +9,8 @@ import Database from 'better-sqlite3';
 import { writeEndlessSchema, writeEndlessTree, writeHugeEvent } from './crafted-pages.ts';
 
 export const BAD_TRACES = 200;
+/** The lab opens or rejects any file within this time, on an idle machine. */
+export const OPEN_MS_MAX = 2_000;
 /** The name of the bad trace that can be detected only by the time limit for opening a file. */
 export const ENDLESS = 'an endless schema';
 const PAGE_BYTES = 1024;
@@ -25,9 +27,9 @@ export interface BadTrace {
 /**
  * Returns the list of bad traces.
  * @param good The bytes of a valid trace with 1 KiB pages.
- * @param runIdOf Returns a distinct run id for each file.
  */
-export function badTraces(good: Buffer, runIdOf: (number: number) => string): BadTrace[] {
+export function badTraces(good: Buffer): BadTrace[] {
+  const runIdOf = (number: number) => `01890a5d-ac96-774b-bcce-b40000000${String(number).padStart(3, '0')}`;
   const runId = runIdIn(good);
   const list: BadTrace[] = [];
   const add = (name: string, make: (base: Buffer, file: string) => void) => {

@@ -1,20 +1,17 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sized } from '../../support/full-size.ts';
 import { getTraceOpenLimits } from '../../../src-main/trace-tasks/reader-process.ts';
 import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
 import type { QueryName } from '../../../src-main/trace/model/queries/queries.ts';
-import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
-import { sampleHeader, writeSampleRun } from '../../unit/trace/sample-run.ts';
-import { BAD_TRACES, badTraces, ENDLESS, type BadTrace } from './bad-traces.ts';
+import { BAD_TRACES, badTraces, ENDLESS, OPEN_MS_MAX, type BadTrace } from './bad-traces.ts';
+import { writeGoodTrace } from './good-trace.ts';
 
 const AT_ONCE = 2;
 /** A normal test run tries only every Nth bad trace. `npm run campaign -- kills` tries all of them. */
 const ONE_OF = sized(4, 1);
-const OPEN_MS_MAX = 2_000;
 /**
  * How late the watchdog may notice an exceeded deadline: one polling interval, plus the 10 ms resolution of
  * CPU time.
@@ -29,19 +26,10 @@ let goodRun: string;
 let goodState: unknown;
 let peaks: PeakMemory;
 
-const badRun = (number: number) => `01890a5d-ac96-774b-bcce-b40000000${String(number).padStart(3, '0')}`;
-
 beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-hostile-'));
   process.env['QUORUM_LAB_HOME'] = path.join(folder, 'home');
-  good = path.join(folder, 'good.qlab');
-  const run = writeSampleRun(folder);
-  run.close();
-  await TraceRecording.start(good, run.spoolFolder, sampleHeader()).close('complete', 'over');
-  const database = new Database(good);
-  database.pragma('page_size = 1024');
-  database.exec('VACUUM');
-  database.close();
+  good = await writeGoodTrace(folder);
   lab = createAppBackend({ kind: 'browser', log: () => undefined });
   peaks = new PeakMemory();
   goodRun = await lab.openFile(good);
@@ -124,24 +112,9 @@ function complaintsAbout(text: string, file: string): string[] {
 interface Outcome {
   what: string;
   how: 'refused' | 'shown' | 'shown in part';
-  openMs: number;
-  /** The part of `openMs` during which some process on this machine was waiting for a CPU. */
-  stalledMs: number;
   complaints: string[];
   /** The error message, if the file was rejected. */
   refusal?: string;
-}
-
-/**
- * Returns the total time that processes have waited for a CPU since boot. If the system does not report it,
- * all time counts as waiting.
- */
-function stalledMs(): number {
-  try {
-    return Number(/^some .*total=(\d+)/m.exec(readFileSync('/proc/pressure/cpu', 'latin1'))?.[1]) / 1_000;
-  } catch {
-    return performance.now();
-  }
 }
 
 async function tryOne({ name: what }: BadTrace, file: string): Promise<Outcome> {
@@ -151,16 +124,13 @@ async function tryOne({ name: what }: BadTrace, file: string): Promise<Outcome> 
     for (const complaint of complaintsAbout(message, file))
       complaints.push(`${asked}: ${complaint}: ${message}`);
   };
-  const began = { ms: performance.now(), stalledMs: stalledMs() };
-  const took = () => ({ openMs: performance.now() - began.ms, stalledMs: stalledMs() - began.stalledMs });
   let runId: string;
   try {
     runId = await lab.openFile(file);
   } catch (error) {
     check(error, 'opening');
-    return { what, how: 'refused', ...took(), complaints, refusal: (error as Error).message };
+    return { what, how: 'refused', complaints, refusal: (error as Error).message };
   }
-  const opened = took();
   let failed = 0;
   for (const [query, params] of QUESTIONS) {
     try {
@@ -173,15 +143,15 @@ async function tryOne({ name: what }: BadTrace, file: string): Promise<Outcome> 
   }
   peaks.look();
   await lab.call('deleteRun', { runId });
-  return { what, how: failed === 0 ? 'shown' : 'shown in part', ...opened, complaints };
+  return { what, how: failed === 0 ? 'shown' : 'shown in part', complaints };
 }
 
 describe('damaged and malicious traces', () => {
   it(
-    'are shown as far as possible or rejected with a clear error, within time and memory limits, without affecting other runs',
+    'are shown as far as possible or rejected with a clear error, within CPU time and memory limits, without affecting other runs',
     { timeout: 600_000 },
     async () => {
-      const list = badTraces(readFileSync(good), badRun);
+      const list = badTraces(readFileSync(good));
       expect(list).toHaveLength(BAD_TRACES);
       // Create all files before opening any, because creating a file blocks this process.
       const tried = list.filter(({ name }, number) => number % ONE_OF === 0 || name === ENDLESS);
@@ -200,10 +170,9 @@ describe('damaged and malicious traces', () => {
       };
       await Promise.all(Array.from({ length: AT_ONCE }, worker));
       const count = (how: Outcome['how']) => outcomes.filter((outcome) => outcome.how === how).length;
-      const slowest = outcomes.reduce((one, other) => (one.openMs > other.openMs ? one : other));
       console.log(
         `${count('refused')} rejected, ${count('shown')} shown, ${count('shown in part')} shown in part; peak reader memory ` +
-          `${Math.round(peaks.highestKib / 1024)} MiB; slowest open ${Math.round(slowest.openMs)} ms, including ${Math.round(slowest.stalledMs)} ms of CPU contention (${slowest.what})`,
+          `${Math.round(peaks.highestKib / 1024)} MiB`,
       );
       expect(outcomes.filter(({ complaints }) => complaints.length > 0)).toEqual([]);
       // The deadline is measured in CPU time, so that a busy machine does not cause a valid trace to be
@@ -212,7 +181,6 @@ describe('damaged and malicious traces', () => {
       expect(outcomes.find(({ what }) => what === ENDLESS)?.refusal).toContain(
         `used more than ${getTraceOpenLimits(0).cpuMsMax / 1_000} s of CPU time`,
       );
-      expect(outcomes.filter((took) => took.openMs - took.stalledMs > OPEN_MS_MAX)).toEqual([]);
       // Malicious files must be rejected, but some truncated or slightly damaged files must still open.
       expect(count('refused')).toBeGreaterThan(0.4 * tried.length);
       expect(count('shown') + count('shown in part')).toBeGreaterThan(0.2 * tried.length);

@@ -20,7 +20,8 @@ describe('the membership scenario on real processes, under load and with all opt
     folder = new ScenarioFolder();
     const file = folder.trace('membership');
     const disks = path.join(folder.path, 'disks');
-    ran = await folder.runPaced('membership', ['--keep-disks', disks]);
+    // This file runs alone, so its clients can be faster than usual.
+    ran = await folder.runPaced('membership', ['--keep-disks', disks], 250);
     result = ran.result;
     independent = recompute(file, path.join(disks, 'nodes'), voters);
     trace = new Database(file, { readonly: true });

@@ -4,6 +4,8 @@ import { ProcessClock } from '../../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../../src-main/node/client/session.ts';
 import { createTcpConnectionFactory } from '../../../src-main/node/client/tcp-connection.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { JournalRecorder } from '../../unit/node/fake-ports.ts';
 import { ClientProxy } from '../harness/client-proxy.ts';
 import { NodeCluster, relaxedOptions, until } from '../harness/node-cluster.ts';
@@ -38,7 +40,7 @@ async function behindProxy(): Promise<{ nodes: NodeCluster; wire: ClientProxy; c
     timeoutMs: 15_000,
     reads: 'log',
     retries: true,
-    random: Math.random,
+    random: createSeededRandom(TEST_SEED),
   }));
   client.start();
   await client.ready();

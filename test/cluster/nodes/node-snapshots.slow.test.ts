@@ -7,6 +7,8 @@ import { ClientSession } from '../../../src-main/node/client/session.ts';
 import { createTcpConnectionFactory } from '../../../src-main/node/client/tcp-connection.ts';
 import type { OperationCompletion } from '../../../src-main/node/client/operation.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { JournalRecorder } from '../../unit/node/fake-ports.ts';
 import { NodeCluster, relaxedOptions, until } from '../harness/node-cluster.ts';
 import type { SpooledPayload } from '../harness/node-cluster.ts';
@@ -51,7 +53,7 @@ async function clientOf(
     timeoutMs: 15_000,
     reads: 'log',
     retries: true,
-    random: Math.random,
+    random: createSeededRandom(TEST_SEED),
   }));
   client.start();
   await client.ready();

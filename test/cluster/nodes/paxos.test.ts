@@ -4,8 +4,8 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { listFailures, ScenarioFolder, type ScenarioOutcome } from '../harness/scenario-folder.ts';
-import { runCli } from '../harness/run-cli.ts';
 import { getAbilities } from '../../../src-main/trace/model/coverage/abilities.ts';
 
 /**
@@ -96,7 +96,7 @@ describe('a Paxos cluster', () => {
     [['leader-crash', '--bug', 'ballot-reused'], 'Raft does not support the planted bug ballot-reused'],
     [['leader-crash', '--protocol', 'zab'], 'unknown protocol. Available protocols: raft, paxos'],
   ])('rejects unsupported arguments: %j', async (args, why) => {
-    const { code, stdout, stderr } = await runCli('run', ...args, '--json');
+    const { code, stdout, stderr } = await callCli('run', ...args, '--json');
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain(why);
   });

@@ -7,6 +7,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
 import { serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { itInCampaign } from '../../support/full-size.ts';
 import { ScenarioFolder } from '../harness/scenario-folder.ts';
 import { runCli } from '../harness/run-cli.ts';
@@ -117,10 +118,10 @@ it('reports a wrong first answer as solved but not understood, in run and in gra
 it('rejects a trace that is not an exercise attempt, and an unknown exercise', async () => {
   const trace = folder.trace('other');
   expect((await runCli('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
-  const graded = await runCli('exercise', 'grade', trace);
+  const graded = await callCli('exercise', 'grade', trace);
   expect(graded).toMatchObject({ code: 2, stdout: '' });
   expect(graded.stderr).toContain('is not an exercise attempt');
-  const unknown = await runCli('exercise', 'run', 'no-such');
+  const unknown = await callCli('exercise', 'run', 'no-such');
   expect(unknown.code).toBe(2);
   expect(unknown.stderr).toMatch(/Unknown exercise "no-such"\. Available exercises: see-an-election/);
 }, 60_000);

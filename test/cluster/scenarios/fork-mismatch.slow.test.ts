@@ -18,10 +18,9 @@ import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { createFaultAction, MS, plainSchedule } from '../../unit/simulation/plain-schedule.ts';
+import { cli } from '../harness/run-cli.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-
-const cli = path.resolve(import.meta.dirname, '../../../src-main/cli/main.ts');
 
 let folder: string;
 let traceFile: string;

@@ -11,7 +11,7 @@ import { loadBuiltInScenario, readScenarioText } from '../../../src-main/scenari
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { sized } from '../../support/full-size.ts';
 import { listIncidentProblems, readIncidentTour, simulateScenario } from '../harness/incident-runs.ts';
-import { runCliWithTimeout } from '../harness/run-cli.ts';
+import { runCliWith } from '../harness/run-cli.ts';
 import { RUN_MS_MAX, SCENARIO_MS_MAX, ScenarioFolder } from '../harness/scenario-folder.ts';
 
 const folder = new ScenarioFolder();
@@ -56,7 +56,7 @@ it(
   async () => {
     const name = 'incidents/etcd-slow-disk';
     const flags = ['--engine', 'simulation', '--seed', '3', '--trace', folder.trace()];
-    const { code, stdout } = await runCliWithTimeout(RUN_MS_MAX, 'run', name, ...flags);
+    const { code, stdout } = await runCliWith({ timeout: RUN_MS_MAX }, 'run', name, ...flags);
     expect(code).toBe(0);
     expect(stdout).toContain('The leader sends no heartbeats while it waits for its disk.');
     expect(stdout).toContain(`run ${name}-fixed`);

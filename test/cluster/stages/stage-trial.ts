@@ -3,13 +3,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import path from 'node:path';
 import type { TestResult } from '../../../src-main/lab/programs/run-test.ts';
-import { runCliWithTimeout } from '../harness/run-cli.ts';
+import { TEST_SEED } from '../../support/seed.ts';
+import { runCliWith } from '../harness/run-cli.ts';
 import { MISTAKES, type ExpectedFailure, type Mistake, type Variant } from './node-options.ts';
 
 export interface StageTrial {
   readonly stage: string;
   readonly variants?: readonly Variant[];
   readonly mistake?: Mistake;
+  readonly seed?: number;
 }
 
 /** Writes the node to `folder` as JavaScript, which starts faster than TypeScript, and returns the file. */
@@ -29,18 +31,20 @@ export interface TrialOutcome {
 
 /** @param node The file from {@link writeRaftNode}. */
 export async function runStageTrial(
-  { stage, variants = [], mistake }: StageTrial,
+  { stage, variants = [], mistake, seed = TEST_SEED }: StageTrial,
   node: string,
   traceFile: string,
   msMax = 110_000,
 ): Promise<TrialOutcome> {
   const expected: ExpectedFailure | undefined = mistake && MISTAKES[mistake];
   const options = [...variants, expected?.needs, mistake].filter((one) => one !== undefined);
-  const { code, stdout, stderr } = await runCliWithTimeout(
-    msMax,
+  const { code, stdout, stderr } = await runCliWith(
+    { timeout: msMax },
     'test',
     '--stage',
     stage,
+    '--seed',
+    String(seed),
     '--json',
     '--trace',
     traceFile,

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { missingTools, skipIfMissing } from '../../runner/missing.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { killLabWithPausedMember } from '../crashes/killed-lab.ts';
 import { isTraced } from '../harness/process-table.ts';
 import { runCli } from '../harness/run-cli.ts';
@@ -26,7 +27,7 @@ function readEvents(name, kind) {
 }
 
 it('refuses a scenario that etcd cannot perform, before anything starts', async () => {
-  const { code, stderr } = await runCli('run', 'figure-8', ...ETCD, '--trace', folder.trace('refused'));
+  const { code, stderr } = await callCli('run', 'figure-8', ...ETCD, '--trace', folder.trace('refused'));
   expect({ code, stderr }).toEqual({
     code: 2,
     stderr: expect.stringContaining('etcd does not support the step "campaign"'),
@@ -118,14 +119,22 @@ steps:
   - { wait: everybody is caught up }
   - { stepping: on }
   - { kill: leader }
-  - { repeat: { times: 40, steps: [{ after: 100ms, step: 1 }] } }
+  - repeat:
+      for: 60s
+      steps:
+        - { after: 100ms, step: 1 }
+        # "end" cannot have a condition of its own.
+        - { if: { leader: any }, repeat: { times: 1, steps: [{ end: run }] } }
   - end: run`,
     );
     const released = new Set(readEvents('stepped', 'release').map(({ message }) => message));
     const stepped = readEvents('stepped', 'deliver').filter(({ message }) => released.has(message));
     const types = [...new Set(stepped.map(({ type }) => type))].filter((type) => type.includes('Vote'));
     expect(types).toEqual(['PreVote', 'PreVoteReply', 'RequestVote', 'RequestVoteReply']);
-    expect(result.elections).toHaveLength(2);
+    const [killed] = readEvents('stepped', 'fault-started').filter(({ type }) => type === 'kill');
+    expect(['n1', 'n2', 'n3'].filter((node) => node !== killed.targets[0])).toContain(
+      result.elections.at(-1).leader,
+    );
   });
 
   it('sends a snapshot through the wire process to a member that is far behind', async () => {

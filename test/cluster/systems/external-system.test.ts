@@ -29,7 +29,8 @@ describe('a system whose members are separate programs', () => {
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('is recorded, drawn and judged under a kill, a pause and a partition', async () => {
+  it('is recorded, drawn and judged under a kill, a pause and a partition', async (context) => {
+    if (process.platform !== 'linux') context.skip('only Linux has /proc');
     const run = planRun(
       folder,
       `workload: { clients: 3, perSecond: 100, keys: 3, readRatio: 0.5 }
@@ -110,7 +111,8 @@ expect:
     expect(lastWords).toContain('missing could not be started');
   });
 
-  it('ends the run gracefully if the wire process dies', async () => {
+  it('ends the run gracefully if the wire process dies', async (context) => {
+    if (process.platform !== 'linux') context.skip('only Linux has /proc');
     let pids: number[] = [];
     const result = await runScenario({
       ...planRun(folder, 'steps: [{ after: 60s, end: run }]'),
@@ -126,7 +128,8 @@ expect:
     await expect.poll(() => pids.filter(isRunning), PATIENT).toEqual([]);
   });
 
-  it('leaves no member or grandchild after SIGKILL of the lab, even a paused one', async () => {
+  it('leaves no member or grandchild after SIGKILL of the lab, even a paused one', async (context) => {
+    if (process.platform !== 'linux') context.skip('only Linux has /proc');
     const script = path.join(import.meta.dirname, '../gossip/doomed-lab.ts');
     const lab = spawn(process.execPath, [script, folder], { stdio: ['ignore', 'pipe', 'inherit'] });
     try {

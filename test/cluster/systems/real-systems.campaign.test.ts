@@ -5,6 +5,7 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { getSystem } from '../../../src-main/systems/systems.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { killLabWithPausedMember } from '../crashes/killed-lab.ts';
 import { ScenarioFolder, withRateLimit } from '../harness/scenario-folder.ts';
 import { runWipedDiskReturns } from '../faults/wiped-disk.ts';
@@ -24,7 +25,7 @@ async function repeat(times, atOnce, task) {
   const results = [];
   let started = 0;
   const work = async () => {
-    while (started < times * rounds) results.push(await task(++started));
+    while (started < times * rounds) results.push(await task(TEST_SEED + started++));
   };
   await Promise.all(Array.from({ length: atOnce }, work));
   return results;

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { listStages } from '../../../src-main/scenarios/scenario.ts';
 import { missingTools, skipIfMissing } from '../../runner/missing.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { runCli } from '../harness/run-cli.ts';
 import { ScenarioFolder } from '../harness/scenario-folder.ts';
 
@@ -11,13 +12,13 @@ afterAll(() => folder.remove());
 
 async function writeStarter(language, name) {
   const file = path.join(folder.path, name);
-  expect(await runCli('starter', language, file)).toMatchObject({ code: 0 });
+  expect(await callCli('starter', language, file)).toMatchObject({ code: 0 });
   return file;
 }
 
 it('never overwrites a file with a starter', async () => {
   const file = folder.write('mine.py', 'my work');
-  expect(await runCli('starter', 'python', file)).toMatchObject({ code: 2 });
+  expect(await callCli('starter', 'python', file)).toMatchObject({ code: 2 });
   expect(readFileSync(file, 'utf8')).toBe('my work');
 });
 
@@ -112,7 +113,7 @@ it.each([
   [['--from', 'nothing'], '--from must be one of echo, elects'],
   [['--stages', '--keep-going', '--trace', 'run.qlab'], 'cannot be used with --trace'],
 ])('rejects %j', async (flags, reason) => {
-  const { code, stderr } = await runCli('test', ...flags, ...MISBEHAVING);
+  const { code, stderr } = await callCli('test', ...flags, ...MISBEHAVING);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(reason) });
 });
 

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Incident } from '../../../src-main/formats/model/incidents.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { simulate } from '../../unit/report/report-helpers.ts';
 import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
 import { runCli } from '../harness/run-cli.ts';
@@ -68,7 +69,7 @@ describe('the report command', () => {
     [['--out', path.join(folder.path, 'missing', 'a.html')], 'Cannot write'],
   ])('rejects %j and writes nothing', async (flags, message) => {
     const before = readdirSync(folder.path);
-    const { code, stderr } = await runCli(
+    const { code, stderr } = await callCli(
       'report',
       trace,
       ...flags.map((flag) => (flag === 'TRACE' ? trace : flag)),

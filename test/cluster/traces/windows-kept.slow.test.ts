@@ -9,6 +9,7 @@ import type { TraceCheckResult } from '../../../src-main/checks/model/verdict.ts
 import type { TraceInfo } from '../../../src-main/trace/model/queries/queries.ts';
 import type { NewFinding } from '../../../src-main/trace/model/queries/rows.ts';
 import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { startCluster, type TestCluster } from '../harness/test-cluster.ts';
 import { readStale } from '../nodes/stale-read.ts';
 import { runCli } from '../harness/run-cli.ts';
@@ -89,7 +90,7 @@ it('A run keeps the events around a finding and discards the rest while it is li
 });
 
 it('A run rejects an invalid --keep value', async () => {
-  const { code, stderr } = await runCli('run', 'leader-crash', '--keep', 'some');
+  const { code, stderr } = await callCli('run', 'leader-crash', '--keep', 'some');
   expect(code).toBe(2);
   expect(stderr).toContain('--keep must be all or windows, not "some".');
 });

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect } from 'vitest';
 import { isFullSize } from '../../support/full-size.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { closeAndCollectProblems } from './close.ts';
+import { closeAndCollectProblems, photographFailure } from './close.ts';
 import {
   launch,
   findMissingRequirement,
@@ -42,8 +42,9 @@ export function inWindow(
   describe(`${title} (${kind})`, () => {
     const opened: LabWindow[] = [];
     beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
-    afterEach(async () => {
+    afterEach(async ({ task }) => {
       const windows = opened.splice(0);
+      await photographFailure(task, windows);
       const complaints: string[] = [];
       for (const window of windows) complaints.push(...(await closeAndCollectProblems(window)));
       expect(complaints, 'a window reported problems').toEqual([]);

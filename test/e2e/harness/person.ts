@@ -2,23 +2,17 @@
 import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
 
-/** The main workflow must not take more actions or time than this. */
+/** The main workflow must not take more actions than this. */
 export const ACTIONS_MAX = 8;
-export const MS_MAX = 60_000;
 export const WAIT_MS = 20_000;
 
 /** Performs and counts user actions. Each click or key press is one action. */
 export class Person {
   actions = 0;
   readonly #page: Page;
-  readonly #startedAt = performance.now();
 
   constructor(page: Page) {
     this.#page = page;
-  }
-
-  get elapsedMs(): number {
-    return performance.now() - this.#startedAt;
   }
 
   async click(target: Locator): Promise<void> {

@@ -1,7 +1,7 @@
 /** Lets consecutive tests share one window, because opening a window takes longer than most tests. */
 import { afterAll, afterEach, beforeEach, describe, expect } from 'vitest';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { closeAndCollectProblems } from './close.ts';
+import { closeAndCollectProblems, photographFailure } from './close.ts';
 import {
   launch,
   findMissingRequirement,
@@ -34,6 +34,7 @@ export function inSharedWindow(
     };
     beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async ({ task }) => {
+      if (shared !== undefined) await photographFailure(task, [shared]);
       if (task.result?.state === 'fail') await close();
     });
     afterAll(close);

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   findFirstTermMismatch,
@@ -6,6 +5,7 @@ import {
   NO_ENTRY,
   UNKNOWN_TERM,
 } from '../../../src-main/checks/model/log-runs.ts';
+import fc from '../../support/fast-check.ts';
 
 type Change =
   | { readonly kind: 'append'; readonly count: number; readonly term: number; readonly back: number }

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   isJointConfiguration,
@@ -22,6 +21,7 @@ import {
   tallyVotes,
 } from '../../../src-main/consensus/quorum.ts';
 import type { Configuration, MembershipChange, NodeId } from '../../../src-main/consensus/replica.ts';
+import fc from '../../support/fast-check.ts';
 
 const NODES: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 

@@ -35,7 +35,8 @@ const workflows = readdirSync(folder).map((name) => {
 });
 
 describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scripts }) => {
-  it('has syntactically valid scripts with no interpolated expressions', () => {
+  it('has syntactically valid scripts with no interpolated expressions', (context) => {
+    if (process.platform === 'win32') context.skip('Windows has no bash of its own');
     expect(scripts.length).toBeGreaterThan(0);
     for (const script of scripts) {
       const { status, stderr } = spawnSync('bash', ['-n'], { input: script, encoding: 'utf8' });
@@ -63,7 +64,8 @@ describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scri
   });
 });
 
-it('a release is rejected if the tag does not match the version', () => {
+it('a release is rejected if the tag does not match the version', (context) => {
+  if (process.platform === 'win32') context.skip('Windows has no bash of its own');
   const release = workflows.find(({ name }) => name === 'release.yml');
   const script = release?.steps.find(({ name }) => name?.startsWith('Reject a tag'))?.run ?? 'exit 9';
   const statusWith = (tag: string) =>

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -41,8 +41,7 @@ function recording(name: string): { file: string; recorder: TraceRecording } {
 }
 
 async function copied(traceFile: string, redact = false, compressed = false): Promise<string> {
-  const out = join(folder.path, `${redact}-${Math.random()}`, 'copy.qlab');
-  mkdirSync(join(out, '..'));
+  const out = join(mkdtempSync(join(folder.path, 'copy-')), 'copy.qlab');
   const asked = { traceFile, title, redact, out, part: `${out}.part`, force: false, freshId: FRESH_ID };
   await copyTrace({ ...asked, format: 'qlab', compressed }, () => undefined);
   expect(readdirSync(join(out, '..'))).toEqual(['copy.qlab']);

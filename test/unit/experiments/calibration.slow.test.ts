@@ -5,9 +5,19 @@ import {
 } from '../../../src-main/experiments/calibration/model-errors.ts';
 import { CASES, ERROR_LIMITS } from '../../calibration/cases.ts';
 import { simulateCase } from '../../calibration/measure.ts';
+import { isFullSize } from '../../support/full-size.ts';
+
+/** One case for each system and quantity. The others repeat them in other layouts, or with other stalls. */
+const SAMPLE = [
+  'etcd-election-three-zones',
+  'etcd-write-far-clients',
+  'etcd-stall-1300',
+  'consul-election',
+  'nomad-election',
+];
 
 describe('a simulated profile', () => {
-  it.each(CASES)(
+  it.each(CASES.filter(({ id }) => isFullSize || SAMPLE.includes(id)))(
     'is close to the stored trials of the real system: $id',
     { timeout: 240_000 },
     async (one) => {

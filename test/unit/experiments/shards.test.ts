@@ -153,7 +153,8 @@ describe('resuming a shard', () => {
   });
 });
 
-describe('submitting to Slurm', () => {
+// Shell scripts play the commands of Slurm.
+describe.skipIf(process.platform === 'win32')('submitting to Slurm', () => {
   let plan: SlurmPlan;
   const read = (name: string): string => readFileSync(path.join(root, name), 'utf8');
   const optionsOf = (job: number): string[] => read(`options-${job}`).trimEnd().split('\n');

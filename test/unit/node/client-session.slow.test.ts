@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Workload } from '../../../src-main/node/client/workload.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
+import { createSeededRandom } from '../../../src-main/node/random.ts';
+import { TEST_SEED } from '../../support/seed.ts';
+import { writePastPausedLeader } from './paused-leader.ts';
 import { startScriptedNodes } from './scripted-tcp-nodes.ts';
 import { ok, put, redirect, type Script } from './scripted-answers.ts';
 
@@ -165,22 +168,8 @@ describe('A client session with retries', () => {
   });
 
   it('finds the new leader instead of waiting for a paused one until the timeout', async () => {
-    const followers: Script = () => (performance.now() < electedMs ? redirect('n1') : redirect('n3'));
-    const { call, asked, session } = await startScriptedNodes(
-      {
-        n1: (request) => (request.operation === 'c1/1' ? ok(1) : 'silence'),
-        n2: followers,
-        n3: (request) => (performance.now() < electedMs ? followers(request) : ok(9)),
-      },
-      { retries: true, timeoutMs: 20_000 },
-    );
-    let electedMs = Infinity;
-    expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'ok', node: 'n1' });
-    const startedMs = performance.now();
-    electedMs = startedMs + 600;
-    const ended = await Promise.all([2, 3, 4, 5, 6].map((number) => call(`c${number}/1`, put)));
+    const { ended, asked, session } = await writePastPausedLeader();
     expect(ended.map(({ outcome, node }) => [outcome, node])).toEqual(ended.map(() => ['ok', 'n3']));
-    expect(performance.now() - startedMs).toBeLessThan(5_000);
     // While the leader was unknown, only one operation at a time probed the nodes.
     expect(asked.length).toBeLessThan(150);
     expect(session.inFlight).toBe(0);
@@ -202,7 +191,7 @@ describe('A client session with retries', () => {
       { n1: script, n2: () => redirect('n1') },
       { retries: true, timeoutMs: 20_000 },
     );
-    const workload = new Workload(session, clock, Math.random, { firstNumber: 100 });
+    const workload = new Workload(session, clock, createSeededRandom(TEST_SEED), { firstNumber: 100 });
     workload.set({ clients: 2, keys: 3, valueBytes: 8, readRatio: 0 });
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'ok' });
     expect(lost).toBe(2);
@@ -335,7 +324,7 @@ describe('A workload', () => {
         return ok();
       },
     });
-    const workload = new Workload(session, clock, Math.random);
+    const workload = new Workload(session, clock, createSeededRandom(TEST_SEED));
     workload.set({ clients: 4, keys: 10, valueBytes: 40, readRatio: 0.2 });
     while (answered < 200) await new Promise((resolve) => setTimeout(resolve, 5));
     workload.set({ clients: 0, keys: 1, valueBytes: 0, readRatio: 0 });
@@ -352,7 +341,7 @@ describe('A workload', () => {
 
   it('records how long each operation waited if the clients cannot keep up with the rate', async () => {
     const { session, clock, recorder } = await startScriptedNodes({ n1: () => ok() });
-    const workload = new Workload(session, clock, Math.random);
+    const workload = new Workload(session, clock, createSeededRandom(TEST_SEED));
     workload.set({ clients: 2, perSecond: 100_000, keys: 10, valueBytes: 10, readRatio: 0.5 });
     while (recorder.of('complete').length < 50) await new Promise((resolve) => setTimeout(resolve, 5));
     workload.set({ clients: 0, keys: 1, valueBytes: 0, readRatio: 0 });

@@ -11,6 +11,8 @@ import {
 } from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
+import { sized } from '../../support/full-size.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import {
   copyAsKilled,
   logRow,
@@ -117,7 +119,7 @@ describe('The witness file outside the disk', () => {
 describe('The disk of a stopped node', () => {
   it('is rejected after a bit flip, which is the same for the same seed', () => {
     let harmless = 0;
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= sized(20, 60); seed++) {
       const at = place();
       const log = open(at);
       writeSmallLog(log);
@@ -146,7 +148,9 @@ describe('The disk of a stopped node', () => {
       'there is no snapshot on its disk yet',
     );
     expect(explainWhyFileCannotBeCorrupted(at.folder, 'log')).toBeUndefined();
-    expect(() => flipRandomBit(at.folder, 'snapshot', Math.random)).toThrow(/has no snapshot/);
+    expect(() => flipRandomBit(at.folder, 'snapshot', createSeededRandom(TEST_SEED))).toThrow(
+      /has no snapshot/,
+    );
   });
 
   it('is not mistaken for a new disk after a wipe', () => {

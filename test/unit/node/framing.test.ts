@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { pack } from 'msgpackr';
 import { describe, expect, it } from 'vitest';
 import { FrameReader, frameHeaderBytes, encodeFrame } from '../../../src-main/node/transport/frame.ts';
@@ -12,6 +11,7 @@ import {
   encodeRequestsFrame,
 } from '../../../src-main/node/transport/wire.ts';
 import type { ClientReadMode } from '../../../src-main/node/host/ports.ts';
+import fc from '../../support/fast-check.ts';
 
 /**
  * Feeds the bytes to a frame reader in pieces of the given sizes, used in rotation. Returns the payloads and

@@ -1,7 +1,7 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DelayDistribution, MessageFault } from '../../../src-main/trace/model/faults/fault.ts';
 import { REGIONS, getLatencyBetweenRegions } from '../../../src-main/trace/model/faults/regions.ts';
+import fc from '../../support/fast-check.ts';
 import { LinkFilterHarness, sampleStats } from './link-filter-harness.ts';
 
 const links = ['n2>n1'];

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { SCRIPTS } from '../../runner/scripts.ts';
 
@@ -23,6 +23,16 @@ it('passes the arguments to the script, and exits with its code', () => {
   const { status, stderr } = dispatch('campaign', 'kills', '1', 'no such part');
   expect(status).toBe(2);
   expect(stderr).toContain('Unknown part "no such part"');
+});
+
+it('gives a campaign a new seed and prints it, unless the seed is given', () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const printSeed = (given) => {
+    vi.stubEnv('QUORUM_LAB_SEED', given);
+    return /QUORUM_LAB_SEED=(\d+)/.exec(dispatch('campaign', 'kills', '1', 'no such part').stderr)[1];
+  };
+  expect(printSeed('42')).toBe('42');
+  expect(new Set(['', '', ''].map(printSeed)).size).toBeGreaterThan(1);
 });
 
 it('runs only files that exist', () => {

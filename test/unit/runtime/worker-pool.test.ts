@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runWorkerPool } from '../../../src-main/runtime/worker-pool.ts';
 
 const WORKER = `
@@ -16,8 +16,12 @@ let folder: string;
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'worker-pool-'));
   writeFileSync(path.join(folder, 'worker.ts'), WORKER);
+  vi.stubEnv('QUORUM_LAB_CHILDREN', undefined);
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
 
 function run(
   tasks: (number | string)[],

@@ -18,8 +18,7 @@ import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-
-const cli = path.resolve(import.meta.dirname, '../../../src-main/cli/main.ts');
+import { cli } from '../../cluster/harness/run-cli.ts';
 
 let folder: string;
 let first: string;

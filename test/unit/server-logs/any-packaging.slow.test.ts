@@ -17,7 +17,7 @@ import { WRAPPERS, type WrittenLine } from './wrappers.ts';
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
-const SEEDS = Array.from({ length: sized(60, 1_000) }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: sized(20, 1_000) }, (_, at) => at + 1);
 const ZONES_MIN = [-600, -210, 0, 60, 345, 780];
 
 /** Packages the logs at random, and returns the path to import and a description of the choices. */

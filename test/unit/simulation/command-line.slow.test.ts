@@ -1,27 +1,17 @@
-import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-
-const cli = path.resolve(import.meta.dirname, '../../../src-main/cli/main.ts');
+import { runCli } from '../../cluster/harness/run-cli.ts';
+import { callCli } from '../../support/call-cli.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'))));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function simulate(...args: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
-  const env = { ...process.env, QUORUM_LAB_HOME: path.join(folder, 'home') };
-  return new Promise((resolve) => {
-    execFile(process.execPath, [cli, 'simulate', ...args], { env }, (error, stdout, stderr) => {
-      resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, stdout, stderr });
-    });
-  });
-}
-
 describe('quorum-lab simulate', () => {
   it('prints one JSON object to stdout and progress to stderr', async () => {
-    const { code, stdout, stderr } = await simulate('--schedules', '20', '--nodes', '3', '--json');
+    const { code, stdout, stderr } = await runCli('simulate', '--schedules', '20', '--nodes', '3', '--json');
     expect(code).toBe(0);
     const report = JSON.parse(stdout) as Record<string, unknown>;
     expect(Object.keys(report).sort()).toEqual(
@@ -33,12 +23,12 @@ describe('quorum-lab simulate', () => {
 
   it('reports a violation, saves its trace and schedule, and reproduces it from the schedule', async () => {
     const out = path.join(folder, 'out');
-    const found = await simulate('--bug', 'ack-before-durable', '--schedules', '50', '--out', out);
+    const found = await runCli('simulate', '--bug', 'ack-before-durable', '--schedules', '50', '--out', out);
     expect(found.code).toBe(1);
     const trace = /trace (\S+\.qlab)/.exec(found.stdout)?.[1] ?? '';
     expect(existsSync(trace)).toBe(true);
     const schedule = trace.replace(/qlab$/, 'schedule.json');
-    const again = await simulate('--replay', schedule, '--out', out, '--json');
+    const again = await runCli('simulate', '--replay', schedule, '--out', out, '--json');
     expect(again.code).toBe(1);
     const report = JSON.parse(again.stdout) as {
       violations: { rule: string; shrunkEvents: number; trace: string }[];
@@ -61,7 +51,7 @@ describe('quorum-lab simulate', () => {
     [['--nodes', '0'], '--nodes must be an integer from 1 to 9'],
     [['--replay', 'nowhere.json'], 'nowhere.json: file not found'],
   ])('%s exits with code 2 and prints the reason', async (args, reason) => {
-    const { code, stdout, stderr } = await simulate(...args);
+    const { code, stdout, stderr } = await callCli('simulate', ...args);
     expect(code).toBe(2);
     expect(stdout).toBe('');
     expect(stderr).toContain(reason);
@@ -70,7 +60,7 @@ describe('quorum-lab simulate', () => {
   it('rejects an invalid schedule file and names the invalid field', async () => {
     const file = path.join(folder, 'wrong.json');
     writeFileSync(file, '{"format":"quorum-lab-schedule","version":1,"seed":-1}');
-    const { code, stderr } = await simulate('--replay', file);
+    const { code, stderr } = await callCli('simulate', '--replay', file);
     expect(code).toBe(2);
     expect(stderr).toContain('wrong.json is not a valid schedule: seed');
   });

@@ -13,15 +13,23 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { RunHeader } from '../../../src-main/trace/trace-messages.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { sized } from '../../support/full-size.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { plainSchedule, runWithTrace } from './plain-schedule.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';
 
 describe('random schedules', () => {
   it('find no violations in Raft without a planted bug', async () => {
-    const plan = { firstSeed: 1_000, schedules: 200, workers: 2, request: {}, violationsMax: 1 };
+    const plan = {
+      firstSeed: 1_000 * TEST_SEED,
+      schedules: sized(60, 200),
+      workers: 2,
+      request: {},
+      violationsMax: 1,
+    };
     const { violations, messages } = await runCampaign(plan);
     expect(violations).toEqual([]);
-    expect(messages / 200).toBeGreaterThan(300);
+    expect(messages / plan.schedules).toBeGreaterThan(300);
   });
 });
 

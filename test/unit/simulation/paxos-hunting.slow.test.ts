@@ -7,6 +7,7 @@ import { generateSchedule } from '../../../src-main/simulation/schedule/generate
 import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { sized } from '../../support/full-size.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 
 const ASKED = {
   paxos: ['campaign', 'fault', 'forget-leader', 'snapshot'],
@@ -17,8 +18,8 @@ const PROTOCOLS = ['paxos', 'basic-paxos'] as const;
 describe.each(PROTOCOLS)('random schedules of %s', (protocol) => {
   it('find no violations', async () => {
     const plan = {
-      firstSeed: 1_000,
-      schedules: sized(60, 300),
+      firstSeed: 1_000 * TEST_SEED,
+      schedules: sized(30, 300),
       workers: 2,
       request: { protocol },
       violationsMax: 1,

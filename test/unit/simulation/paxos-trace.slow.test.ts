@@ -10,8 +10,9 @@ import {
   reduceClusterState,
 } from '../../../src-main/trace/model/state/reducer.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
+import { sized } from '../../support/full-size.ts';
 
-const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: sized(20, 60) }, (_, at) => at + 1);
 
 /** Runs a random schedule without its final phase, which checks liveness after all faults are healed. */
 function run(seed: number): { readonly simulation: Simulation; readonly events: readonly TraceEvent[] } {

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../../../src-main/api/index.ts';
 import { computeBoxPlot } from '../../../src-main/explain/charts/box-plot.ts';
@@ -26,6 +25,7 @@ import {
   toggleGridPointVisibility,
   buildTrialRows,
 } from '../../../src-renderer/features/experiments/grid-points.ts';
+import fc from '../../support/fast-check.ts';
 
 describe('a cumulative distribution', () => {
   it('gives the fraction of values at or below a given value', () => {

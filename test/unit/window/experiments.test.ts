@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { nextTick } from 'vue';
 import type {
@@ -18,6 +17,7 @@ import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
+import fc from '../../support/fast-check.ts';
 import { openWindow, RUN, settle, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 import { reporting } from '../../support/facts.ts';

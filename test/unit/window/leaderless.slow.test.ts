@@ -23,6 +23,7 @@ import {
   formatElectionBreakdown,
   formatQuorumLossDuration,
 } from '../../../src-main/explain/wording/election-times.ts';
+import { sized } from '../../support/full-size.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'leaderless-everywhere-'))));
@@ -53,7 +54,7 @@ function scenarioOf(steps: string): string {
 version: 1
 title: A leader is lost
 cluster: { nodes: 5, profile: raft-paper, options: { preVote: false, checkQuorum: true } }
-workload: { clients: 3, perSecond: 300 }
+workload: { clients: 3, perSecond: ${sized(120, 300)} }
 steps:
   - let: { $old: leader, $other: follower }
   - after: 700ms

@@ -11,13 +11,9 @@ import type { ConsistencyModel } from '../../../../src-main/checks/model/lineari
 import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
-import {
-  seededRandom,
-  linearizableHistory,
-  corruptHistory,
-  textHistory,
-  type HistoryShape,
-} from './generated.ts';
+import { createSeededRandom } from '../../../../src-main/node/random.ts';
+import { sized } from '../../../support/full-size.ts';
+import { linearizableHistory, corruptHistory, textHistory, type HistoryShape } from './generated.ts';
 
 const patient = { isOver: () => false, cacheBytesMax: 256 * 1024 * 1024 };
 
@@ -202,7 +198,7 @@ describe('the explanation of a non-linearizable history', () => {
   });
 
   it('omits the irrelevant parts of a long string', () => {
-    const history = textHistory(150, 3, seededRandom(3));
+    const history = textHistory(150, 3, createSeededRandom(3));
     const late = history.findLast(({ call, result }) => call === 'read' && String(result).length > 200);
     const cut = String(late?.result).split('x').slice(0, -10).join('x');
     const spoilt = history.map((one) => (one === late ? { ...one, result: cut } : one));
@@ -213,10 +209,10 @@ describe('the explanation of a non-linearizable history', () => {
   });
 
   it('stays small for long histories with repeated values', () => {
-    const random = seededRandom(5);
+    const random = createSeededRandom(5);
     const shape: HistoryShape = { operations: 150, clients: 5, keys: 1, values: 5, open: 0.02 };
     const sizes: number[] = [];
-    while (sizes.length < 40) {
+    while (sizes.length < sized(14, 40)) {
       const history = corruptHistory(linearizableHistory(shape, random), random);
       const found = findLinearization(model('cas-register'), history, patient);
       if (found.verdict !== 'not-linearizable') continue;
@@ -225,7 +221,7 @@ describe('the explanation of a non-linearizable history', () => {
       sizes.push(few.length);
     }
     expect(Math.max(...sizes)).toBeLessThan(20);
-    expect(sizes.toSorted((a, b) => a - b)[20]).toBeLessThanOrEqual(3);
+    expect(sizes.toSorted((a, b) => a - b)[sizes.length / 2]).toBeLessThanOrEqual(3);
   });
 });
 
@@ -234,7 +230,7 @@ describe('a minimal contradiction', () => {
   const cas = model('cas-register');
 
   it('is never found in any self-contained subset of a linearizable history', () => {
-    const random = seededRandom(7);
+    const random = createSeededRandom(7);
     for (let round = 0; round < 40; round++) {
       const history = linearizableHistory(shape, random).sort((a, b) => a.invoked - b.invoked);
       for (const set of subsets(cas, history, 7))
@@ -243,7 +239,7 @@ describe('a minimal contradiction', () => {
   });
 
   it('is as small as exhaustive search finds, at the time when the last order fails', () => {
-    const random = seededRandom(11);
+    const random = createSeededRandom(11);
     for (let round = 0; round < 80;) {
       const history = corruptHistory(linearizableHistory(shape, random), random).sort(
         (a, b) => a.invoked - b.invoked,

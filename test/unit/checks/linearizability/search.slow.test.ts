@@ -4,8 +4,8 @@ import { MODEL_NAMES, findModel } from '../../../../src-main/checks/model/linear
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 import { verifyWitnessOrder } from '../../../../src-main/checks/model/linearizability/witness.ts';
+import { createSeededRandom } from '../../../../src-main/node/random.ts';
 import {
-  seededRandom,
   smallHistory,
   linearizableHistory,
   corruptHistory,
@@ -116,7 +116,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
   });
 
   it('agrees with exhaustive search on thousands of small valid and corrupted histories', () => {
-    const random = seededRandom(11);
+    const random = createSeededRandom(11);
     let wrong = 0;
     for (let round = 0; round < 4_000; round++) {
       const shape = {
@@ -144,7 +144,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
     ['append-kv', (random: () => number) => smallHistory({ text: '' }, useText, random)],
     ['queue', (random: () => number) => smallHistory([], useQueue, random)],
   ])('agrees with exhaustive search on thousands of small histories: %s', (name, draw) => {
-    const random = seededRandom(17);
+    const random = createSeededRandom(17);
     const of = model(name);
     let wrong = 0;
     for (let round = 0; round < 4_000; round++) {
@@ -163,7 +163,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
 
   it.each([3, 20, 1e9])('checks 10,000 operations from 64 clients with %i distinct values', (values) => {
     const shape: HistoryShape = { operations: 10_000, clients: 64, keys: 1, values, open: 0.01 };
-    const sound = linearizableHistory(shape, seededRandom(5));
+    const sound = linearizableHistory(shape, createSeededRandom(5));
     const { verdict: found, order } = findLinearization(cas, sound, patient);
     expect(found).toBe('linearizable');
     expectProof(cas, sound, order);
@@ -176,7 +176,7 @@ describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
   });
 
   it('uses little memory for strings with many appends', () => {
-    const texts = textHistory(1_500, 50, seededRandom(3));
+    const texts = textHistory(1_500, 50, createSeededRandom(3));
     const tight = { ...patient, cacheBytesMax: 16 * 1024 * 1024 };
     expect(findLinearization(model('append-kv'), texts, tight).verdict).toBe('linearizable');
     const read = texts.findLast(({ result }) => typeof result === 'string');

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ConsistencyModel } from '../../../../src-main/checks/model/linearizability/model.ts';
 import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
@@ -11,6 +10,8 @@ import type {
   TransactionStep,
 } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
+import fc from '../../../support/fast-check.ts';
+import { sized } from '../../../support/full-size.ts';
 
 const BUDGET = { isOver: () => false, cacheBytesMax: 2 ** 26 };
 
@@ -86,7 +87,7 @@ describe('a grow-only set', () => {
         verdicts.add(verdict);
         expect(verdict).toBe(searched(model('set'), operations));
       }),
-      { numRuns: 3_000 },
+      { numRuns: sized(1_000, 3_000) },
     );
     expect(verdicts.size).toBe(2);
   });
@@ -109,7 +110,7 @@ describe('a counter', () => {
         verdicts.add(verdict);
         expect(verdict).toBe(searched(model('counter'), operations));
       }),
-      { numRuns: 3_000 },
+      { numRuns: sized(1_000, 3_000) },
     );
     expect(verdicts.size).toBe(2);
   });
@@ -143,7 +144,7 @@ describe('transactions on lists', () => {
         verdicts.add(verdict);
         expect(verdict).toBe(searched(model('list-append'), operations));
       }),
-      { numRuns: 5_000 },
+      { numRuns: sized(1_500, 5_000) },
     );
     expect(verdicts.size).toBe(2);
   });
@@ -176,7 +177,7 @@ describe('transactions on registers', () => {
         for (const group of byKey(splitByRegister(operations)))
           expect(findLinearization(model('cas-register'), group, BUDGET).verdict).toBe('linearizable');
       }),
-      { numRuns: 3_000 },
+      { numRuns: sized(1_000, 3_000) },
     );
     expect(verdicts.size).toBe(2);
   });

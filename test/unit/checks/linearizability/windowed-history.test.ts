@@ -6,11 +6,11 @@ import { IncrementalHistoryChecker } from '../../../../src-main/checks/model/lin
 import { keyValueModel } from '../../../../src-main/checks/model/linearizability/models/register.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 import type { EventOf } from '../../../../src-main/checks/model/rule.ts';
+import { createSeededRandom } from '../../../../src-main/node/random.ts';
 import { CAS_MISMATCH_ERROR } from '../../../../src-main/trace/model/events.ts';
 import { sized } from '../../../support/full-size.ts';
 import { canBeLinearized } from './brute-force.ts';
 import {
-  seededRandom,
   linearizableHistoryWithTimes,
   corruptHistory,
   type HistoryShape,
@@ -108,7 +108,7 @@ function generateFlawed(
   shape: HistoryShape,
   seed: number,
 ): { operations: Operation[]; places: Map<string, number> } {
-  const random = seededRandom(seed);
+  const random = createSeededRandom(seed);
   const course = linearizableHistoryWithTimes(shape, random);
   let operations = course.map(({ operation }) => operation);
   for (let errors = seed % 4; errors > 0; errors--) operations = corruptHistory(operations, random);
@@ -145,8 +145,8 @@ const SHAPE = { operations: 80, clients: 4, keys: 4, values: 1_000, open: 0.05 }
 
 describe('A history checked in windows', () => {
   it('has no findings if it is linearizable, both with the applied order and with a search', () => {
-    for (let seed = 1; seed <= 200; seed++) {
-      const course = linearizableHistoryWithTimes(SHAPE, seededRandom(seed));
+    for (let seed = 1; seed <= sized(60, 200); seed++) {
+      const course = linearizableHistoryWithTimes(SHAPE, createSeededRandom(seed));
       const operations = course.map(({ operation }) => operation);
       const places = placesOf(course);
       for (const { history, findings } of [judged(operations, places), judged(operations)])
@@ -212,7 +212,7 @@ describe('A history checked in windows', () => {
 
   it('stays within its limits for a key that is never idle, by using the applied order', () => {
     const shape = { operations: 20_000, clients: 12, keys: 1, values: 1e9, open: 0 };
-    const course = linearizableHistoryWithTimes(shape, seededRandom(5));
+    const course = linearizableHistoryWithTimes(shape, createSeededRandom(5));
     const places = placesOf(course);
     const { history, findings } = judged(
       course.map(({ operation }) => operation),

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyCommand, applyEncodedCommand } from '../../../../src-main/consensus/kv/apply.ts';
 import {
@@ -10,6 +9,7 @@ import {
   VALUE_LENGTH_MAX,
   type KeyValueCommand,
 } from '../../../../src-main/consensus/kv/command.ts';
+import fc from '../../../support/fast-check.ts';
 
 const key = fc.string({ minLength: 1, maxLength: 8 });
 const anyCommand: fc.Arbitrary<KeyValueCommand> = fc.oneof(
@@ -131,6 +131,6 @@ it('the fast path decodes a put like the JSON parser, for any key and value', ()
       const written = JSON.stringify({ op: 'put', key, value });
       expect(decodeCommand(written)).toEqual(decodeCommand(` ${written}`));
     }),
-    { seed: 1, numRuns: 1_000 },
+    { numRuns: 1_000 },
   );
 });

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   MAX_OPERATIONS_PER_SESSION,
   SessionTable,
   type SessionRecord,
 } from '../../../../src-main/consensus/kv/sessions.ts';
+import fc from '../../../support/fast-check.ts';
 
 const CLIENTS_MAX = 3;
 const resultOf = (number: number) => (number % 3 === 0 ? { ok: true, value: `v${number}` } : null);

@@ -1,7 +1,7 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { extendChainHash } from '../../../../src-main/consensus/chain-hash.ts';
 import { RaftLog } from '../../../../src-main/consensus/raft/log.ts';
+import fc from '../../../support/fast-check.ts';
 import { entriesAfter, entryOf } from './single-replica.ts';
 
 function logOf(...terms: number[]): RaftLog {

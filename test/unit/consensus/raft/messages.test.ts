@@ -1,7 +1,7 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseRaftMessage } from '../../../../src-main/consensus/raft/messages.ts';
 import type { Message } from '../../../../src-main/consensus/replica.ts';
+import fc from '../../../support/fast-check.ts';
 import { entryOf } from './single-replica.ts';
 
 const TYPES = [

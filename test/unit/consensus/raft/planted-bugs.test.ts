@@ -1,8 +1,8 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InvariantViolationError } from '../../../../src-main/consensus/invariant.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { RaftBug } from '../../../../src-main/consensus/raft/planted-bugs.ts';
+import fc from '../../../support/fast-check.ts';
 import { Network, SafetyViolated } from './network.ts';
 import { performAction, extendedSetup, ACTIONS_WITH_WIPES } from './schedule.ts';
 import {

@@ -1,6 +1,7 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listMembers } from '../../../../src-main/consensus/members.ts';
+import fc from '../../../support/fast-check.ts';
+import { sized } from '../../../support/full-size.ts';
 import { Network } from './network.ts';
 import {
   performAction,
@@ -65,10 +66,9 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
           truncations += network.truncations;
         },
       ),
-      { numRuns: 400, interruptAfterTimeLimit: 8_000 },
+      { numRuns: sized(150, 400) },
     );
-    // Check that the schedules caused enough elections, commits and truncations to be meaningful. Use
-    // averages, because a slow machine runs fewer schedules.
+    // Check that the schedules caused enough elections, commits and truncations to be meaningful.
     expect(elections / runs).toBeGreaterThan(2);
     expect(committed / runs).toBeGreaterThan(4);
     expect(truncations / runs).toBeGreaterThan(0.1);
@@ -92,7 +92,7 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
           reads += network.reads;
         },
       ),
-      { numRuns: 400, interruptAfterTimeLimit: 8_000 },
+      { numRuns: sized(150, 400) },
     );
     expect(installs / runs).toBeGreaterThan(0.03);
     expect(changes / runs).toBeGreaterThan(0.1);
@@ -118,7 +118,7 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
           expect(network.committedCount).toBeGreaterThan(before);
         },
       ),
-      { numRuns: 200, interruptAfterTimeLimit: 8_000 },
+      { numRuns: 200 },
     );
   });
 
@@ -146,7 +146,7 @@ describe('Figure 3 under random schedules with dropped, duplicated and reordered
           expect([...network.proposed].filter((id) => !ids.includes(id))).toEqual([]);
         },
       ),
-      { numRuns: 200, interruptAfterTimeLimit: 8_000 },
+      { numRuns: 200 },
     );
   });
 });

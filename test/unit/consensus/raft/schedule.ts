@@ -1,6 +1,6 @@
 /** Generators of random schedules and Raft options for the in-memory network. */
-import fc from 'fast-check';
 import type { MembershipChange, ReadMode } from '../../../../src-main/consensus/replica.ts';
+import fc from '../../../support/fast-check.ts';
 import type { Network } from './network.ts';
 import type { Server } from '../server.ts';
 

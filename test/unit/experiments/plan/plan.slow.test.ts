@@ -1,4 +1,3 @@
-import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -13,9 +12,9 @@ import { computeElectionProbability } from '../../../../src-main/experiments/pla
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { readSystem } from '../../../../src-main/scenarios/system-setup.ts';
+import { runCliWith } from '../../../cluster/harness/run-cli.ts';
 import { STALLING_SCRAPE } from './scrapes.ts';
 
-const cli = path.resolve(import.meta.dirname, '../../../../src-main/cli/main.ts');
 const TIMEOUT_MS = 120_000;
 
 let folder: string;
@@ -26,18 +25,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function plan(flags: string): Promise<{ code: number; stdout: string; stderr: string }> {
-  return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [cli, 'plan', ...flags.split(' ')],
-      { cwd: folder },
-      (error, stdout, stderr) => {
-        resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, stdout, stderr });
-      },
-    );
-  });
-}
+const plan = (flags: string) => runCliWith({ cwd: folder }, 'plan', ...flags.split(' '));
 
 describe('quorum-lab plan', { timeout: TIMEOUT_MS }, () => {
   it('predicts write latency and failover for each zone of the leader, and saves its experiments', async () => {

@@ -1,28 +1,18 @@
-import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-
-const cli = path.resolve(import.meta.dirname, '../../../../src-main/cli/main.ts');
+import { runCli } from '../../../cluster/harness/run-cli.ts';
+import { callCli } from '../../../support/call-cli.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'))));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function experiment(...args: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
-  const env = { ...process.env, QUORUM_LAB_HOME: path.join(folder, 'home') };
-  return new Promise((resolve) => {
-    execFile(process.execPath, [cli, 'experiment', ...args], { env }, (error, stdout, stderr) => {
-      resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, stdout, stderr });
-    });
-  });
-}
-
 describe('quorum-lab experiment', () => {
   it('prints the results of all ranges as one JSON object, and progress on stderr', async () => {
     const few = ['--trials', '10', '--quantiles', '10,50,90', '--json'];
-    const { code, stdout, stderr } = await experiment('election-latency', ...few);
+    const { code, stdout, stderr } = await runCli('experiment', 'election-latency', ...few);
     expect(stderr).toMatch(/100 of 100 trials, 0 s left/);
     expect(code).toBe(0);
     const report = JSON.parse(stdout) as { ranges: Record<string, unknown>[] };
@@ -55,7 +45,7 @@ describe('quorum-lab experiment', () => {
     [['election-latency', '--quantiles', '0'], '--quantiles "0" is not a valid percentile'],
     [['election-latency', '--workers', '0'], '--workers must be an integer from 1'],
   ])('%s exits with code 2 and an explanation', async (args, reason) => {
-    const { code, stdout, stderr } = await experiment(...args);
+    const { code, stdout, stderr } = await callCli('experiment', ...args);
     expect(code).toBe(2);
     expect(stdout).toBe('');
     expect(stderr).toContain(reason);
@@ -63,7 +53,7 @@ describe('quorum-lab experiment', () => {
 
   it('does not overwrite a file that is not a results file of this experiment', async () => {
     writeFileSync(path.join(folder, 'results.db'), 'something else');
-    const { code, stderr } = await experiment('election-latency', '--out', folder);
+    const { code, stderr } = await callCli('experiment', 'election-latency', '--out', folder);
     expect(code).toBe(2);
     expect(stderr).toContain('results.db is not an experiment results file');
   });

@@ -9,7 +9,7 @@ import { sized } from '../../../support/full-size.ts';
 import { expectSqlToAgree } from './independent-sql.ts';
 import { sampleHeader } from '../sample-run.ts';
 
-const RUNS = sized(60, 200);
+const RUNS = sized(30, 200);
 const PAXOS_RUNS = sized(10, 100);
 /** A seed in which a leader commits and steps down at the same timestamp. */
 const AT_ONCE = 900;

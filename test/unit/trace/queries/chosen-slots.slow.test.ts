@@ -9,6 +9,7 @@ import { generateSchedule } from '../../../../src-main/simulation/schedule/gener
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import { openTrace, type TraceHandle } from '../../../../src-main/trace/reader/open.ts';
+import { sized } from '../../../support/full-size.ts';
 import { sampleHeader } from '../sample-run.ts';
 
 let folder: string;
@@ -100,7 +101,7 @@ function someOf<T>(all: readonly T[], count: number): T[] {
 }
 
 describe('a Paxos trace', () => {
-  it.each([1, 2, 3, 5, 7, 11, 13, 21, 22, 34])(
+  it.each(sized([2, 21, 22], [1, 2, 3, 5, 7, 11, 13, 21, 22, 34]))(
     'reports a slot as chosen once a quorum has written it, and at every later time (seed %i)',
     async (seed) => {
       const events = await record(seed);
@@ -124,7 +125,7 @@ describe('a Paxos trace', () => {
     },
   );
 
-  it.each([2, 11, 13, 34])(
+  it.each(sized([11, 34], [2, 11, 13, 34]))(
     'counts a proposer’s own acceptance once it is on disk, even in the middle of its log (seed %i)',
     async (seed) => {
       const writes = writesOf(await record(seed)).filter(({ isFound }) => !isFound);

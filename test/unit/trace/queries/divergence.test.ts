@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import {
@@ -18,6 +17,7 @@ import { formatEventId } from '../../../../src-main/trace/model/events.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import type { TraceHandle } from '../../../../src-main/trace/reader/open.ts';
+import fc from '../../../support/fast-check.ts';
 import {
   createFaultAction,
   MS,

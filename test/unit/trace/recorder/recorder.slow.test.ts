@@ -15,6 +15,7 @@ import { openDatabaseForBulkLoad } from '../../../../src-main/trace/recorder/tra
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { recoverFromSpools } from '../../../../src-main/trace/repair.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
+import { sized } from '../../../support/full-size.ts';
 import { MS, SampleRun, replicate, sampleHeader, startNode, writeSampleRun } from '../sample-run.ts';
 
 let folder: string;
@@ -105,7 +106,7 @@ describe('a recording', () => {
     trace.close();
   });
 
-  it.each([1, 2, 3, 4])(
+  it.each(sized([1], [1, 2, 3, 4]))(
     'is the same however its spools grow and whenever its recorder is restarted (seed %i)',
     async (seed) => {
       const run = writeLongRun(folder);

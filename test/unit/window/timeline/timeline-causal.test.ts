@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MessageRow } from '../../../../src-main/api/index.ts';
 import {
@@ -6,6 +5,7 @@ import {
   computeLogicalClocks,
   computeCausalAxisTicks,
 } from '../../../../src-main/explain/timeline/causal.ts';
+import fc from '../../../support/fast-check.ts';
 import { message, segment } from './timeline-rows.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,0 +1,21 @@
+/** Runs the CLI inside the test's process, which saves the start of a process for each argument error. */
+import { vi } from 'vitest';
+import { main } from '../../src-main/cli/program.ts';
+import type { CliResult } from '../cluster/harness/run-cli.ts';
+
+/** Like `runCli`. It captures the output of the whole process, so calls must not overlap. */
+export async function callCli(...args: string[]): Promise<CliResult> {
+  const output = { stdout: '', stderr: '' };
+  const spies = (['stdout', 'stderr'] as const).map((name) =>
+    vi.spyOn(process[name], 'write').mockImplementation((text) => {
+      output[name] += String(text);
+      return true;
+    }),
+  );
+  try {
+    const code = await main(args);
+    return { code, ...output };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}
