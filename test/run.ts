@@ -5,7 +5,9 @@
  * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing.
  * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it.
  */
+import { existsSync, rmSync } from 'node:fs';
 import { longestFileLines, storeDurations, type Durations } from './runner/durations.ts';
+import { FAILURES_FOLDER } from './runner/failures.ts';
 import { select, SelectionError, type Selection, type Suite } from './runner/selection.ts';
 import { root, runTests, runTools } from './runner/stages.ts';
 import {
@@ -33,9 +35,10 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   const hasFailed = (): boolean => outcomes.some((outcome) => stateOf(outcome, policy) === 'failed');
 
   if (checks.length > 0) console.log(`Checking ${checks.join(' and ')}…`);
-  await Promise.all(checks.map((stage) => runTools(stage).then(record)));
-  if (!hasFailed() && tests.some(({ stage }) => stage !== 'unit' || suite !== 'quick'))
-    record(await runTools('build'));
+  const needsBuild = tests.some(({ stage }) => stage !== 'unit' || suite !== 'quick');
+  const tools = needsBuild ? [...checks, 'build' as const] : checks;
+  await Promise.all(tools.map((stage) => runTools(stage).then(record)));
+  rmSync(FAILURES_FOLDER, { recursive: true, force: true });
   if (!hasFailed()) for (const { stage, files } of tests) record(await runTests(stage, files, suite));
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
 
@@ -43,6 +46,7 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   // The campaign runs the same files at another size.
   if (suite !== 'full') storeDurations(durations);
   for (const line of longestFileLines(durations)) console.log(line);
+  if (existsSync(FAILURES_FOLDER)) console.log(`The files of the failed tests are in ${FAILURES_FOLDER}.`);
   for (const line of closingLines(outcomes, policy, process.getuid?.() === 0)) console.log(line);
   return hasFailed() ? 1 : 0;
 }

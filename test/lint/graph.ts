@@ -1,8 +1,8 @@
-/** The import graph of the sources, read with TypeScript's own import scanner. */
-import { readFile, readdir } from 'node:fs/promises';
+/** The import graph of the sources, read with Vite's parser. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { builtinModules } from 'node:module';
-import ts from 'typescript';
+import { parseSync } from 'vite';
 
 export interface ImportFound {
   /** The specifier as written, except that Node's built-in modules always have the `node:` prefix. */
@@ -21,14 +21,9 @@ const isSource = /\.(ts|vue)$/;
  * Lists all source files under `folder`, relative to `root`. Returns an empty list if the folder does not
  * exist.
  */
-export async function sourcesUnder(root: string, folder: string): Promise<string[]> {
-  const entries = await readdir(path.join(root, folder), { recursive: true, withFileTypes: true }).catch(
-    (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return [];
-      throw error;
-    },
-  );
-  return entries
+export function sourcesUnder(root: string, folder: string): string[] {
+  if (!existsSync(path.join(root, folder))) return [];
+  return readdirSync(path.join(root, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && isSource.test(entry.name))
     .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)).split(path.sep).join('/'))
     .sort();
@@ -39,19 +34,19 @@ function scriptOf(file: string, text: string): string {
   return [...text.matchAll(/<script[^>]*>([\s\S]*?)<\/script>/g)].map((match) => match[1] ?? '').join('\n');
 }
 
-const importsByPath = new Map<string, Promise<readonly ImportFound[]>>();
+const importsByPath = new Map<string, readonly ImportFound[]>();
 
 /** The static imports, re-exports and literal dynamic imports of `file`. Each file is parsed only once. */
-export function importsOf(root: string, file: string): Promise<readonly ImportFound[]> {
+export function importsOf(root: string, file: string): readonly ImportFound[] {
   const key = path.join(root, file);
   const imports = importsByPath.get(key) ?? parseImports(root, file);
   importsByPath.set(key, imports);
   return imports;
 }
 
-async function parseImports(root: string, file: string): Promise<ImportFound[]> {
-  const text = scriptOf(file, await readFile(path.join(root, file), 'utf8'));
-  const parsed = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, false, ts.ScriptKind.TS);
+function parseImports(root: string, file: string): ImportFound[] {
+  const text = scriptOf(file, readFileSync(path.join(root, file), 'utf8'));
+  const { module } = parseSync(file, text, { lang: 'ts', sourceType: 'module' });
   const found: ImportFound[] = [];
 
   function add(written: string, typeOnly: boolean, later = false): void {
@@ -65,24 +60,18 @@ async function parseImports(root: string, file: string): Promise<ImportFound[]> 
     }
   }
 
-  function visit(node: ts.Node): void {
-    if (ts.isImportDeclaration(node) && ts.isStringLiteral(node.moduleSpecifier)) {
-      add(node.moduleSpecifier.text, node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword);
-    } else if (
-      ts.isExportDeclaration(node) &&
-      node.moduleSpecifier &&
-      ts.isStringLiteral(node.moduleSpecifier)
-    ) {
-      add(node.moduleSpecifier.text, node.isTypeOnly);
-    } else if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) {
-      const [source] = node.arguments;
-      if (source && ts.isStringLiteral(source)) add(source.text, false, true);
-    } else if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) {
-      if (ts.isStringLiteral(node.argument.literal)) add(node.argument.literal.text, true);
-    }
-    ts.forEachChild(node, visit);
+  // Only `import type` and `export type` are erased completely. `import { type A }` still loads the module.
+  const isTypeOnly = (start: number, end: number): boolean => /^\w+ type\b/.test(text.slice(start, end));
+  for (const { moduleRequest, start, end } of module.staticImports)
+    add(moduleRequest.value, isTypeOnly(start, end));
+  for (const { entries, start, end } of module.staticExports) {
+    const source = entries[0]?.moduleRequest?.value;
+    if (source !== undefined) add(source, isTypeOnly(start, end));
   }
-  visit(parsed);
+  for (const { moduleRequest } of module.dynamicImports) {
+    const source = /^'([^']+)'$/.exec(text.slice(moduleRequest.start, moduleRequest.end))?.[1];
+    if (source !== undefined) add(source, false, true);
+  }
   return found;
 }
 
@@ -119,16 +108,16 @@ export function findFolderCycles(imports: readonly ImportEdge[], folder: string)
  *
  * @param atOnce If true, dynamic imports are ignored.
  */
-export async function reachableFrom(
+export function reachableFrom(
   root: string,
   entries: readonly string[],
   atOnce = false,
-): Promise<{ files: string[]; packages: string[] }> {
+): { files: string[]; packages: string[] } {
   const files = new Set(entries);
   const packages = new Set<string>();
   for (const file of files) {
     if (!isSource.test(file)) continue;
-    for (const { source, target, typeOnly, later } of await importsOf(root, file)) {
+    for (const { source, target, typeOnly, later } of importsOf(root, file)) {
       if (typeOnly || (atOnce && later)) continue;
       if (target) files.add(target);
       else packages.add(source);

@@ -1,4 +1,4 @@
-/** ESLint rule: imports must follow the layer order in `layers.ts`, and must include the file extension. */
+/** Lint rule: imports must follow the layer order in `layers.ts`, and must include the file extension. */
 import path from 'node:path';
 import { builtinModules } from 'node:module';
 import type { Rule } from 'eslint';
@@ -8,11 +8,6 @@ interface Import {
   readonly node: Rule.Node;
   readonly source: string;
   readonly typeOnly: boolean;
-}
-
-interface Options {
-  /** The repository root. Layer paths are relative to it. */
-  readonly root?: string;
 }
 
 const builtin = new Set(builtinModules);
@@ -29,7 +24,7 @@ const saysType = (node: object, key: 'importKind' | 'exportKind') =>
 export const layering: Rule.RuleModule = {
   meta: {
     type: 'problem',
-    schema: [{ type: 'object', properties: { root: { type: 'string' } }, additionalProperties: false }],
+    schema: [],
     messages: {
       direction: '{{reason}} (see resources/docs/architecture.md).',
       extension: "'{{source}}' must include the file extension, because Node runs the sources directly.",
@@ -37,9 +32,7 @@ export const layering: Rule.RuleModule = {
     },
   },
   create(context) {
-    const [options = {}] = context.options as readonly Options[];
-    const root = options.root ?? context.cwd;
-    const fromTop = (file: string) => path.relative(root, file).split(path.sep).join('/');
+    const fromTop = (file: string) => path.relative(context.cwd, file).split(path.sep).join('/');
     const file = fromTop(context.filename);
 
     function check({ node, source, typeOnly }: Import): void {

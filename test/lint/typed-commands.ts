@@ -1,5 +1,5 @@
 /**
- * ESLint rule: a message must show a command in a form that the user can type. An installed lab has no npm
+ * Lint rule: a message must show a command in a form that the user can type. An installed lab has no npm
  * scripts and no `lab` command, so use `formatCliCommand()`, which returns the right form.
  */
 import type { Rule } from 'eslint';

@@ -1,6 +1,7 @@
 /** Turns the arguments of `npm test` and `npm run test:slow` into the stages and test files to run. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { findDependents } from './dependents.ts';
 
 /**
  * The test suites. `full` is the test campaign, which runs every test file with all its cases instead of a
@@ -30,11 +31,9 @@ const COMMANDS: Readonly<Record<Suite, string>> = {
   full: 'npm run campaign -- full',
 };
 
-/** The test folders of the folders in `src-main` that are tested through the code that uses them. */
-const TESTED_ELSEWHERE: Readonly<Record<string, string[]>> = {
-  explain: ['test/unit/window', 'test/unit/report'],
-  formats: ['test/unit/exchange'],
-};
+/** The tests of these stages run the whole build instead of importing its sources. */
+const RUNS_THE_BUILD = /^test\/(?:e2e|package)\//;
+const IS_CODE = /\.(?:ts|vue|[cm]js|css)$/;
 
 /** Returns the smallest suite that includes the file. */
 function suiteOf(file: string): Suite {
@@ -44,40 +43,47 @@ function suiteOf(file: string): Suite {
 
 const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`);
 
+const isTestStage = (argument: string): boolean => TEST_STAGES.some((stage) => stage === argument);
+
 const withSlashes = (file: string): string => file.replaceAll('\\', '/');
 
-function listTests(root: string): string[] {
-  return TEST_STAGES.flatMap((stage) =>
-    readdirSync(path.join(root, 'test', stage), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.test.ts'))
-      .map((file) => `test/${stage}/${withSlashes(file)}`),
-  ).sort();
+/** Lists the files in a folder and its subfolders. For a file, lists that file. */
+function listFiles(root: string, place: string): string[] {
+  if (statSync(path.join(root, place)).isFile()) return [place];
+  return readdirSync(path.join(root, place), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => withSlashes(path.relative(root, path.join(entry.parentPath, entry.name))));
 }
 
-/**
- * Resolves a command-line argument to test files and folders. A path in the sources selects the test folders
- * that are named after that source folder, or those in {@link TESTED_ELSEWHERE}.
- */
-function placesOf(root: string, argument: string): string[] {
-  if (TEST_STAGES.some((stage) => stage === argument)) return [`test/${argument}`];
+/** Returns the path, relative to the checkout, that a command-line argument names. */
+function placeOf(root: string, argument: string): string {
+  if (isTestStage(argument)) return `test/${argument}`;
   const absolute = path.resolve(root, argument);
-  if (!existsSync(absolute)) {
-    const stages = [...CHECK_STAGES, ...TEST_STAGES].join(', ');
-    throw new SelectionError(`"${argument}" is neither a path nor a stage. The stages are ${stages}.`);
-  }
-  const place = withSlashes(path.relative(root, absolute));
-  const [top, area] = place.split('/');
-  if (top === 'src-renderer') return ['test/unit/window', 'test/e2e'];
-  if (place === '' || place === 'src-main') return ['test'];
-  if (top !== 'src-main') return [place];
-  return TESTED_ELSEWHERE[area!] ?? [`test/unit/${area}`, `test/${area}`];
+  const place = withSlashes(path.relative(root, absolute)) || 'test';
+  if (existsSync(absolute) && !place.startsWith('..')) return place;
+  const stages = [...CHECK_STAGES, ...TEST_STAGES].join(', ');
+  throw new SelectionError(
+    `"${argument}" is neither a path in the checkout nor a stage. The stages are ${stages}.`,
+  );
 }
 
-function filesOf(root: string, suite: Suite, argument: string, all: readonly string[]): string[] {
-  const places = placesOf(root, argument);
-  const found = all.filter((file) => places.some((place) => isWithin(file, place)));
+/** Returns the test files that a change in `place` can affect. */
+function findAffected(root: string, place: string, all: readonly string[]): readonly string[] {
+  const files = listFiles(root, place);
+  const code = files.filter((file) => IS_CODE.test(file));
+  const isSource = place.startsWith('src-');
+  // The graph does not show who reads data or configuration, so any test may depend on them.
+  const isInGraph = isSource ? code.length > 0 : isWithin(place, 'test') && code.length === files.length;
+  if (!isInGraph) return all;
+  const dependents = findDependents(root, code);
+  if (!isSource && dependents.has('test/vitest.config.ts')) return all;
+  return all.filter((file) => dependents.has(file) || (isSource && RUNS_THE_BUILD.test(file)));
+}
+
+/** Returns those of an argument's test files that belong to the suite. */
+function keepSuite(suite: Suite, argument: string, found: readonly string[]): string[] {
   if (found.length === 0)
-    throw new SelectionError(`There are no tests in ${places.join(' or ')}. Name a stage or a test file.`);
+    throw new SelectionError(`No test loads "${argument}". Name a stage or a test file.`);
   const files = found.filter((file) => suite === 'full' || suiteOf(file) === suite);
   if (files.length > 0) return files;
   const command = `${COMMANDS[suiteOf(found[0]!)]} ${argument}`;
@@ -88,16 +94,31 @@ function filesOf(root: string, suite: Suite, argument: string, all: readonly str
  * Selects the stages and test files to run. With no arguments, it selects the whole suite. The quick suite
  * includes types and lint.
  *
+ * A stage, a test file or a folder of tests selects those tests. Any other path selects the tests that it can
+ * affect, and the named stages then only limit that selection.
+ *
  * @throws SelectionError if any argument selects nothing
  */
 export function select(root: string, suite: Suite, args: readonly string[]): Selection {
-  const all = listTests(root);
+  const all = TEST_STAGES.flatMap((stage) => listFiles(root, `test/${stage}`))
+    .filter((file) => file.endsWith('.test.ts'))
+    .sort();
   const isWhole = args.length === 0;
   const checks = CHECK_STAGES.filter((stage) => (isWhole ? suite === 'quick' : args.includes(stage)));
+  const named = (isWhole ? ['test'] : args).filter((argument) => !checks.some((stage) => stage === argument));
+  const testsIn = (argument: string): string[] => {
+    const place = placeOf(root, argument);
+    return all.filter((file) => isWithin(file, place));
+  };
+  const changed = named.filter((argument) => testsIn(argument).length === 0);
+  const limits = changed.length > 0 ? named.filter(isTestStage) : [];
+  const candidates = limits.length > 0 ? limits.flatMap(testsIn) : all;
+  const find = (argument: string): readonly string[] =>
+    changed.includes(argument) ? findAffected(root, placeOf(root, argument), candidates) : testsIn(argument);
   const wanted = new Set(
-    (isWhole ? ['test'] : args)
-      .filter((argument) => !checks.some((stage) => stage === argument))
-      .flatMap((argument) => filesOf(root, suite, argument, all)),
+    named
+      .filter((argument) => !limits.includes(argument))
+      .flatMap((argument) => keepSuite(suite, argument, find(argument))),
   );
   const tests = TEST_STAGES.map((stage) => ({
     stage,

@@ -4,14 +4,16 @@
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { CheckStage, Suite, TestStage } from './selection.ts';
 import type { Outcome } from './summary.ts';
 import { emptyTally, type Tally } from './tally.ts';
 
 export const root = path.resolve(import.meta.dirname, '../..');
-const CACHE = 'node_modules/.cache/checks';
+/** Outside `node_modules`, which `npm ci` deletes. */
+const CACHE = '.cache/checks';
 
 /** A script, relative to the checkout, and its arguments. */
 type Command = readonly [script: string, ...args: string[]];
@@ -36,10 +38,8 @@ function lintCache(): string {
 
 const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
   types: () => [
+    [TSC, '-p', '.'],
     [TSC, '-p', 'src-main'],
-    [TSC, '-p', 'src-main/desktop/preload'],
-    [TSC, '-p', 'src-main/replay'],
-    [TSC, '-p', 'src-main/report'],
     [
       'node_modules/vue-tsc/bin/vue-tsc.js',
       '-p',
@@ -51,9 +51,10 @@ const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
   ],
   lint: () => [
     ['node_modules/oxfmt/bin/oxfmt', '--check'],
+    ['node_modules/oxlint/bin/oxlint'],
     [
       'node_modules/eslint/bin/eslint.js',
-      '.',
+      'src-renderer',
       '--max-warnings',
       '0',
       '--cache',
@@ -118,15 +119,18 @@ export async function runTests(stage: TestStage, files: readonly string[], suite
   const tallyFile = path.join(root, 'test/.results', `${suite}-${stage}.json`);
   mkdirSync(path.dirname(tallyFile), { recursive: true });
   rmSync(tallyFile, { force: true });
+  const scratch = mkdtempSync(path.join(tmpdir(), 'ql-'));
   const reporters = ['--reporter', 'default', '--reporter', './test/runner/tally.ts'];
   const exitCode = await runCommand([...VITEST, '--project', `${stage}*`, ...reporters, ...files], {
     QUORUM_LAB_TALLY: tallyFile,
+    QUORUM_LAB_TEST_SCRATCH: scratch,
     ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
     // Start child processes from the build, which takes half as long as starting them from the sources.
     ...(stage === 'cluster' || (stage === 'unit' && suite !== 'quick')
       ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') }
       : {}),
   });
+  rmSync(scratch, { recursive: true, force: true, maxRetries: 10 });
   const tally = existsSync(tallyFile) ? (JSON.parse(readFileSync(tallyFile, 'utf8')) as Tally) : emptyTally();
   return { stage, exitCode, seconds: secondsSince(startMs), tally };
 }

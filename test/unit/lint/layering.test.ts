@@ -25,7 +25,7 @@ function lint(file: string, code: string): string[] {
       files: ['**/*.ts'],
       languageOptions: { parser: tseslint.parser as Linter.Parser },
       plugins: { quorum: { rules: { layering } } },
-      rules: { 'quorum/layering': ['error', { root }] },
+      rules: { 'quorum/layering': 'error' },
     },
     path.join(root, file),
   );
@@ -162,17 +162,16 @@ describe('the current sources', () => {
   const imports: ImportEdge[] = [];
   const broken: string[] = [];
 
-  // This parses every source file, so it needs a long timeout.
-  beforeAll(async () => {
-    for (const tree of ['src-main', 'src-renderer']) sources.push(...(await sourcesUnder(root, tree)));
+  beforeAll(() => {
+    for (const tree of ['src-main', 'src-renderer']) sources.push(...sourcesUnder(root, tree));
     for (const file of sources) {
-      for (const { source, target, typeOnly } of await importsOf(root, file)) {
+      for (const { source, target, typeOnly } of importsOf(root, file)) {
         const reason = target ? forbiddenFile(file, target, typeOnly) : forbiddenPackage(file, source);
         if (reason) broken.push(`${file}: ${reason}`);
         if (target) imports.push([file, target]);
       }
     }
-  }, 90_000);
+  });
 
   it('have a layer for each folder', () => {
     const stray = sources.filter((file) => {
@@ -240,9 +239,9 @@ describe('the current sources', () => {
     expect(inMain!.filter((from) => inWindow!.some((to) => !forbiddenFile(from, to, true)))).toEqual([]);
   });
 
-  it.each(['api', 'replay'])('reach no Node module from %s, even indirectly', async (folder) => {
-    const entries = await sourcesUnder(root, `src-main/${folder}`);
-    const reached = await reachableFrom(root, entries);
+  it.each(['api', 'replay'])('reach no Node module from %s, even indirectly', (folder) => {
+    const entries = sourcesUnder(root, `src-main/${folder}`);
+    const reached = reachableFrom(root, entries);
     expect(reached.packages.filter((name) => name.startsWith('node:'))).toEqual([]);
   });
 });

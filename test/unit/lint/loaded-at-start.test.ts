@@ -27,8 +27,8 @@ const NEEDLESS = [
 ] as const;
 
 describe('unnecessary modules', () => {
-  it.each(NEEDLESS)('are not loaded at startup by %s', async (_who, entry, needless) => {
-    const { files, packages } = await reachableFrom(root, [`src-main/${entry}`], true);
+  it.each(NEEDLESS)('are not loaded at startup by %s', (_who, entry, needless) => {
+    const { files, packages } = reachableFrom(root, [`src-main/${entry}`], true);
     const loaded = [...files.map((file) => path.posix.relative('src-main', file)), ...packages];
     expect(loaded.length).toBeGreaterThan(20);
     expect(loaded.filter((name) => needless.test(name))).toEqual([]);

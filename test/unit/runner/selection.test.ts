@@ -1,29 +1,33 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { select, type Suite } from '../../runner/selection.ts';
+import { writeTree } from '../../support/write-tree.ts';
 
-const root = mkdtempSync(path.join(tmpdir(), 'selection-'));
-afterAll(() => rmSync(root, { recursive: true }));
-for (const file of [
-  'src-main/node/host.ts',
-  'src-main/api/contract.ts',
-  'src-main/explain/summary.ts',
-  'src-renderer/App.vue',
-  'test/unit/node/host.test.ts',
-  'test/unit/node/many.slow.test.ts',
-  'test/unit/node/helper.ts',
-  'test/unit/node-names/names.test.ts',
-  'test/unit/window/keys.test.ts',
-  'test/cluster/crash.test.ts',
-  'test/cluster/soak.campaign.test.ts',
-  'test/package/deb.slow.test.ts',
-  'test/e2e/journey.test.ts',
-]) {
-  mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
-  writeFileSync(path.join(root, file), '');
-}
+const root = writeTree({
+  'resources/crash.yaml': '',
+  'src-main/node/host.ts':
+    "export { step } from '../raft/step.ts'; import type { A } from '../api/types.ts';",
+  'src-main/node/main.ts': "await import('../disk/log.ts');",
+  'src-main/raft/step.ts': '',
+  'src-main/raft/README.md': '',
+  'src-main/disk/log.ts': '',
+  'src-main/api/types.ts': '',
+  'src-main/explain/summary.ts': '',
+  'src-main/processes/child.ts': "fork('../node/main.ts');",
+  'src-main/runtime/worker-pool.ts': '',
+  'src-main/trials/worker.ts': '',
+  'src-renderer/App.vue':
+    "<script setup>// …\nimport { type A } from '../src-main/explain/summary.ts';</script>",
+  'test/unit/node/host.test.ts': "import './helper.ts';",
+  'test/unit/node/many.slow.test.ts': "import '../../../src-main/node/host.ts';",
+  'test/unit/node/helper.ts': "import '../../../src-main/node/host.ts';",
+  'test/unit/node-names/names.test.ts': "import '../../../src-main/runtime/worker-pool.ts';",
+  'test/unit/window/keys.test.ts': "import App from '../../../src-renderer/App.vue';",
+  'test/cluster/crash.test.ts': "import '../../src-main/processes/child.ts';",
+  'test/cluster/soak.campaign.test.ts': '',
+  'test/package/deb.slow.test.ts': '',
+  'test/e2e/journey.test.ts': '',
+});
 
 function selected(suite: Suite, ...args: string[]) {
   const { checks, tests } = select(root, suite, args);
@@ -42,19 +46,41 @@ it.each([
   ['slow', ['unit'], ['many.slow']],
   ['quick', ['./test/unit/node/'], ['host']],
   ['quick', [path.join(root, 'test/cluster/crash.test.ts'), 'cluster'], ['crash']],
-  ['slow', ['src-main/node/host.ts'], ['many.slow']],
-  ['quick', ['src-main/explain'], ['keys']],
+  ['slow', ['src-main/node/host.ts'], ['many.slow', 'deb.slow']],
+  ['slow', ['unit', 'src-main/node/host.ts'], ['many.slow']],
+  ['quick', ['src-main/raft'], ['host', 'journey']],
+  ['quick', ['src-main/explain'], ['keys', 'journey']],
+  ['quick', ['src-main/disk'], ['crash', 'journey']],
+  ['quick', ['src-main/trials'], ['names', 'journey']],
+  ['quick', ['src-main/api'], ['journey']],
+  ['quick', ['test/unit/node/helper.ts'], ['host']],
+  ['quick', ['resources/crash.yaml'], ['names', 'host', 'keys', 'crash', 'journey']],
   ['quick', ['src-renderer/App.vue'], ['keys', 'journey']],
 ] as const)('selects from the %s suite by %j', (suite, args, expected) => {
   expect(selected(suite, ...args)).toEqual(expected);
 });
 
 it.each([
-  ['quick', 'units', '"units" is neither a path nor a stage. The stages are types, lint, unit'],
+  [
+    'quick',
+    'units',
+    '"units" is neither a path in the checkout nor a stage. The stages are types, lint, unit',
+  ],
   ['quick', 'package', 'has no tests in the quick suite. Run: npm run test:slow -- package'],
   ['slow', 'test/e2e', 'has no tests in the slow suite. Run: npm test -- test/e2e'],
   ['slow', 'test/cluster/soak.campaign.test.ts', 'Run: npm run campaign -- full test/cluster/soak'],
-  ['quick', 'src-main/api', 'There are no tests in test/unit/api or test/api.'],
+  ['quick', 'src-main/api', 'No test loads "src-main/api".'],
 ] as const)('refuses to run nothing: %s suite, %s', (suite, argument, message) => {
   expect(() => select(root, suite, ['unit', argument])).toThrow(message);
+});
+
+it.each([
+  ['src-main/explain/causes', 'test/unit/causes/log-causes.test.ts'],
+  ['src-main/control', 'test/unit/scenarios/step-mode.test.ts'],
+  ['src-main/node/main.ts', 'test/cluster/nodes/leader-crash.test.ts'],
+])('in this checkout, %s selects %s', (source, test) => {
+  const { tests } = select(path.resolve(import.meta.dirname, '../../..'), 'quick', [source]);
+  const files = tests.flatMap((stage) => stage.files);
+  expect(files).toContain(test);
+  expect(files).not.toContain('test/unit/consensus/quorum.test.ts');
 });

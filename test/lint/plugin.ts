@@ -1,0 +1,14 @@
+/** The project's own lint rules, as a plugin for oxlint and ESLint. */
+import { DISABLED_TEST, forbid, LITERAL_SPREAD } from './forbidden-syntax.ts';
+import { layering } from './layering.ts';
+import { typedCommands } from './typed-commands.ts';
+
+export default {
+  meta: { name: 'quorum' },
+  rules: {
+    layering,
+    'typed-commands': typedCommands,
+    'no-literal-spread': forbid(LITERAL_SPREAD),
+    'no-disabled-tests': forbid(DISABLED_TEST),
+  },
+};

@@ -1,0 +1,49 @@
+/** Runs oxlint with the project's configuration on planted mistakes, because a misconfigured rule passes silently. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { sourcesUnder } from '../../lint/graph.ts';
+import { writeTree } from '../../support/write-tree.ts';
+
+const root = path.resolve(import.meta.dirname, '../../..');
+const inVue = (code) => `<script setup lang="ts">\n${code}\n</script>`;
+
+const CASES = [
+  ['src-main/node/up.ts', "import '../lab/lab.ts';", ['layering']],
+  ['src-main/node/type.ts', "export type { A } from '../lab/lab.ts';", ['layering']],
+  ['src-renderer/components/Up.vue', inVue("import '../shell/a.ts';"), ['layering']],
+  ['src-renderer/components/Any.vue', inVue('use(1 as any);'), ['no-explicit-any']],
+  ['src-main/lab/object.ts', 'use({ ...{ a, b }, c });', ['no-literal-spread']],
+  ['src-main/lab/array.ts', 'use(...[a, b], c);', ['no-literal-spread']],
+  ['src-main/lab/cast.ts', 'use([...([1] as const)]);', ['no-literal-spread']],
+  ['src-main/lab/choice.ts', 'use({ ...(a ? { a } : {}) }, ...[a, b].map(c));', []],
+  ['src-main/lab/command.ts', "use('Run npm start.');", ['typed-commands']],
+  ['src-main/desktop/launcher/command.ts', "use('Run npm start.');", []],
+  ['src-main/consensus/clock.ts', 'use(Date.now());', ['no-restricted-globals']],
+  ['src-main/trace/model/dice.ts', 'use(Math.random());', ['no-restricted-properties']],
+  ['test/unit/dice.test.ts', 'use(Math.random);', ['no-restricted-properties']],
+  ['test/unit/property.test.ts', "import fc from 'fast-check';\nuse(fc);", ['no-restricted-imports']],
+  ['test/unit/alone.test.ts', "it.only('a', run);", ['no-disabled-tests']],
+];
+
+const folder = writeTree(Object.fromEntries(CASES));
+let diagnostics;
+
+beforeAll(() => {
+  for (const name of ['.oxlintrc.json', 'package.json', 'test/lint'])
+    cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
+  const args = [path.join(root, 'node_modules/oxlint/bin/oxlint'), '--format', 'json'];
+  ({ diagnostics } = JSON.parse(spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }).stdout));
+});
+
+it.each(CASES)('in %s, %j breaks the rules %j', (file, _code, rules) => {
+  const found = diagnostics.filter(({ filename }) => path.normalize(filename) === path.normalize(file));
+  expect(found.map(({ code }) => /\((.+)\)/.exec(code)[1])).toEqual(rules);
+});
+
+it('finds no comment that disables a rule', () => {
+  const files = ['src-main', 'src-renderer', 'test'].flatMap((tree) => sourcesUnder(root, tree));
+  const disables = (file) => /\/[/*]\s*oxlint-disable/.test(readFileSync(path.join(root, file), 'utf8'));
+  expect(files.filter(disables)).toEqual([]);
+});
