@@ -47,7 +47,7 @@ export type RunId = string;
 /**
  * Whether a feature is available in this environment (desktop app or browser), with the reason if it is not.
  */
-export interface FeatureAvailability {
+interface FeatureAvailability {
   available: boolean;
   reason?: string;
 }
@@ -244,7 +244,7 @@ export interface HelpPageSummary {
 }
 
 /** Maps each API method to its result. `schemas.ts` defines the parameters. */
-export interface ApiMethods {
+interface ApiMethods {
   capabilities: AvailableFeatures;
   listRuns: { runs: RunSummary[] };
   listProfiles: { profiles: TimerProfileSummary[] };
@@ -443,7 +443,7 @@ export type MethodResult<M extends MethodName> = ApiMethods[M];
  * Maps each stream to its snapshot type. Only the latest snapshot is sent, at most 30 times
  * per second, and only after the previous one was acknowledged.
  */
-export interface ApiStreams {
+interface ApiStreams {
   live: LiveSnapshot;
   /** The list of runs, sent whenever it changes. */
   runs: { runs: RunSummary[]; incoming?: TraceCopyInProgress[] };

@@ -17,12 +17,10 @@ export type * from '../trace/model/queries/queries.ts';
 export type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 export type * from '../trace/model/queries/timeline-rows.ts';
 export type * from '../trace/model/queries/rows.ts';
-export { SQL_LIMITS, type SqlPreset, type SqlResult, type SqlValue } from '../trace/model/queries/sql.ts';
 export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 export * from '../trace/model/state/state.ts';
 export { parseRecordedCommand } from '../trace/model/commands/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/queries/columns.ts';
-export type { ColumnarRows } from '../trace/model/queries/columns.ts';
 export { escapeMarkup } from '../text/escape-markup.ts';
 export { getImportFormat } from '../trace/model/coverage/imported.ts';
 export * from '../formats/model/import-summary.ts';
@@ -94,11 +92,11 @@ export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
 export * from '../experiments/statistics/cdf.ts';
-export { median, quantile, sortAscending } from '../runtime/quantile.ts';
-export type { Configuration, FollowerProgressState, ReadMode } from '../consensus/replica.ts';
-export type { Entry, LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
+export { median } from '../runtime/quantile.ts';
+export type { Configuration } from '../consensus/replica.ts';
+export type { LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
 export * from '../formats/model/exchange-formats.ts';
-export type { RunComparisonScope, ComparedEvent } from '../trace/model/queries/run-outline.ts';
+export type { RunComparisonScope } from '../trace/model/queries/run-outline.ts';
 export * from '../trace/model/queries/divergence.ts';
 export * from '../trace/model/groups.ts';
 export * from '../trace/model/group-outages.ts';
@@ -110,12 +108,7 @@ export * from '../trace/model/faults/failpoint-names.ts';
 export { canCommit } from '../trace/model/elections/can-commit.ts';
 export { findElectionOfPeriod, findFailoverPeriod } from '../trace/model/elections/elections.ts';
 export { isMessageHoldingFault, blocksLink, blocksMessages } from '../trace/model/faults/blocking.ts';
-export {
-  explainMissingFault,
-  getAbilities,
-  type Abilities,
-  type Ability,
-} from '../trace/model/coverage/abilities.ts';
+export { explainMissingFault, getAbilities, type Ability } from '../trace/model/coverage/abilities.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';
 export * from '../trace/wording/describe-fault.ts';
 export { parseRecordedFault } from '../trace/model/faults/recorded-fault.ts';

@@ -14,7 +14,7 @@ export const RUN_VIEW_NAMES = [
   'compare',
   'query',
 ] as const;
-export type RunView = (typeof RUN_VIEW_NAMES)[number];
+type RunView = (typeof RUN_VIEW_NAMES)[number];
 
 /**
  * The version of the link format. Later versions may add fields, but do not change the meaning of existing
@@ -50,7 +50,7 @@ export interface RunLocation {
   finding?: 'first';
 }
 
-export interface RunLink extends RunLocation {
+interface RunLink extends RunLocation {
   runId: string;
   view: RunView;
   /** Set if the link comes from a newer version of the app, so it may have fields that were ignored. */

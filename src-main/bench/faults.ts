@@ -17,7 +17,7 @@ import { createRunHeader } from '../scenarios/header.ts';
 import { findLeader, AwaitableClusterState } from '../control/live-state.ts';
 import { readProfile } from '../scenarios/profile.ts';
 
-export interface MeanAndDeviation {
+interface MeanAndDeviation {
   readonly meanMs: number;
   readonly deviationMs: number;
 }

@@ -15,7 +15,7 @@ import { adaptToSystem, readSystem } from '../scenarios/system-setup.ts';
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import { getHeadlessSettings, getOperationTimeoutMs } from '../scenarios/run-scenario.ts';
 
-export interface ThroughputBenchPlan {
+interface ThroughputBenchPlan {
   nodes: number;
   /** The numbers of closed-loop clients. Each is measured separately. */
   clients: readonly number[];

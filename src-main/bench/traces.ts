@@ -20,7 +20,7 @@ import {
   type ZoomLevelQueryLatency,
 } from './timeline-queries.ts';
 
-export interface TraceBenchPlan {
+interface TraceBenchPlan {
   events: number;
   seed: number;
   /** An existing folder for the spools (the per-process event files from which the trace is built). */

@@ -17,14 +17,14 @@ import { serveApiOverWebSocket } from './websocket-api.ts';
 
 const CLOSE_MS_MAX = 1_000;
 
-export interface BrowserHost {
+interface BrowserHost {
   /** The address to open, with its one-time token. */
   address: string;
   lab: AppBackend;
   close(): Promise<void>;
 }
 
-export interface BrowserHostOptions {
+interface BrowserHostOptions {
   /** The TCP port. 0 lets the system choose one. */
   port: number;
   /** Trace files or links to open in the first browser tab that connects. */

@@ -57,7 +57,7 @@ export interface ClusterConfig {
 }
 
 /** The values that are generated for each run and shared by all of its processes. */
-export interface SharedRunSettings {
+interface SharedRunSettings {
   readonly spoolFolder: string;
   readonly originNs: bigint;
   /** The shared secret with which the processes authenticate each other. */

@@ -38,7 +38,6 @@ import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
 export { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
 export type { ClusterRunResult, ClusterEvents } from './run.ts';
-export type { Workload } from './load-supervisor.ts';
 
 /** A cluster of real processes, of the system that the run's header names. */
 export class Cluster implements RunningCluster {

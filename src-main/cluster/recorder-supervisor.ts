@@ -15,7 +15,7 @@ import type { BookmarkChange, NewFinding } from '../trace/model/queries/rows.ts'
 import { SupervisedChildProcess, wasKilled, type ChildExit } from '../processes/child.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
-export interface RecordingConfig {
+interface RecordingConfig {
   traceFile: string;
   spoolFolder: string;
   header: RunHeader;
@@ -26,7 +26,7 @@ export interface RecordingConfig {
   windows?: RetentionPolicy;
 }
 
-export interface RecordingEvents {
+interface RecordingEvents {
   /** Records the lifecycle events of recorder processes. */
   record(payload: EventPayload): void;
   snapshot(snapshot: RecorderStatusSnapshot): void;

@@ -20,7 +20,7 @@ export interface SteppedNode {
   readonly links: Pick<MemberLinks, 'heldSinceNs' | 'release'>;
 }
 
-export interface SteppedNodes {
+interface SteppedNodes {
   readonly present: readonly SteppedNode[];
 }
 

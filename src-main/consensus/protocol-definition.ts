@@ -16,7 +16,7 @@ export type OptionUpdates<Options extends TimerSettings> = Partial<Omit<Options,
   readonly electionTimeoutMs?: Partial<TimerSettings['electionTimeoutMs']>;
 };
 
-export interface ProtocolOptionSpec<Options extends TimerSettings> {
+interface ProtocolOptionSpec<Options extends TimerSettings> {
   readonly forms: Readonly<Record<keyof Options, OptionSchema>>;
   /** The defaults, which follow the protocol's paper. */
   readonly defaults: Options;

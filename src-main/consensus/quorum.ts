@@ -5,7 +5,7 @@
 import { majoritySize } from './members.ts';
 import type { Configuration, LogIndex, NodeId } from './replica.ts';
 
-export type VoteResult = 'won' | 'lost' | 'pending';
+type VoteResult = 'won' | 'lost' | 'pending';
 
 /**
  * Returns whether an election is won, lost or pending. `votes` maps each voter to true if it granted its vote

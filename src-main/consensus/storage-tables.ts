@@ -4,7 +4,7 @@
  */
 import type { ProtocolId } from './protocols.ts';
 
-export interface StorageTable {
+interface StorageTable {
   readonly name: string;
   /**
    * If true, the table's keys must be consecutive, starting from the log start recorded in row `snapshot/0`.

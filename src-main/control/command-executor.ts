@@ -53,7 +53,7 @@ export interface CommandParametersOmittedFromTrace {
 }
 
 /** The origin of a command and how long the caller waits for it. */
-export interface CommandCaller extends Omit<CommandContext, 'cause'> {
+interface CommandCaller extends Omit<CommandContext, 'cause'> {
   /** The source of the command, as recorded in the trace: for example `window` (the UI) or `scenario`. */
   readonly origin: string;
   readonly unrecorded?: CommandParametersOmittedFromTrace;

@@ -18,7 +18,7 @@ const SUBSCRIPTIONS_MAX = 64;
  * The backend and desktop services that the IPC layer exposes to the UI. The backend validates every call
  * against its schema.
  */
-export interface DesktopServices {
+interface DesktopServices {
   /** Calls an API method and returns the result as JSON text. */
   call(method: unknown, params: unknown): Promise<string>;
   subscribe(

@@ -1,7 +1,7 @@
 /** The application menu. It does not bind the keyboard shortcuts that the UI handles itself. */
 import { Menu, type MenuItemConstructorOptions } from 'electron';
 
-export interface MenuActions {
+interface MenuActions {
   openTrace(): void;
   showFolder(): void;
   showLogs(): void;

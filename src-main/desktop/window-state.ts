@@ -17,8 +17,8 @@ const shape = z.object({
   background: z.string().regex(/^#[0-9a-f]{6}$/),
 });
 
-export type WindowState = z.infer<typeof shape>;
-export type Rectangle = WindowState['bounds'];
+type WindowState = z.infer<typeof shape>;
+type Rectangle = WindowState['bounds'];
 
 /**
  * Returns the saved state, or undefined if it is missing or unreadable. The window then opens with its

@@ -17,7 +17,7 @@ import type { InputFile } from '../formats/files/input-file.ts';
 import { ExchangeError, UnrelatedFilesError } from '../formats/files/output-file.ts';
 import { containsServerLog, SERVER_LOGS } from '../server-logs/reading/scan-file.ts';
 
-export interface SelectedInputs {
+interface SelectedInputs {
   readonly format: ImportFormat;
   readonly inputs: readonly [InputFile, ...InputFile[]];
   /** The server logs to import together with a history. */

@@ -48,7 +48,7 @@ export function getExerciseSystem({ setup }: Pick<Exercise, 'setup'>): string | 
 }
 
 /** Returns the selected planted bug, or undefined if the exercise has none. */
-export function getSelectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
+function getSelectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
   return bugs?.[drawn - 1]?.bug;
 }
 

@@ -147,7 +147,7 @@ export function selectPlantedBug(exercise: Exercise, number: number): Exercise {
 }
 
 /** Reads an exercise file. Throws {@link FileError} with the file, line and column. */
-export function readExercise(file: string): Exercise {
+function readExercise(file: string): Exercise {
   return parseExercise(file, readText(file));
 }
 

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../trace/model/events.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-export interface LegacyEventDescription {
+interface LegacyEventDescription {
   /** The part that is generated from the event's fields. */
   readonly head: string;
   /**

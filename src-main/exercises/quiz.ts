@@ -25,7 +25,7 @@ export const quizSchema = z.strictObject({
       error: 'exactly one choice must have "right: true"',
     }),
 });
-export type Quiz = z.infer<typeof quizSchema>;
+type Quiz = z.infer<typeof quizSchema>;
 
 /** Returns the position of the correct choice in the file, starting at 1. */
 export function getRightChoice({ choices }: Quiz): number {

@@ -29,14 +29,14 @@ interface RunLocation {
   cleanUp(failure?: string): void;
 }
 
-export interface ScriptedAttemptOptions {
+interface ScriptedAttemptOptions {
   readonly engine: ScenarioEngine;
   readonly seed: number;
   readonly place: (runId: string) => RunLocation;
   readonly signal?: AbortSignal;
 }
 
-export interface RecordedAttemptResult extends ScriptResult {
+interface RecordedAttemptResult extends ScriptResult {
   readonly runId: string;
   readonly seed: number;
   readonly trace: string;

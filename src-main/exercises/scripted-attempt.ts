@@ -25,7 +25,7 @@ export interface AttemptScript {
 }
 
 export const SOLUTION_SCRIPT_NAME = 'solution';
-export const IDLE_SCRIPT_NAME = 'nothing';
+const IDLE_SCRIPT_NAME = 'nothing';
 /** The name of the script that runs the solution and then the bonus steps. */
 export const BONUS_SCRIPT_NAME = 'bonus';
 
@@ -91,7 +91,7 @@ export type ScriptedAttemptRunner = (
 ) => Promise<ScriptResult>;
 
 /** The inputs for running a script, with or without recording. */
-export type ScriptedAttemptPlan = Pick<VirtualTimeScenarioPlan, 'scenario' | 'options' | 'seed' | 'bug'> &
+type ScriptedAttemptPlan = Pick<VirtualTimeScenarioPlan, 'scenario' | 'options' | 'seed' | 'bug'> &
   Pick<ClusterSetup, 'system' | 'profile' | 'protocol'>;
 
 /**

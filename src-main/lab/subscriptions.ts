@@ -11,7 +11,7 @@ import { SnapshotStream, type SnapshotThrottleFunction } from './stream.ts';
 import type { TraceCheckManager } from './traces/trace-checks.ts';
 import type { ImportExportManager } from './files/transfers.ts';
 
-export interface SubscriptionServices {
+interface SubscriptionServices {
   readonly runs: RunManager;
   readonly checks: TraceCheckManager;
   readonly transfers: ImportExportManager;
@@ -22,7 +22,7 @@ export interface SubscriptionServices {
 }
 
 /** A UI client that has subscribed to a stream. */
-export interface UpdateSubscriber {
+interface UpdateSubscriber {
   /** Sends a snapshot, and resolves once the UI has received it. */
   readonly push: (snapshot: unknown) => Promise<void>;
   /** Called with the reason when the stream ends. */

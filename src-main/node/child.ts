@@ -5,7 +5,7 @@
 import { connectToSupervisor } from '../runtime/forked.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 
-export interface ChildShutdownHooks {
+interface ChildShutdownHooks {
   /**
    * Called when the parent process has exited or sent a termination signal. It must finish quickly, and the
    * process exits when it returns.
@@ -20,7 +20,7 @@ interface Failed {
   readonly error: string;
 }
 
-export interface ParentChannel<Message> {
+interface ParentChannel<Message> {
   say(message: Message): void;
   /** Reports the error to the parent process and exits with code 1. */
   fail(error: unknown): void;

@@ -4,7 +4,7 @@ import { SupervisedChildProcess, type ChildExit, type ChildProcessLaunchOptions 
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { ChildProcessReaper } from './reaper.ts';
 
-export interface ChildTaskOptions<In> extends Omit<ChildProcessLaunchOptions, 'heapMibMax'> {
+interface ChildTaskOptions<In> extends Omit<ChildProcessLaunchOptions, 'heapMibMax'> {
   /** The process is killed if it exceeds a limit. */
   readonly limits?: (ProcessLimits & { readonly heapMibMax?: number }) | undefined;
   /** The process is killed after this time. Unlike `limits`, this does not poll the process. */

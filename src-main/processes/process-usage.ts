@@ -1,7 +1,7 @@
 /** Reads the CPU and memory use of a process, where the system reports it. */
 import { readFileSync } from 'node:fs';
 
-export interface ProcessUsage {
+interface ProcessUsage {
   /** The user and system time since the process started. */
   cpuMs: number;
   rssBytes: number;

@@ -16,7 +16,7 @@ import { loadReplayHelp } from './replay-help.ts';
 /** The size limit of a page. A page of this size needs about 500 MB of the browser's memory. */
 export const REPLAY_PAGE_BYTES_MAX = 25e6;
 
-export interface ReplayPageInput {
+interface ReplayPageInput {
   /** The content of a `.qlab.gz` file in the current version of the file format. */
   readonly compactTrace: Uint8Array;
   /** The `info` of that trace. For a redacted page, this and `check` must come from the redacted copy. */

@@ -24,7 +24,7 @@ import { formatUtcTime } from '../text/utc-time.ts';
 import type { ReportCheckResult, ReportContext } from './report-context.ts';
 import { gatherReportFindings, type ReportFinding } from './report-findings.ts';
 
-export interface ReportOptions {
+interface ReportOptions {
   readonly sections: ReadonlySet<ReportSection>;
   /** True if the trace is a redacted copy. The report says so, and has no links, because the copy has a new id. */
   readonly redacted: boolean;

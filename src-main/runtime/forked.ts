@@ -5,7 +5,7 @@
 import module from 'node:module';
 import { getErrorMessage } from './error-message.ts';
 
-export interface SupervisorChannel<Message> {
+interface SupervisorChannel<Message> {
   /**
    * Sends a message, or silently does nothing if the parent process has exited. The `then` callback runs once
    * the message is sent.

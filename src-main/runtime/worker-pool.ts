@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 
-export interface WorkerPoolPlan<Task, Result> {
+interface WorkerPoolPlan<Task, Result> {
   /** Names the workers in error messages. */
   readonly name: string;
   /** The workers' entry is `worker.ts` in `folder` in the sources, and `<bundled>.js` in a build. */

@@ -29,7 +29,7 @@ export interface ClusterSetup {
 }
 
 /** A system, protocol or profile to use instead of the one in the scenario. */
-export interface SetupOverrides {
+interface SetupOverrides {
   readonly system?: string | undefined;
   readonly protocol?: ProtocolId | undefined;
   readonly profile?: string | undefined;

@@ -120,7 +120,7 @@ export interface ScenarioResult {
 export type ScenarioEngine = 'process' | 'simulation';
 export const ENGINES: readonly ScenarioEngine[] = ['process', 'simulation'];
 
-export interface FinishedScenarioRun {
+interface FinishedScenarioRun {
   readonly scenario: Scenario;
   readonly traceFile: string;
   readonly engine: ScenarioEngine;

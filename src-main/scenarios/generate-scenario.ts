@@ -25,7 +25,7 @@ export const REQUIRED_EVENT_KINDS = [
   ...TRACKED_EVENT_KINDS,
 ] as const;
 
-export interface RecordedRunInput {
+interface RecordedRunInput {
   readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed' | 'zones'>;
   /** The protocol of the recorded run. Set only if it differs from the protocol of the run's profile. */
   readonly protocol?: string;

@@ -10,7 +10,7 @@ import { SYSTEM_NAME_KEY, type RunSystem } from '../trace/model/coverage/run-sys
 import type { RunHeader } from '../trace/trace-messages.ts';
 import { createInitialNodeIds, type FirstNode } from './language/names.ts';
 
-export interface RunHeaderInput {
+interface RunHeaderInput {
   title: string;
   /** Defaults to Raft. */
   protocol?: ProtocolId;

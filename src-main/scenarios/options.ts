@@ -22,7 +22,7 @@ export function applyOptionOverrides(
 }
 
 /** The result of converting options from one protocol to another. */
-export interface ConvertedOptions {
+interface ConvertedOptions {
   readonly options: ProtocolOptions;
   /**
    * The options that were dropped because the target protocol does not have them. Only options with a
@@ -94,7 +94,7 @@ export function omitDefaultOptions(options: object, base: ProtocolOptions): obje
 /**
  * Explains why a set of options is invalid or unsafe. `option` is the option that the error should point to.
  */
-export interface OptionsProblem {
+interface OptionsProblem {
   readonly option: string;
   readonly text: string;
 }

@@ -125,7 +125,7 @@ export function listProfiles(): Profile[] {
 }
 
 /** A profile whose options have been converted for a specific protocol. */
-export interface ResolvedProfile extends Profile {
+interface ResolvedProfile extends Profile {
   /** The profile's options that were dropped because the selected protocol does not have them. */
   leftOut: readonly string[];
 }

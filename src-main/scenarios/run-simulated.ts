@@ -57,7 +57,7 @@ export type SimulatedRunOptions = Pick<
 };
 
 /** A simulated run whose trace has been written but not yet evaluated. */
-export interface SimulatedTrace {
+interface SimulatedTrace {
   readonly traceFile: string;
   /** The last scenario that ran. A fork can replace the original one. */
   readonly scenario: Scenario;

@@ -18,7 +18,7 @@ export interface ImportNote {
   readonly toUs?: number;
 }
 
-export interface ImportNotesInput extends ClusterMembers {
+interface ImportNotesInput extends ClusterMembers {
   readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   readonly holes: readonly LogGap[];

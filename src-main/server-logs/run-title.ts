@@ -4,7 +4,7 @@ const NAME_CHARS_MAX = 60;
 /** Longer lists of members, such as hexadecimal ids or host names, do not fit in the window's header. */
 const MEMBERS_CHARS_MAX = 30;
 
-export interface RunTitleParts {
+interface RunTitleParts {
   /** The name of the Raft group, if the logs hold several. */
   readonly group: string | undefined;
   /** The system that wrote each file. */

@@ -7,7 +7,7 @@ import type { SimulationViolation } from './engine/finding.ts';
 import { runSchedule } from './run.ts';
 import type { ScheduleAction, ClientPlan, LinkQuality, PlannedCall, Schedule } from './schedule/schedule.ts';
 
-export interface ShrinkResult {
+interface ShrinkResult {
   readonly schedule: Schedule;
   readonly finding: SimulationViolation;
   /** The number of schedules that were run while shrinking. */

@@ -27,7 +27,7 @@ export interface QueryableNodeState {
 }
 
 /** A member's process, which can be stopped and started again. */
-export interface MemberProcess extends QueryableNodeState {
+interface MemberProcess extends QueryableNodeState {
   readonly pid: number | undefined;
   readonly incarnation: number;
   /** True if the member was removed from the cluster and is not started again. */

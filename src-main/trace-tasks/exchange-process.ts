@@ -60,7 +60,7 @@ export const EXPORT_LIMITS: ImportExportLimits = {
   rssBytesMax: 1_536 * 2 ** 20,
 };
 
-export const CANCELLED = 'Cancelled. Nothing was written.';
+const CANCELLED = 'Cancelled. Nothing was written.';
 
 export function startExport(
   options: Omit<ExportOptions, 'part'>,

@@ -9,7 +9,7 @@ import type { MessageFromReader, MessageToReader } from '../trace/trace-messages
 import { getMigrationLimits } from './migration.ts';
 import { getTraceOpenLimits, readFileBytes, type TraceReaderOptions } from './reader-process.ts';
 
-export interface SqlQueryOptions extends TraceReaderOptions {
+interface SqlQueryOptions extends TraceReaderOptions {
   rowsMax?: number;
   msMax?: number;
   /** Cancels the query. */

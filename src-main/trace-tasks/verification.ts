@@ -7,7 +7,7 @@ import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import { readProcessUsage } from '../processes/process-usage.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
-export interface VerificationProgress {
+interface VerificationProgress {
   /** The fraction that is done, from 0 to 1. */
   share: number;
   bytes: number;

@@ -12,7 +12,7 @@ export interface HashedEntry extends Entry {
   readonly hash: ChainHash;
 }
 
-export interface EntryTreeNode extends HashedEntry {
+interface EntryTreeNode extends HashedEntry {
   readonly before: EntryTreeNode | undefined;
 }
 

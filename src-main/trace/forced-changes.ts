@@ -3,7 +3,7 @@ import type { LogIndex, NodeId } from '../consensus/replica.ts';
 import type { Nanoseconds } from './model/events.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
-export interface ForcedChange {
+interface ForcedChange {
   readonly atNs: Nanoseconds;
   readonly survivor: NodeId;
   /** The last entry that the new cluster took over. */

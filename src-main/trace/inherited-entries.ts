@@ -7,7 +7,7 @@ import { collectLogEndingAt, expandEntryBatch, LogEntryTree } from './entry-tree
 import type { EventPayload, TraceEvent } from './model/events.ts';
 import { parseRecordedCommand, type CommittedPrefix } from './model/commands/parse-recorded-command.ts';
 
-export interface ForkInitialKeyValueState {
+interface ForkInitialKeyValueState {
   /** The key-value state after applying the committed entries. */
   readonly pairs: ReadonlyMap<string, string>;
   /** The operations that were in a log but not committed. They may or may not be committed later. */

@@ -4,7 +4,7 @@ import Database from 'better-sqlite3';
 export type SqliteDatabase = Database.Database;
 export type SqliteStatement = Database.Statement;
 
-export interface OpenDatabaseOptions {
+interface OpenDatabaseOptions {
   /** Opens an existing file without write access. */
   readonly?: boolean;
   /** How long a statement waits for another connection's lock. */

@@ -138,14 +138,14 @@ export type MessageFromRecorder =
   | { kind: 'closed'; events: number; gaps: number }
   | { kind: 'failed'; error: string };
 
-export interface ReaderStartMessage {
+interface ReaderStartMessage {
   kind: 'start';
   traceFile: string;
   /** True if the trace is external and therefore untrusted. */
   foreign?: boolean;
 }
 /** Sent instead of `start` to verify the whole file, report the result and exit. */
-export interface ReaderVerifyMessage {
+interface ReaderVerifyMessage {
   kind: 'verify';
   traceFile: string;
   part: VerificationScope;

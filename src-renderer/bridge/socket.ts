@@ -19,7 +19,7 @@ export interface WebSocketLike {
   onmessage: ((message: { data: unknown }) => void) | null;
 }
 
-export interface SocketEnvironment {
+interface SocketEnvironment {
   openSocket(): WebSocketLike;
   upload(files: readonly BrowserFile[]): Promise<unknown>;
   /**

@@ -2,7 +2,7 @@
 
 const MODIFIERS = new Set(['Control', 'Shift', 'Alt', 'Meta']);
 
-export interface KeyPress {
+interface KeyPress {
   key: string;
   ctrlKey: boolean;
   metaKey: boolean;

@@ -8,7 +8,7 @@ import { useAppearanceStore } from '../stores/appearance.ts';
  * The size of a drawing in logical pixels. One rem is always 16 logical pixels, so drawings scale
  * automatically with the UI.
  */
-export interface CanvasSize {
+interface CanvasSize {
   readonly widthPx: number;
   readonly heightPx: number;
 }

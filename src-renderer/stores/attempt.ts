@@ -2,7 +2,7 @@ import { ref, type Ref } from 'vue';
 import { formatError } from '../../src-main/explain/wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 
-export interface ActionRunner {
+interface ActionRunner {
   /**
    * The error message of the last action that was run. It is also shown as a status message, and remains
    * until the next action.

@@ -13,7 +13,7 @@ const LIVE_FRAME_MS_MIN = 30;
 const FRAME_MS_MIN = 10;
 
 /** A time range of the run that is played back at a speed of its own, such as an election in slow motion. */
-export interface TimeRangeReplay {
+interface TimeRangeReplay {
   /**
    * The replay ends when the cursor leaves the range from `sinceNs` to `untilNs`. Playback starts at
    * `fromNs`.

@@ -5,10 +5,10 @@
 import { EVENT_KINDS, MESSAGE_TYPES, getMessageGroups, getVocabulary } from '../../src-main/api/index.ts';
 import type { EventKind, MessageDeliveryOutcome, NodeId, TimelineFilter } from '../../src-main/api/index.ts';
 
-export type ParsedFilter = { filter: TimelineFilter; error: null } | { filter: null; error: string };
+type ParsedFilter = { filter: TimelineFilter; error: null } | { filter: null; error: string };
 
 /** The facts about a run that a filter is validated against. */
-export interface FilterContext {
+interface FilterContext {
   nodes: readonly NodeId[];
   /**
    * The run's protocol. With Raft, message type names in the filter are validated. With any other protocol,

@@ -8,7 +8,7 @@ import { makeStoreAppWide } from './scope.ts';
  * Identifies the event that each of two compared runs is aligned on. `a` is the open run. Null selects the
  * default alignment.
  */
-export type AlignmentEventKeys = Record<'a' | 'b', string | null>;
+type AlignmentEventKeys = Record<'a' | 'b', string | null>;
 
 /**
  * The state of the Compare view that appears in the URL: which run is compared with the open run, and how the

@@ -5,7 +5,7 @@ export type PlaybackDirection = 1 | -1;
 /** The playback speeds, fastest first. 1 is real time, and 1/200 is 200 times slower. */
 export const PLAYBACK_SPEEDS = [100, 10, 1, 1 / 10, 1 / 50, 1 / 200, 1 / 1_000, 1 / 10_000] as const;
 
-export interface PlaybackFrameInput {
+interface PlaybackFrameInput {
   atNs: Nanoseconds;
   rate: number;
   direction: PlaybackDirection;

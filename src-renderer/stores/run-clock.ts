@@ -6,7 +6,7 @@ import { useRunStore } from './run.ts';
 const DAY_NS = 86_400e9;
 
 /** Formats a time in the run, by default with three significant digits, or a time of day to the second. */
-export type TimestampFormatter = (atNs: number, precision?: TimePrecision) => string;
+type TimestampFormatter = (atNs: number, precision?: TimePrecision) => string;
 
 /**
  * Returns a timestamp formatter: the time of day for imported server logs, and otherwise the time since the

@@ -5,11 +5,11 @@ import { isRecord, type RecordingLimitOptions } from '../../src-main/api/index.t
 import { useBridge } from './bridge.ts';
 import { makeStoreAppWide } from './scope.ts';
 
-export type Theme = 'dark' | 'light' | 'system';
-export type UiDensity = 'normal' | 'projector';
-export type MotionPreference = 'system' | 'reduced';
+type Theme = 'dark' | 'light' | 'system';
+type UiDensity = 'normal' | 'projector';
+type MotionPreference = 'system' | 'reduced';
 
-export interface Settings {
+interface Settings {
   theme: Theme;
   density: UiDensity;
   motion: MotionPreference;

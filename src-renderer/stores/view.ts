@@ -13,7 +13,7 @@ export const RUN_VIEWS = [
   'query',
 ] as const;
 /** The pages of Learn. */
-export const LEARN_VIEWS = ['exercises', 'incidents', 'stages'] as const;
+const LEARN_VIEWS = ['exercises', 'incidents', 'stages'] as const;
 export type ViewName =
   | 'home'
   | 'experiments'

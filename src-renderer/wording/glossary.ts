@@ -1,6 +1,6 @@
 /** Finds the glossary's consensus terms in plain text. */
 
-export interface GlossaryEntry {
+interface GlossaryEntry {
   readonly term: string;
   readonly definition: string;
   /** The spellings that refer to this entry, in lowercase: the term, its other forms and their plurals. */
@@ -8,7 +8,7 @@ export interface GlossaryEntry {
 }
 
 /** A piece of text. `entry` is set if the piece is the first use of a term. */
-export interface GlossaryTextPart {
+interface GlossaryTextPart {
   readonly text: string;
   readonly entry?: GlossaryEntry;
 }

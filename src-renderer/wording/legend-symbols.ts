@@ -28,7 +28,7 @@ interface LegendItem {
 }
 
 /** A symbol that the legend can draw. */
-export interface LegendSymbol extends LegendItem {
+interface LegendSymbol extends LegendItem {
   readonly tone: string;
   readonly path: string;
   /**

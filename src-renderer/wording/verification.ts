@@ -3,7 +3,7 @@ import type { TraceVerificationStatus } from '../../src-main/api/index.ts';
 import { formatWholePercent } from '../../src-main/api/index.ts';
 import { bytes } from '../../src-main/explain/wording/format.ts';
 
-export interface VerificationNotice {
+interface VerificationNotice {
   text: string;
   title: string;
   tone: string;

@@ -6,7 +6,7 @@ import { loadavg } from 'node:os';
 const TICKS_PER_S = 100;
 
 /** The CPU time used so far, in clock ticks, by each group of processes and by the whole machine. */
-export interface CpuReading {
+interface CpuReading {
   readonly atMs: number;
   readonly ticks: ReadonlyMap<string, number>;
   readonly machine: number;

@@ -9,7 +9,7 @@ import { launchDesktop, type LabWindow } from '../e2e/harness/launch.ts';
 import { descendants, type Groups } from './cpu.ts';
 import type { QueryTrace } from './operations.ts';
 
-export interface DesktopRun {
+interface DesktopRun {
   readonly window: LabWindow;
   readonly runId: string;
   show(view: 'cluster' | 'timeline' | 'latency'): Promise<void>;

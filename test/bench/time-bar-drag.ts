@@ -1,7 +1,7 @@
 /** Drags the handle of the time bar on every frame, and records how the handle and the view keep up. */
 import type { Page } from 'playwright';
 
-export interface RecordedDrag {
+interface RecordedDrag {
   /** The intervals between consecutive animation frames. */
   readonly intervalsMs: readonly number[];
   /** The greatest distance between the handle and the pointer, one frame after a move. */

@@ -14,7 +14,7 @@ import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.t
 const root = path.resolve(import.meta.dirname, '../..');
 const PACKED_BYTES_MAX = 400_000;
 
-export interface Recording<T> {
+interface Recording<T> {
   readonly runId: string;
   /** The result of `prepare`. */
   readonly story: T;

@@ -21,7 +21,7 @@ const SCHEMAS = {
   tour: buildTourJsonSchema,
   fields: buildFieldsJsonSchema,
 } as const;
-export type SchemaName = keyof typeof SCHEMAS;
+type SchemaName = keyof typeof SCHEMAS;
 
 function fileOf(name: SchemaName): string {
   return path.resolve(import.meta.dirname, `../../resources/schemas/${name}.schema.json`);

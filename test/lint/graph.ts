@@ -4,7 +4,7 @@ import path from 'node:path';
 import { builtinModules } from 'node:module';
 import { parseSync } from 'vite';
 
-export interface ImportFound {
+interface ImportFound {
   /** The specifier as written, except that Node's built-in modules always have the `node:` prefix. */
   readonly source: string;
   /** The imported file, relative to the repository root and with forward slashes. Undefined for a package. */

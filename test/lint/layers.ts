@@ -7,7 +7,7 @@
  * A folder with its own import rules. The longest matching path wins, so `trace/model` is separate from
  * `trace`.
  */
-export interface Layer {
+interface Layer {
   /** The path relative to the repository root, with forward slashes. */
   readonly path: string;
   /** Paths of the layers that may be imported, besides the layer itself. */

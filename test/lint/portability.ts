@@ -9,7 +9,7 @@ import { importsOf } from './graph.ts';
 
 const PLATFORMS = ['darwin', 'win32'];
 
-export interface PlatformNeed {
+interface PlatformNeed {
   readonly what: string;
   /** The platforms that reach the code and lack what it needs. */
   readonly failsOn: readonly string[];

@@ -10,8 +10,8 @@ import { findDependents } from './dependents.ts';
 export type Suite = 'quick' | 'slow' | 'full';
 
 /** The stages that run tests. Each is also a folder under `test`. */
-export const TEST_STAGES = ['unit', 'cluster', 'package', 'e2e'] as const;
-export const CHECK_STAGES = ['types', 'lint'] as const;
+const TEST_STAGES = ['unit', 'cluster', 'package', 'e2e'] as const;
+const CHECK_STAGES = ['types', 'lint'] as const;
 
 export type TestStage = (typeof TEST_STAGES)[number];
 export type CheckStage = (typeof CHECK_STAGES)[number];

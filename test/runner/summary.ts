@@ -6,7 +6,7 @@ export const SKIP_POLICIES = ['anything', 'platform', 'nothing'] as const;
 export type SkipPolicy = (typeof SKIP_POLICIES)[number];
 
 /** `partial` means that some tests were skipped, `skipped` that all were. */
-export type State = 'passed' | 'partial' | 'skipped' | 'failed';
+type State = 'passed' | 'partial' | 'skipped' | 'failed';
 
 export interface Outcome {
   readonly stage: string;

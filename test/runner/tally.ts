@@ -4,7 +4,7 @@ import type { Reporter, TestModule } from 'vitest/node';
 import type { Durations } from './durations.ts';
 import type {} from './missing.ts';
 
-export interface Entry {
+interface Entry {
   readonly file: string;
   /** The full name of the test or group. Empty for an error of the whole file. */
   readonly name: string;

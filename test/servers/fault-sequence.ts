@@ -16,7 +16,7 @@ export interface InjectedFaults {
   readonly outages: string[];
 }
 
-export interface LeaderLoss {
+interface LeaderLoss {
   readonly what: string;
   /** The term of the lost leader. */
   readonly term: number;

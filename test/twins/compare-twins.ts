@@ -2,7 +2,7 @@
 import { withGeneratedRun, type RunId } from './generate-run.ts';
 import { Comparisons, type Twin } from './twin.ts';
 
-export interface RunComparison {
+interface RunComparison {
   /** The run's protocol, planted bug, size and violations, in one line. */
   readonly description: string;
   /** The number of comparisons that each twin made, and its time in milliseconds. */

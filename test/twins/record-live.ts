@@ -10,7 +10,7 @@ import { SpoolWriter } from '../../src-main/trace/spool/writer.ts';
 import type { GeneratedRun } from './generate-run.ts';
 import { Random } from './random.ts';
 
-export interface LiveRecordingOptions extends RecordingOptions {
+interface LiveRecordingOptions extends RecordingOptions {
   readonly listener?: RecordingListener;
   /** Called after each round, while the trace is still being recorded. */
   readonly onRound: (recording: TraceRecording, spoolFolder: string) => void;

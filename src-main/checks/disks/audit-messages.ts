@@ -18,7 +18,7 @@ export interface AuditRequest {
 }
 
 /** A summary of a node's disk. */
-export interface DiskContents {
+interface DiskContents {
   node: NodeId;
   /** The index of the latest snapshot, or null if there is none. */
   snapshot: LogIndex | null;

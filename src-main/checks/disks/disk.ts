@@ -68,7 +68,7 @@ export interface LogDatabaseContents {
   readonly rows: readonly { readonly index: LogIndex; readonly value: Omit<Entry, 'index'> }[];
 }
 
-export interface StateDatabaseContents {
+interface StateDatabaseContents {
   readonly applied: LogIndex;
   readonly pairs: ReadonlyMap<string, string>;
 }

@@ -35,7 +35,7 @@ export const HISTORY_FORMAT_DESCRIPTIONS: Readonly<Record<HistoryFormat, string>
     'the `operations.json` files of etcd’s robustness tests; pass the folder that contains `client-1` and the other clients',
 };
 
-export interface ClientHistory {
+interface ClientHistory {
   /** The calls, in invocation order. */
   readonly calls: readonly HistoryCall[];
   /** The path of the history file, or of the first file if there are several. */

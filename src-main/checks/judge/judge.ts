@@ -51,7 +51,7 @@ interface KeyHistory {
   readonly operations: readonly Operation[];
 }
 
-export type CheckedObject = KeyHistory & KeySearchResult;
+type CheckedObject = KeyHistory & KeySearchResult;
 
 export interface LinearizabilityResult {
   readonly verdict: SearchVerdict;

@@ -31,7 +31,7 @@ import { explainCoverageGap, describeMissingEvidence } from './rule-needs.ts';
 import type { RuleHandlers, ProtocolSettings, InvariantRule, RuleContext } from './rule.ts';
 import type { StaleReadStatistics } from './staleness.ts';
 
-export interface InvariantCheckerOptions {
+interface InvariantCheckerOptions {
   readonly facts: ProtocolSettings;
   /**
    * The rules to check. By default, these are all rules that apply to the protocol settings (`facts`), plus

@@ -11,7 +11,7 @@ import { LogTermRanges, UNKNOWN_TERM, findFirstTermMismatch } from './log-runs.t
 import type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
 /** Two different entries committed at one index. */
-export interface CommitConflict {
+interface CommitConflict {
   readonly index: LogIndex;
   /** The term of the entry that was committed first. `otherTerm` is the term of the conflicting entry. */
   readonly term: Term;

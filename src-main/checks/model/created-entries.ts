@@ -11,7 +11,7 @@ export interface CreatedEntry {
 }
 
 /** A batch of entries created by one event. */
-export interface EntryBatch {
+interface EntryBatch {
   readonly first: LogIndex;
   readonly last: LogIndex;
   readonly term: Term;

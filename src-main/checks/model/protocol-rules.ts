@@ -22,7 +22,7 @@ import { SafeValueRule } from './paxos/safe-value.ts';
 import type { KeyValueReplayer } from './replayed-values.ts';
 import type { InvariantRule, RuleContext } from './rule.ts';
 
-export interface ProtocolInvariantSet {
+interface ProtocolInvariantSet {
   /**
    * Creates the protocol's safety rules. The stale-read and liveness rules apply to every protocol and are
    * not included.

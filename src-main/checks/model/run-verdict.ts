@@ -25,7 +25,7 @@ export interface RunVerdict {
 }
 
 /** What decides whether an unknown rule keeps a run from passing. */
-export type VerdictContext = Pick<TraceCheckResult, 'coverage' | 'system' | 'gaps' | 'groups'>;
+type VerdictContext = Pick<TraceCheckResult, 'coverage' | 'system' | 'gaps' | 'groups'>;
 
 export const SEARCH_VERDICTS = {
   holds: 'linearizable',

@@ -38,9 +38,7 @@ import { readRunSystem } from '../../trace/model/coverage/run-system.ts';
 import { readGroupTally } from '../../trace/reader/read-groups.ts';
 import { readRunJsonColumn } from '../../trace/run-row.ts';
 
-export type { TraceCheckResult } from '../model/verdict.ts';
-
-export interface CheckOptions {
+interface CheckOptions {
   /** True for an external trace, whose contents are not trusted. */
   readonly foreign?: boolean;
   readonly limits?: SearchLimits;

@@ -24,7 +24,7 @@ import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 
-export interface ClaimsFlags {
+interface ClaimsFlags {
   engine?: string;
   system?: string;
   without?: string;

@@ -47,7 +47,7 @@ import {
 import type { BasicPaxosState } from './state.ts';
 
 /** The configuration of a new replica. Omitted options use their defaults. */
-export type BasicPaxosConfig = ReplicaConfig<BasicPaxosOptionsInput, BasicPaxosBug>;
+type BasicPaxosConfig = ReplicaConfig<BasicPaxosOptionsInput, BasicPaxosBug>;
 
 /**
  * Creates a replica and restores its persisted promises.

@@ -36,7 +36,7 @@ export interface BallotAttempt {
 }
 
 /** A client command that is not yet known to be chosen. */
-export interface QueuedCommand {
+interface QueuedCommand {
   readonly proposal: Proposal;
   /** True once the command has been proposed, so other nodes may have accepted it. */
   proposed: boolean;

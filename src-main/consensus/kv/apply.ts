@@ -24,7 +24,7 @@ export interface KeyWrite {
   readonly value: string | null;
 }
 
-export interface CommandOutcome {
+interface CommandOutcome {
   readonly result: KeyValueResult;
   /** The key changes, which must be stored in the same transaction as the applied index. */
   readonly writes: readonly KeyWrite[];

@@ -13,7 +13,7 @@ export type KeyValueCommand =
 export type WriteCommand = Exclude<KeyValueCommand, { op: 'get' }>;
 
 /** The error for text that is not a valid command. */
-export interface CommandDecodeFailure {
+interface CommandDecodeFailure {
   readonly error: string;
 }
 
@@ -72,7 +72,7 @@ export function readInternalEntryName(text: string): string | undefined {
 }
 
 /** A log entry of a user's program. `text` is its JSON with sorted keys, and `name` is shown to users. */
-export interface ProgramEntry {
+interface ProgramEntry {
   readonly name: string;
   readonly text: string;
 }

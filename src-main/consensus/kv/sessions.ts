@@ -10,7 +10,7 @@ import { decodeCommand, isCommandDecodeFailure } from './command.ts';
 /** The number of operations remembered per client. */
 export const MAX_OPERATIONS_PER_SESSION = 64;
 /** The maximum number of sessions. Beyond it, the least recently used session is evicted. */
-export const SESSIONS_MAX = 65_536;
+const SESSIONS_MAX = 65_536;
 
 /**
  * The cached result of an operation. Null means that the result can be derived from the command text, which

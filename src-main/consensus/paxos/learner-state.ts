@@ -23,7 +23,7 @@ import type { QuorumSizes } from './options.ts';
 import type { Slot, SlotLog } from './slots.ts';
 
 /** A disk write that has been requested but is not yet confirmed as durable. */
-export interface PendingDiskWrite {
+interface PendingDiskWrite {
   readonly id: PersistRequestId;
   /**
    * The slots included in this disk write. Rewriting a slot creates a new object, so comparing object
@@ -43,7 +43,7 @@ export interface IncomingPaxosSnapshot extends IncomingSnapshot {
   readonly mark: PaxosSnapshotMetadata;
 }
 
-export type LearnerOptions = Pick<
+type LearnerOptions = Pick<
   ReplicationOptions,
   | 'electionTimeoutMs'
   | 'heartbeatMs'

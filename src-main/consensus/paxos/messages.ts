@@ -21,7 +21,7 @@ export interface AcceptedEntry extends Entry {
 export type SlotRange = readonly [first: LogIndex, last: LogIndex];
 
 /** Phase 1a: requests a promise for all slots from `from` onwards, or only up to `to` if it is set. */
-export interface PrepareBody {
+interface PrepareBody {
   readonly from: LogIndex;
   readonly to?: LogIndex;
 }
@@ -42,7 +42,7 @@ export interface PromiseBody {
 }
 
 /** Phase 2a: asks an acceptor to accept values. */
-export interface AcceptBody {
+interface AcceptBody {
   /** The values to accept, in slot order. */
   readonly entries: readonly Entry[];
   readonly chosenTo: LogIndex;
@@ -51,7 +51,7 @@ export interface AcceptBody {
 }
 
 /** Phase 2b: acknowledges the slots that an acceptor has accepted. */
-export interface AcceptedBody {
+interface AcceptedBody {
   readonly slots: readonly SlotRange[];
   readonly round: number;
   /**
@@ -61,7 +61,7 @@ export interface AcceptedBody {
   readonly chosenTo?: LogIndex;
 }
 
-export interface RejectBody {
+interface RejectBody {
   /** The type of the rejected message. */
   readonly what: string;
   /** The highest ballot that the sender has promised. */
@@ -69,28 +69,28 @@ export interface RejectBody {
   readonly reason: string;
 }
 
-export interface HeartbeatBody {
+interface HeartbeatBody {
   readonly chosenTo: LogIndex;
   readonly round: number;
 }
 
-export interface HeartbeatReplyBody {
+interface HeartbeatReplyBody {
   readonly round: number;
 }
 
 /** Requests the chosen values from slot `from` onwards. */
-export interface LearnRequestBody {
+interface LearnRequestBody {
   readonly from: LogIndex;
 }
 
-export interface ChosenMessageBody {
+interface ChosenMessageBody {
   /** The chosen values of consecutive slots, without gaps. */
   readonly entries: readonly AcceptedEntry[];
   readonly chosenTo: LogIndex;
 }
 
 /** One chunk of a snapshot, sent to a node that requested compacted slots. */
-export interface InstallSnapshotBody {
+interface InstallSnapshotBody {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   readonly hash: ChainHash;
@@ -111,11 +111,11 @@ export interface InstallSnapshotReplyBody {
   readonly reason?: string;
 }
 
-export interface ReadIndexBody {
+interface ReadIndexBody {
   readonly context: number;
 }
 
-export interface ReadIndexReplyBody {
+interface ReadIndexReplyBody {
   readonly context: number;
   /** The index that must be applied before the read is served, or null if the read cannot be served. */
   readonly index: LogIndex | null;

@@ -119,7 +119,7 @@ export function takePersistRequest(learner: LearnerState): PersistRequest | unde
 }
 
 /** The state that became durable when a disk write, and all writes before it, completed. */
-export interface NewlyPersistedState {
+interface NewlyPersistedState {
   /** The slots that are now durable, excluding any that were overwritten after the write was requested. */
   readonly slots: readonly Slot[];
   /**

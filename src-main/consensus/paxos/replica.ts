@@ -35,8 +35,6 @@ import { handleInstallSnapshot } from './snapshot.ts';
 import type { SlotLog } from './slots.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
-export type { PaxosConfig } from './initial-state.ts';
-
 /**
  * Creates a replica. It starts as a follower with its persisted promise and a running election timer.
  *

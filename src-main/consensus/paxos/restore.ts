@@ -7,7 +7,7 @@ import { isNonNegativeInteger } from './messages.ts';
 import { SlotLog } from './slots.ts';
 import type { PaxosSnapshotMetadata } from './learner-state.ts';
 
-export interface RestoredReplica {
+interface RestoredReplica {
   readonly promise: Term;
   readonly log: SlotLog;
   readonly snapshot: PaxosSnapshotMetadata | null;

@@ -29,13 +29,13 @@ export interface ReportedAcceptedValues {
 }
 
 /** The nodes that accepted a slot in the highest ballot seen for it. */
-export interface AcceptanceTally {
+interface AcceptanceTally {
   readonly ballot: Term;
   readonly by: Set<NodeId>;
 }
 
 /** An Accept that has not been acknowledged yet. */
-export interface InFlightAccept {
+interface InFlightAccept {
   readonly first: LogIndex;
   readonly last: LogIndex;
   readonly weight: number;
@@ -71,7 +71,7 @@ export interface PendingReads extends ReadBatch {
 }
 
 /** Reads that were forwarded to the leader. */
-export interface ForwardedReads {
+interface ForwardedReads {
   readonly context: number;
   readonly ids: readonly ReadId[];
 }

@@ -7,7 +7,7 @@ import { getGuaranteedSupportMs, getTickMs } from './behaviour-options.ts';
 import { validateRaftOptions, type RaftOptions } from './options.ts';
 
 /** New option values for a running Raft replica. */
-export type RaftOptionChanges = OptionUpdates<RaftOptions>;
+type RaftOptionChanges = OptionUpdates<RaftOptions>;
 
 /**
  * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message

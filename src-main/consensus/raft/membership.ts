@@ -213,7 +213,7 @@ export function onConfigurationsCommitted(raft: RaftState, from: LogIndex): void
  * then proposes to end joint consensus if the configuration is joint, or steps down if it is no longer a
  * voter.
  */
-export function finishMembershipChange(raft: RaftState): void {
+function finishMembershipChange(raft: RaftState): void {
   if (raft.role !== 'leader') return;
   const { index, configuration } = raft.configurations[raft.configurations.length - 1]!;
   if (index > raft.commitIndex) return;

@@ -69,7 +69,7 @@ export interface AppendEntriesReplyBody {
 }
 
 /** Sent during a leadership transfer. It tells the target to start an election immediately. */
-export type TimeoutNowBody = Readonly<Record<string, never>>;
+type TimeoutNowBody = Readonly<Record<string, never>>;
 
 /** One chunk of a snapshot (Figure 13). */
 export interface InstallSnapshotBody {

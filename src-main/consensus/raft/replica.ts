@@ -54,8 +54,6 @@ import {
 import { getActiveConfiguration, recordRejection, type RaftState } from './state.ts';
 import { handleTimeoutNow } from './transfer.ts';
 
-export type { RaftConfig } from './initial-state.ts';
-
 export interface RaftStatus extends ReplicaStatus {
   /** The leader's view of each follower. */
   readonly progress: readonly Readonly<ReplicationProgress>[];

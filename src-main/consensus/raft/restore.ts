@@ -5,7 +5,7 @@ import type { LogStart } from '../status.ts';
 import type { RaftLog } from './log.ts';
 import { isEntryKind, isNonNegativeInteger } from './messages.ts';
 
-export interface RestoredReplica {
+interface RestoredReplica {
   readonly term: Term;
   readonly votedFor: NodeId | null;
   readonly snapshot: SnapshotMetadata | null;

@@ -39,7 +39,7 @@ export const BUG_FREE_RAFT_DECISION_LOGIC: RaftDecisionLogic = {
  * Returns the position of the first entry in the message that is not already in the log (Figure 2,
  * AppendEntries steps 3 and 4).
  */
-export function findFirstNewEntry(raft: RaftState, message: AppendEntries): number {
+function findFirstNewEntry(raft: RaftState, message: AppendEntries): number {
   const { log } = raft;
   const { entries } = message.body;
   let at = 0;

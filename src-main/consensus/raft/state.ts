@@ -33,7 +33,7 @@ import type { RaftOptions } from './options.ts';
 import type { ReplicationProgress } from './progress.ts';
 
 /** A disk write that has been requested but is not yet confirmed as durable. */
-export interface PendingDiskWrite {
+interface PendingDiskWrite {
   readonly id: PersistRequestId;
   /**
    * The index up to which the log is durable once this write completes. Truncating the log lowers this index.
@@ -59,12 +59,12 @@ export interface PendingReads extends ReadBatch {
 }
 
 /** Reads that a follower forwarded to the leader. */
-export interface ForwardedReads {
+interface ForwardedReads {
   readonly context: number;
   readonly ids: readonly ReadId[];
 }
 
-export interface LeadershipTransfer {
+interface LeadershipTransfer {
   readonly to: NodeId;
   readonly startedAt: Milliseconds;
   /** True once TimeoutNow has been sent. */

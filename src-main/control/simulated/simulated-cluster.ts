@@ -58,7 +58,7 @@ import { readSimulatedDisk } from './read-simulated-disk.ts';
 import { createStepMode } from './create-step-mode.ts';
 import type { Zones } from '../../trace/model/zones.ts';
 
-export interface SimulatedClusterConfig {
+interface SimulatedClusterConfig {
   readonly nodes: readonly NodeId[];
   readonly protocol: ProtocolId;
   readonly options: ProtocolOptions;
@@ -77,7 +77,7 @@ export interface SimulatedClusterConfig {
   readonly version?: ScheduleVersion | undefined;
 }
 
-export interface SimulatedClusterCallbacks {
+interface SimulatedClusterCallbacks {
   /** With many groups, this receives only what the lab does to the whole cluster. */
   event(event: TraceEvent): void;
   /** Called when a caller that is waiting on the simulated cluster can continue. */

@@ -18,7 +18,7 @@ export type ElectronBinary =
    */
   | { readonly found: false; readonly reason: string; readonly remedy: string };
 
-export interface DownloadLimits {
+interface DownloadLimits {
   /** The timeout for the first byte. If it expires, there is probably no network. */
   readonly firstByteMsMax: number;
   /** The timeout for a download that has started but stalled. */

@@ -18,7 +18,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { LOCAL_ELECTRON_SYNTAX, type LocalElectronArchive } from './local-electron.ts';
 
 /** The platform-specific packaging settings. */
-export interface PlatformPackaging {
+interface PlatformPackaging {
   readonly platform: 'linux' | 'win32' | 'darwin';
   readonly arch: 'x64' | 'arm64';
   /**

@@ -5,7 +5,7 @@ import { formatUtcTime } from '../../text/utc-time.ts';
 import type { TestTimes } from './test-times.ts';
 
 /** A time range in microseconds since 1970. */
-export interface WallClockRange {
+interface WallClockRange {
   readonly fromUs: number;
   readonly toUs: number;
 }

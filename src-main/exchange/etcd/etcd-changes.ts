@@ -4,7 +4,7 @@ import { validateFields } from '../../formats/events/field-schema.ts';
 import { EVENT_FIELD_SCHEMAS } from '../../formats/events/event-field-schemas.ts';
 import { toEtcdId } from '../../formats/etcd-raft/etcd-mapping.ts';
 
-export interface EtcdMembershipChange {
+interface EtcdMembershipChange {
   readonly nid: string;
   readonly action: 'AddNewServer' | 'AddLearner' | 'RemoveServer';
 }

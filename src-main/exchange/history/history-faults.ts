@@ -201,7 +201,7 @@ function wordOf(type: string): string {
  * be a list, a map of results keyed by node, or (for a partition) a map from each node to the senders that it
  * blocks. Returns undefined if the nemesis was left to choose the targets, as with `:majority`.
  */
-export function parseFaultTargets(value: Edn): readonly string[] | undefined {
+function parseFaultTargets(value: Edn): readonly string[] | undefined {
   if (typeof value === 'string') return NODE.test(value) ? [value] : undefined;
   if (value instanceof EdnSet) return parseFaultTargets([...value.items]);
   if (value instanceof Map) return parseFaultTargets([...value.keys()].map(parseMapKey));

@@ -2,7 +2,7 @@
 import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 
-export type VectorClock = ReadonlyMap<SourceId, number>;
+type VectorClock = ReadonlyMap<SourceId, number>;
 
 /**
  * The number of recent events whose vector clocks are kept, in case a later event names one of them as its

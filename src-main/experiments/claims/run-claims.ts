@@ -20,7 +20,7 @@ import { evaluateClaim } from './evaluate-claim.ts';
 import { formatRerunCommand, readClaimReport, writeClaimReport } from './reports.ts';
 import type { ExperimentTrialResults } from './claim-metrics.ts';
 
-export interface ClaimTestOptions {
+interface ClaimTestOptions {
   readonly claims: readonly ClaimFile[];
   /** The output folder, which gets a subfolder for each experiment. */
   readonly folder: string;

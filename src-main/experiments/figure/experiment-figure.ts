@@ -47,7 +47,7 @@ export function chooseFigureKind(points: readonly Labelled[]): ExperimentFigureK
   return points.length <= VISIBLE_CURVES_MAX ? 'cdf' : 'boxes';
 }
 
-export interface FigureSource {
+interface FigureSource {
   readonly results: Pick<ExperimentResults, 'title' | 'measures' | 'engine' | 'systems'>;
   /** The grid points to draw. */
   readonly points: readonly GridPointResults[];

@@ -25,7 +25,7 @@ import {
 import { readMeasuresFromTrace } from './from-trace.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
-export interface MeasureDefinition {
+interface MeasureDefinition {
   readonly id: MeasureId;
   readonly title: string;
   readonly unit: 'ms' | 'count' | 'bytes' | 'per second' | '%';

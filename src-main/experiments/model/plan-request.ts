@@ -42,7 +42,7 @@ export interface EtcdTimers {
 }
 
 /** The factor by which Consul, Nomad and Vault scale all timers of hashicorp/raft. */
-export interface MultiplierTimers {
+interface MultiplierTimers {
   readonly multiplier: number;
 }
 

@@ -14,7 +14,7 @@ export interface FailoverQuantiles {
 }
 
 /** The effect of one stall of the leader's disk. */
-export interface StallEffect {
+interface StallEffect {
   /** The probability that the stall causes an election, from 0 to 1. */
   readonly electionProbability: number;
 }

@@ -15,7 +15,7 @@ export type TrialEngine = 'simulation' | 'process';
 export type ParameterValue = string | number | boolean;
 
 /** The installed program, such as etcd, that ran a trial. */
-export interface TrialSystem {
+interface TrialSystem {
   readonly id: string;
   readonly version: string;
 }
@@ -201,7 +201,7 @@ export const PREDICTED_SPLIT_VOTE_RATE_INFO = {
 } as const;
 
 /** A distribution described by some of its quantiles. */
-export interface QuantileCurve {
+interface QuantileCurve {
   readonly quantiles: readonly { readonly share: number; readonly value: number }[];
   readonly min: number;
   readonly max: number;

@@ -14,7 +14,7 @@ import type { FsyncHistogram } from './scrape.ts';
 import { getHeartbeatMs, getRealSystem, getTimeoutMs } from './timers.ts';
 
 /** The cluster that the experiments run. */
-export interface PlanCluster {
+interface PlanCluster {
   readonly request: PlanRequest;
   readonly layout: Layout;
   readonly roundTrips: readonly ZoneRoundTrip[];

@@ -19,7 +19,7 @@ import { summarizeValues, type TrialOrder } from './simulate.ts';
 import { computeElectionProbability, estimateElections, estimateWriteStallSeconds } from './stalls.ts';
 import { checkTimers, DEFAULT_TIMERS, formatFlags, listTimerSettings } from './timers.ts';
 
-export interface LayoutStudy {
+interface LayoutStudy {
   readonly experiments: readonly PlanExperiment[];
   readonly orders: readonly TrialOrder[];
   /** Returns one row for each timer setting, given the results of the orders. */

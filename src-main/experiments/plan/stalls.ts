@@ -37,7 +37,7 @@ function sumBuckets({ buckets }: FsyncHistogram, weigh: (bucket: FsyncBucket) =>
   return buckets.reduce((sum, bucket) => (bucket.count === 0 ? sum : sum + bucket.count * weigh(bucket)), 0);
 }
 
-export interface ElectionEstimate {
+interface ElectionEstimate {
   /** The upper bound also allows for stalls that are too rare to appear in the histogram. */
   readonly perMonth: PlanRange;
   /** The upper bound from only the fsyncs in the histogram. */

@@ -4,14 +4,14 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 import type { EtcdTimers, PlanRequest, PlanSystem, PlanTimers } from '../model/plan-request.ts';
 
 /** The delays that timers must allow for. */
-export interface Delays {
+interface Delays {
   /** The longest round-trip time between two members. */
   readonly roundTripMs: number;
   /** The median fsync time. */
   readonly fsyncMs: number;
 }
 
-export interface TimerCheck {
+interface TimerCheck {
   /** Why the timers must not be used, as sentences. */
   readonly problems: readonly string[];
   /** False if the system would not start, or could not keep a leader. */

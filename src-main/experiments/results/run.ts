@@ -22,7 +22,7 @@ import { ExperimentResultsDatabase } from './saved-results.ts';
 import { applySelection } from './selection.ts';
 import { loadStoredExperiment } from './stored-experiment.ts';
 
-export interface ExperimentRequestOptions {
+interface ExperimentRequestOptions {
   readonly root: string;
   readonly order: ExperimentRequest;
   readonly signal: AbortSignal;

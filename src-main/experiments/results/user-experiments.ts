@@ -20,7 +20,7 @@ const HASH_CHARS = 8;
 const CLAIMS = 'claims';
 const ENDING = '.yaml';
 
-export interface NamedExperiment {
+interface NamedExperiment {
   readonly experiment: Experiment;
   readonly text: string;
 }

@@ -20,7 +20,7 @@ import {
   type StoredResults,
 } from './stored-shard.ts';
 
-export interface StoredShard extends StoredResults {
+interface StoredShard extends StoredResults {
   readonly asked: ExperimentRunSettings;
   readonly shard: Shard;
 }

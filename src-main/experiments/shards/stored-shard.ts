@@ -24,7 +24,7 @@ const rowSchema = z.object({
 });
 
 /** What all shards of one study have in common. */
-export interface StudyIdentity {
+interface StudyIdentity {
   readonly title: string;
   readonly engine: string;
   readonly seed: number;

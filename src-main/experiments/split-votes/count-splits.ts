@@ -12,7 +12,7 @@ import type { ElectionBatchResult, ElectionBatchRequest } from './split-messages
  * The cluster sizes and latencies to simulate. They range from a fast network to one on which nearly half of
  * the elections end in a split vote.
  */
-export const SPLIT_VOTE_CASES: readonly FirstElectionParameters[] = [
+const SPLIT_VOTE_CASES: readonly FirstElectionParameters[] = [
   { servers: 5, alive: 4, latency: 0.01 },
   { servers: 5, alive: 4, latency: 0.1 },
   { servers: 5, alive: 4, latency: 0.2 },

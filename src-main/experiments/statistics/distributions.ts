@@ -22,7 +22,7 @@ export interface CdfPoint {
   readonly share: number;
 }
 
-export interface KolmogorovSmirnovResult {
+interface KolmogorovSmirnovResult {
   /** The largest distance between the two distribution functions, from 0 to 1. */
   readonly distance: number;
   /** The asymptotic p-value. */
@@ -70,7 +70,7 @@ export function computeDistanceToQuantiles(sorted: ArrayLike<number>, known: rea
   );
 }
 
-export interface MannWhitneyResult {
+interface MannWhitneyResult {
   /**
    * The effect size: the probability that a value from `one` exceeds a value from `other`, with ties counting
    * half. 0.5 means no difference.

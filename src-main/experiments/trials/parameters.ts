@@ -84,7 +84,7 @@ const PLACEHOLDER = /<([a-z][A-Za-z0-9]*(?:\.[A-Za-z0-9]+)*)>/g;
 /** Matches a string that consists of a single placeholder. */
 export const SINGLE_PLACEHOLDER_PATTERN = new RegExp(`^${PLACEHOLDER.source}$`);
 
-export interface UnknownPlaceholder {
+interface UnknownPlaceholder {
   readonly path: readonly (string | number)[];
   readonly message: string;
 }

@@ -52,7 +52,7 @@ export type ExperimentRunSettings = z.infer<typeof experimentRunSettingsSchema>;
  */
 export class ResultsFileError extends Error {}
 
-export interface ResultsMetadata {
+interface ResultsMetadata {
   /** The text of the experiment file. */
   readonly text: string;
   readonly versions: Readonly<Record<string, string>>;

@@ -41,7 +41,7 @@ export function switchExperimentSystem(experiment: Experiment, id: string): Expe
   };
 }
 
-export interface PreparedExperiment {
+interface PreparedExperiment {
   readonly experiment: Experiment;
   /** Sentences about the systems, their profiles, and the options that they do not run with. */
   readonly notes: readonly string[];

@@ -78,7 +78,7 @@ function describe(group: readonly Warning[]): string {
 }
 
 /** Returns the error in quotes after a colon, or an empty string if there is none or it was redacted. */
-export function quoteError(error: string | undefined): string {
+function quoteError(error: string | undefined): string {
   if (error === undefined || error === '' || REDACTED.test(error)) return '';
   return `: “${error.length > ERROR_LENGTH_MAX ? `${error.slice(0, ERROR_LENGTH_MAX - 1)}…` : error}”`;
 }

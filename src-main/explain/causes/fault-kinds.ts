@@ -12,7 +12,7 @@ export type RecordedFault = FaultRow & { readonly started: TraceEvent };
  * What a fault can do to a leader. `down`: it ends or pauses a process. `slows`: it can delay or lose
  * heartbeats, or upset a timer. `none`: it cannot cause an election.
  */
-export type FaultEffect = 'down' | 'slows' | 'none';
+type FaultEffect = 'down' | 'slows' | 'none';
 
 type Row = readonly [kind: CauseKind, effect: FaultEffect, title?: Title];
 
@@ -84,7 +84,7 @@ export function getFaultKind({ type }: FaultRow): CauseKind {
 }
 
 /** Returns the members that each target names: one for a node, two for a link. */
-export function listTargetNodes({ targets }: FaultRow): NodeId[][] {
+function listTargetNodes({ targets }: FaultRow): NodeId[][] {
   return targets.map((target) => (target.includes('>') ? Object.values(parseLinkName(target)) : [target]));
 }
 

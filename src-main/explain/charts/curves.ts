@@ -89,7 +89,7 @@ export function computeLogBinEdges({ min, max }: { min: number; max: number }, b
   return Array.from({ length: bins + 1 }, (_, at) => min * (max / min) ** (at / bins));
 }
 
-export interface HistogramBin {
+interface HistogramBin {
   /** The lower edge, exclusive. */
   readonly from: number;
   readonly to: number;

@@ -18,13 +18,13 @@ import {
 import type { OperationSeries, TimeSeriesPoint } from './operation-series.ts';
 
 /** The texts that every figure needs. */
-export interface FigureCaption {
+interface FigureCaption {
   readonly title: string;
   /** Sentences that qualify the values, for example because they are only bounds. */
   readonly caveat?: string | undefined;
 }
 
-export interface ChartAnnotations {
+interface ChartAnnotations {
   readonly faults: readonly FaultRow[];
   readonly elections: readonly ElectionRow[];
   readonly endNs: number;
@@ -32,7 +32,7 @@ export interface ChartAnnotations {
   readonly scale?: TimeScale;
 }
 
-export interface SampleCurve {
+interface SampleCurve {
   readonly name: string;
   readonly colour: string;
   readonly curve: CdfCurve;

@@ -13,7 +13,7 @@ export interface TimeSeriesPoint {
   readonly y: number | null;
 }
 
-export interface ThroughputInterval {
+interface ThroughputInterval {
   readonly fromNs: number;
   readonly toNs: number;
   readonly acknowledged: number;

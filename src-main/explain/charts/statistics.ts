@@ -3,7 +3,7 @@ import type { ElectionRow, LeaderlessPeriodRow } from '../../api/index.ts';
 import { median } from '../../runtime/quantile.ts';
 import { listLeaderlessDurationsMs } from './distribution-metrics.ts';
 
-export interface ElectionSummary {
+interface ElectionSummary {
   readonly elections: number;
   /**
    * The median length of all completed periods without a leader, including those that ended without an

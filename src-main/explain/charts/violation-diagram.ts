@@ -5,7 +5,7 @@ import { BOLD, CENTRED, label, MONO, shape, verticalLine, type SvgShape } from '
 import { layoutViolationDiagram, OPERATION_BAR_HEIGHT_PX } from '../findings/violation-diagram-layout.ts';
 import type { OperationBar } from '../findings/violation-diagram-layout.ts';
 
-export interface ViolationDiagram {
+interface ViolationDiagram {
   readonly widthPx: number;
   readonly heightPx: number;
   /** In drawing order. A group with a `bar` shows that operation. */

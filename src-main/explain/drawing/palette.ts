@@ -9,7 +9,7 @@ import type { Rgb } from './colour.ts';
 import type { ColourName, DesignTokens } from './tokens.ts';
 
 /** The three variants of the colour that identifies a Raft term. */
-export interface TermColours {
+interface TermColours {
   /** The plain colour, for lines and markers. */
   readonly hue: string;
   /** The background and text colours of a leader's bar or a committed log entry. */

@@ -25,11 +25,7 @@ const CHARACTER_PX = 7.3;
 const LABEL_GAP_PX = 22;
 
 /** Returns the smallest round tick interval at which the labels do not overlap. */
-export function chooseTickInterval(
-  view: Viewport,
-  widthPx: number,
-  scale: TimeScale = RUN_TIME_SCALE,
-): number {
+function chooseTickInterval(view: Viewport, widthPx: number, scale: TimeScale = RUN_TIME_SCALE): number {
   const pxPerNs = widthPx / getViewportDurationNs(view);
   for (const step of TICK_INTERVALS_NS) {
     const decimals = getDecimalsForTimeStep(step);

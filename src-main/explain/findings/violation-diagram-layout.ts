@@ -13,7 +13,7 @@ import { assignSpansToRows } from '../drawing/spans.ts';
  * An operation's role in a linearizability violation. `step`: it is part of the longest valid ordering.
  * `failing`: it fits into no valid ordering. `origin`: it wrote the outdated value that was read.
  */
-export type OperationBarRole = 'step' | 'failing' | 'origin';
+type OperationBarRole = 'step' | 'failing' | 'origin';
 
 export interface OperationBar {
   readonly operation: ExplainedOperation;
@@ -27,19 +27,19 @@ export interface OperationBar {
   readonly open: boolean;
 }
 
-export interface LinearizationPointMarker {
+interface LinearizationPointMarker {
   readonly number: number;
   readonly x: number;
   readonly y: number;
 }
 
-export interface StoredValueInterval {
+interface StoredValueInterval {
   readonly x: number;
   readonly width: number;
   readonly text: string;
 }
 
-export interface ViolationDiagramLayout {
+interface ViolationDiagramLayout {
   readonly widthPx: number;
   readonly heightPx: number;
   readonly lanes: readonly { readonly name: string; readonly y: number }[];

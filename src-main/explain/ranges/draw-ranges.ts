@@ -7,7 +7,7 @@ import type { RangeStates, ReplicaMark } from './range-states.ts';
 /** The outlines that can surround a replica's mark. */
 export type RangeOutline = 'violated' | 'selected' | 'pointed';
 
-export interface RangesScene {
+interface RangesScene {
   readonly overview: GroupOverview;
   readonly states: RangeStates;
   readonly layout: RangeLayout;

@@ -15,7 +15,7 @@ export interface ReplicaTile {
   readonly y: number;
 }
 
-export interface NodeBlock {
+interface NodeBlock {
   readonly node: NodeId;
   readonly x: number;
   readonly y: number;
@@ -36,7 +36,7 @@ export interface RangeLayout {
 }
 
 /** The width of a node's name and status, at the start of its block. */
-export const NODE_LABEL_PX = 76;
+const NODE_LABEL_PX = 76;
 export const COLUMN_LABEL_PX = 20;
 const ALIGNED_ROW = { min: 20, max: 40 };
 const ALIGNED_COLUMN = { min: 24, max: 120 };

@@ -3,9 +3,9 @@ import type { GroupNodeChange, GroupOutages, GroupOverview, Nanoseconds, NodeId 
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 
 /** A range is `starting` until its first election ends. */
-export type RangeStatus = 'awake' | 'asleep' | 'unavailable' | 'starting';
+type RangeStatus = 'awake' | 'asleep' | 'unavailable' | 'starting';
 
-export interface RangeState {
+interface RangeState {
   readonly status: RangeStatus;
   readonly leader: NodeId | null;
 }

@@ -17,7 +17,7 @@ export interface PlannedFault {
   readonly writeNs?: Nanoseconds;
 }
 
-export type CauseFaults =
+type CauseFaults =
   | { readonly faults: readonly PlannedFault[]; readonly assumptions: readonly string[] }
   | { readonly reason: string };
 

@@ -14,7 +14,7 @@ export interface TimedFault {
   readonly writeMs: number;
 }
 
-export interface ScenarioOutline extends Notes {
+interface ScenarioOutline extends Notes {
   readonly title: string;
   readonly size: number;
   readonly profile: string;

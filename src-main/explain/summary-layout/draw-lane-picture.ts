@@ -8,7 +8,7 @@ import { chooseTicks } from '../drawing/ticks.ts';
 import { getLaneSegmentStyle } from '../timeline/segments.ts';
 import type { LaneMark, LanePicture, Span } from './lane-picture.ts';
 
-export interface LaneDrawing {
+interface LaneDrawing {
   readonly widthPx: number;
   readonly heightPx: number;
   readonly shapes: readonly SvgShape[];

@@ -6,7 +6,7 @@ import { listOutages } from './lane-picture.ts';
 
 export type IncidentColumn = 'when' | 'noLeader' | 'what' | 'why';
 
-export interface IncidentTable {
+interface IncidentTable {
   readonly columns: readonly { readonly name: IncidentColumn; readonly heading: string }[];
   /** The widths of the incident's number and of the columns, as a CSS `grid-template-columns`. */
   readonly template: string;

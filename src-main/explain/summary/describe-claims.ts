@@ -42,7 +42,7 @@ const EARLIER_FAULTS_MAX = 3;
 const TROUBLES_MAX = 4;
 
 /** The texts of an incident. `what` and `noLeader` are for its row. */
-export type IncidentTexts = Pick<Incident, 'title' | 'duration' | 'cause' | 'recovery'> &
+type IncidentTexts = Pick<Incident, 'title' | 'duration' | 'cause' | 'recovery'> &
   Omit<Incident['row'], 'when'>;
 
 export function describeClaims(incident: Claimed, info: TraceInfo): IncidentTexts {

@@ -101,7 +101,7 @@ export function isInferredStall(fault: FaultRow): boolean {
 }
 
 /** True for an outage that server logs revealed only some time after it began. */
-export function isNoticedLate(fault: FaultClaim | undefined): boolean {
+function isNoticedLate(fault: FaultClaim | undefined): boolean {
   return fault?.type === 'node-down' && fault.beganEarlier === true;
 }
 

@@ -54,12 +54,12 @@ export const LOOP_UPTIME_NS_MAX = 60e9;
 const OUTAGES: ReadonlySet<string> = new Set([...NODE_DOWN_FAULT_TYPES, 'crash', 'pause']);
 
 /** True if the fault takes its nodes down or pauses them. */
-export function isOutage({ type }: FaultRow): boolean {
+function isOutage({ type }: FaultRow): boolean {
   return OUTAGES.has(type);
 }
 
 /** True if the fault can keep a leader from reaching its quorum. */
-export function canBlockLeader(fault: FaultRow): boolean {
+function canBlockLeader(fault: FaultRow): boolean {
   return isOutage(fault) || blocksMessages(fault);
 }
 

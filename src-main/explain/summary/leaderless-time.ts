@@ -5,7 +5,7 @@ import type { IncidentClaim, MeasureCertainty, TraceInfo } from '../../api/index
 /** A lower bound under this is only the election, and would make the outage look far shorter than it was. */
 const TELLING_NS_MIN = 100e6;
 
-export interface LeaderlessTime {
+interface LeaderlessTime {
   /** The time in which no leader could commit. */
   readonly ns: number;
   readonly certainty: MeasureCertainty;

@@ -3,7 +3,7 @@ import { getMessageTypeInfo, type MessageSymbol, type MessageRow } from '../../a
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { TimelineLayout } from './layout.ts';
 
-export type MessageStyle = MessageSymbol | 'heartbeat' | 'other';
+type MessageStyle = MessageSymbol | 'heartbeat' | 'other';
 
 export interface MessageArrow {
   readonly row: MessageRow;

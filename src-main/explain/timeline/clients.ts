@@ -86,7 +86,7 @@ export function getMaxAcknowledgedPerBucket(buckets: readonly OperationBucket[])
 }
 
 /** The position of an operation in the clients row, in drawing pixels. */
-export interface PositionedOperation {
+interface PositionedOperation {
   readonly row: OperationRow;
   readonly x: number;
   readonly y: number;

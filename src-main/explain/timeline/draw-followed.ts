@@ -20,7 +20,7 @@ const LABEL_GAP_PX = 7;
 const LABEL_AWAY_PX = 8;
 
 /** An event of the followed item, with its position. */
-export interface PositionedFollowedStep {
+interface PositionedFollowedStep {
   readonly moment: FollowedStep;
   readonly x: number;
   readonly y: number;

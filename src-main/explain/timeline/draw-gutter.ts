@@ -12,7 +12,7 @@ const INSET_PX = 16;
 const TWO_LINES_PX = 36;
 
 /** The labels of the Timeline's rows, which describe each node's state at the cursor. */
-export interface GutterLabels {
+interface GutterLabels {
   readonly nodes: readonly {
     readonly id: string;
     readonly words: string;

@@ -47,7 +47,7 @@ export interface WholeRunAnnotations {
 }
 
 /** The counts of the messages that match the filter. */
-export interface FilterMatchCounts {
+interface FilterMatchCounts {
   /** The number of messages in the view, matching or not. */
   readonly all: number;
   /** The number of matching messages in the view. */
@@ -95,7 +95,7 @@ export interface TimelineData extends WholeRunAnnotations {
   readonly logs: LogActivity;
 }
 
-export interface TimelineRequest {
+interface TimelineRequest {
   readonly view: Viewport;
   readonly plotPx: number;
   readonly nodes: readonly NodeId[];

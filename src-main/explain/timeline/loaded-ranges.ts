@@ -57,7 +57,7 @@ export function getTimeRangeToLoad(
 }
 
 /** Returns true if the loaded range contains the entire recorded part of the view. */
-export function containsVisibleRange(loaded: LoadedRange, view: Viewport, edgeNs: number): boolean {
+function containsVisibleRange(loaded: LoadedRange, view: Viewport, edgeNs: number): boolean {
   const toNs = Math.min(view.toNs, edgeNs);
   if (Math.max(view.fromNs, 0) < loaded.window.fromNs) return false;
   return toNs <= loaded.window.toNs && toNs <= Math.max(loaded.edgeNs, loaded.window.fromNs);

@@ -25,7 +25,7 @@ export function buildLogActivity({ nodes, appended }: QueryResult<'commits'>, wi
 }
 
 /** Run-length encodes the buckets that contain a commit, as a flat list of (first bucket, count) pairs. */
-export function runLengthEncodeCommits(indexes: readonly (LogIndex | null)[]): number[] {
+function runLengthEncodeCommits(indexes: readonly (LogIndex | null)[]): number[] {
   const runs: number[] = [];
   for (const [at, index] of indexes.entries()) {
     if (index === null) continue;

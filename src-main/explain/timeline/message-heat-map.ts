@@ -10,7 +10,7 @@ import type { TimelineLayout } from './layout.ts';
 import { getClearedSharedPixelBuffer } from './pixel-rows.ts';
 
 /** The cells that share a message class and an intensity, and are drawn in the same colour. */
-export interface HeatMapGroup {
+interface HeatMapGroup {
   readonly class: MessageClass | 'lost';
   /** The intensity, from 1 to `LEVELS`. */
   readonly level: number;

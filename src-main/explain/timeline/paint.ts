@@ -69,7 +69,7 @@ const BEHIND_BALLOTS = 0.35;
 const FAR_NS = 1e16;
 
 /** The result of one paint. */
-export interface PaintResult {
+interface PaintResult {
   /** The number of node rows in which at least one role bar was drawn. */
   readonly lanes: number;
   /** The number of shapes and labels drawn. */
@@ -77,7 +77,7 @@ export interface PaintResult {
   readonly names: readonly PositionedLabel[];
 }
 
-export interface TimelineDrawingInput {
+interface TimelineDrawingInput {
   readonly layout: TimelineLayout;
   readonly view: Viewport;
   readonly data: TimelineData | null;

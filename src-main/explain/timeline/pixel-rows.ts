@@ -5,7 +5,7 @@
 import type { Rgb } from '../drawing/colour.ts';
 import { SvgContext } from '../drawing/svg-context.ts';
 
-export class PixelRows {
+class PixelRows {
   #image = { data: new Uint8ClampedArray(4), width: 1, height: 1 };
   /** Created on first use, because an SVG image is also drawn where there is no canvas. */
   #canvas: OffscreenCanvas | undefined;

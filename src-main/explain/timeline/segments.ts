@@ -8,7 +8,7 @@ import type { TimelineAxis } from '../drawing/axis.ts';
 import { getRoleOrStatusLabel } from '../wording/nodes.ts';
 import type { NodeLaneLayout, TimelineLayout } from './layout.ts';
 
-export type LaneSegmentStyle = Role | 'paused' | 'dead' | 'absent';
+type LaneSegmentStyle = Role | 'paused' | 'dead' | 'absent';
 
 export interface LaneRect {
   readonly segment: LaneSegment;

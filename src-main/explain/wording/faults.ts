@@ -112,7 +112,7 @@ function nodeText(node: NodeState, cause: ActiveFault | undefined): string {
   return plain ? `${node.id} ${node.status}` : `${node.id} down: ${describeFaultEffect(cause)}`;
 }
 
-export function getFaultExpiry(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): Nanoseconds | null {
+function getFaultExpiry(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): Nanoseconds | null {
   const forMs = (fault.parameters as Record<string, unknown>)['forMs'];
   return typeof forMs === 'number' ? fault.startedNs + forMs * 1e6 : null;
 }

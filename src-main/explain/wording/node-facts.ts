@@ -135,7 +135,7 @@ function votesName({ role }: NodeState, { votes }: ProtocolVocabulary): string {
 }
 
 /** Describes the range of entries in a node's log, and whether a snapshot precedes it. */
-export function describeLog(
+function describeLog(
   { lastIndex, compacted, logUntold }: NodeState,
   words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {

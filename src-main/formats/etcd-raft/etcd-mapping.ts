@@ -79,7 +79,7 @@ export interface EtcdLine extends Omit<ParsedLine, 'role' | 'msg' | 'prop'> {
 }
 
 /** Information from another tool's trace that etcd's format cannot express. */
-export interface TranslatedLineInfo {
+interface TranslatedLineInfo {
   /** The tool's own name for the event. */
   readonly originalName: string;
   /** The node that this node voted for in its current term, if known. */
@@ -101,7 +101,7 @@ export function getEtcdEventName({ name, other }: EtcdLine): string {
 /**
  * The valid event names in an etcd trace. `Bootstrap` and `Advance` are logged by only one version of etcd.
  */
-export const ETCD_EVENTS: ReadonlySet<string> = new Set([
+const ETCD_EVENTS: ReadonlySet<string> = new Set([
   'InitState',
   'Bootstrap',
   'BecomeCandidate',

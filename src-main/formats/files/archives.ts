@@ -16,7 +16,7 @@ import { ExchangeError } from './output-file.ts';
 /** The kinds that are recognised only so that a message can name them. */
 const UNSUPPORTED_KINDS = ['xz', 'zstd', 'bzip2'] as const;
 
-export type ArchiveKind = 'gzip' | 'zip' | 'tar' | (typeof UNSUPPORTED_KINDS)[number];
+type ArchiveKind = 'gzip' | 'zip' | 'tar' | (typeof UNSUPPORTED_KINDS)[number];
 
 /** An archive is damaged, encrypted, or of an unsupported kind. */
 export class UnreadableArchiveError extends ExchangeError {}

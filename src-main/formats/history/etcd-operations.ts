@@ -21,7 +21,7 @@ const REMEDY =
 const READ = new EdnKeyword('r');
 const WRITE = new EdnKeyword('w');
 
-export interface TimedHistoryOp {
+interface TimedHistoryOp {
   readonly op: HistoryOp;
   readonly line: NumberedLine;
   /**

@@ -3,7 +3,7 @@ import { readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ExchangeError } from '../files/output-file.ts';
 
-export interface FoundHistory {
+interface FoundHistory {
   /** The history files. There is more than one only if each client wrote a separate file. */
   readonly files: readonly [string, ...string[]];
   /** A display name for the run and the file, such as `etcd/20260301T000211/history.edn`. */

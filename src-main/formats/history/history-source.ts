@@ -9,7 +9,7 @@ import { readLines } from '../files/lines.ts';
 import type { NumberedLine, ReadLinesOptions } from '../files/lines.ts';
 import { findHistory, isFolder } from './find-history.ts';
 
-export interface HistoryFiles {
+interface HistoryFiles {
   /** The history files. There is more than one only if each client wrote a separate file. */
   readonly files: readonly [string, ...string[]];
   /**

@@ -5,7 +5,7 @@ import { getImportFormatCoverage, type ExternalFormat } from '../../trace/model/
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ImportJob } from './import-job.ts';
 
-export interface ImportOrigin {
+interface ImportOrigin {
   readonly format: ExternalFormat;
   readonly protocol: string;
   readonly nodes: NodeId[];

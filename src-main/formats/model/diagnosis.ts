@@ -24,7 +24,7 @@ interface Repeated extends During {
   readonly error?: string;
 }
 
-export type ClaimedFact =
+type ClaimedFact =
   | ({ readonly type: 'leader-lost'; readonly atNs: Nanoseconds } & LeaderLoss)
   /** If this is only `likely`, the node was elected at or before `atNs`. */
   | {
@@ -116,7 +116,7 @@ export interface ClaimedIncident {
   readonly faults: readonly FaultRow[];
 }
 
-export const CAUSE_KINDS = [
+const CAUSE_KINDS = [
   'slow-disk',
   'overloaded',
   'network',

@@ -19,7 +19,7 @@ export interface IncidentEvidence {
 export type Recovered = 'yes' | 'no' | 'unknown';
 
 /** The short texts of an incident's row in a table. */
-export interface IncidentRow {
+interface IncidentRow {
   /** Such as `05:46:19`. For server logs this is UTC, which the text does not say. */
   readonly when: string;
   /** The time without a leader, such as `at least 6.0 s`, `none seen for 30.0 s` or `unknown`. Empty if no such time is claimed. */

@@ -5,7 +5,7 @@
 import type { RuleId } from '../../checks/model/rule-book.ts';
 import type { PlantedBug } from '../../node/planted-bugs.ts';
 
-export interface BugDescription {
+interface BugDescription {
   readonly mistake: string;
   /** The real system that had this bug or a similar one. */
   readonly seen?: string;

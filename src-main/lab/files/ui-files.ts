@@ -22,7 +22,7 @@ const TYPES: Record<string, string> = {
   '.json': 'application/json',
 };
 
-export interface UiFileResponse {
+interface UiFileResponse {
   status: 200 | 404;
   headers: Record<string, string>;
   body: Uint8Array;

@@ -7,7 +7,7 @@ export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
 /** Thrown when an upload exceeds its size limit. */
 export class UploadTooLargeError extends Error {}
 
-export interface PeekedUpload {
+interface PeekedUpload {
   readonly head: Buffer;
   /** The whole upload, including `head`. */
   readonly chunks: AsyncIterable<Uint8Array>;

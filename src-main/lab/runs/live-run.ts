@@ -70,7 +70,7 @@ export interface LiveRunPlan {
   limits?: TraceLimits;
 }
 
-export interface LiveRunEvents {
+interface LiveRunEvents {
   /** Called when anything shown in the list of runs has changed. */
   changed(): void;
   /** Called when the scenario has finished or failed. */

@@ -18,7 +18,7 @@ import {
 import { hash, readProgramFiles, type ProgramFiles } from './program-files.ts';
 import { StageRecordStore, type StageRecord } from './stage-records.ts';
 
-export interface RecordedStagesOptions extends StagesOptions {
+interface RecordedStagesOptions extends StagesOptions {
   /** Receives a sentence if a result cannot be saved. The stages continue. */
   readonly onUnsaved: (problem: string) => void;
 }

@@ -35,7 +35,7 @@ const recordSchema = z.object({
 
 export type StageRecord = z.infer<typeof recordSchema>;
 
-export interface ProgramRecords {
+interface ProgramRecords {
   readonly records: StageRecord[];
   /** One sentence for each file that cannot be read. */
   readonly problems: string[];

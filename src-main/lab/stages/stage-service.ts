@@ -21,7 +21,7 @@ const PROGRAMS_MAX = 20;
 const FIRST_COMMANDS = ['starter javascript', 'test --stages --bin node raft.mjs'];
 
 /** What the stages need from the lab's runs. */
-export interface StageRuns {
+interface StageRuns {
   /** Throws if a cluster is running. */
   assertNoCluster(): void;
   has(runId: RunId): boolean;

@@ -18,7 +18,7 @@ export interface CheckableTrace {
   readonly foreign: boolean;
 }
 
-export interface TraceCheckSubscriber {
+interface TraceCheckSubscriber {
   update(snapshot: TraceCheckStatus): void;
   /** Called with the reason if the check fails. */
   failed(reason: string): void;

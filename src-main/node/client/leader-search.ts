@@ -4,7 +4,7 @@ import type { NodeConnectionPool } from './node-connection-pool.ts';
 import type { ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 
-export interface OperationSender {
+interface OperationSender {
   /**
    * Sends the operation to the node. The operation then waits for that node's reply and is not sent elsewhere
    * in the meantime.

@@ -1,7 +1,7 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
 /** A real or virtual clock. A scheduled task may run slightly early. */
-export interface SchedulerClock {
+interface SchedulerClock {
   nowNs(): Nanoseconds;
   at(dueNs: Nanoseconds, task: () => void): void;
 }

@@ -35,7 +35,7 @@ export interface CallSource {
   noteWrite(key: string): void;
 }
 
-export interface WorkloadOptions {
+interface WorkloadOptions {
   readonly calls?: CallSource | undefined;
   /**
    * The first operation number. It is set after a restart of the load generator, so that operation ids are

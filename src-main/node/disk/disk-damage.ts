@@ -3,10 +3,10 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join } from 'node:path';
 import { scanWal, walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 
-export type CorruptibleFile = 'log' | 'wal' | 'state' | 'snapshot';
+type CorruptibleFile = 'log' | 'wal' | 'state' | 'snapshot';
 
 /** The location of a flipped bit. */
-export interface FlippedBit {
+interface FlippedBit {
   readonly file: string;
   readonly byte: number;
   readonly bit: number;

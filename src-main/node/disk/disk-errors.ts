@@ -24,7 +24,7 @@ export class DamagedDiskError extends Error {
   }
 }
 
-export const RESTORE_DISK_ADVICE =
+const RESTORE_DISK_ADVICE =
   "The node was not started, because it may have lost votes or entries that other nodes rely on. Restore the node's folder from a copy made while it was stopped, or start a new cluster.";
 
 /** The remedy for a disk that has lost data and cannot be repaired. */

@@ -15,7 +15,7 @@ import { walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 /** SQLite's maximum page count. */
 const pagesMax = 4_294_967_294;
 
-export interface LogSyncManagerOptions {
+interface LogSyncManagerOptions {
   /** The node's data folder. */
   readonly folder: string;
   readonly databaseFile: string;

@@ -10,7 +10,7 @@ import { DirtySet } from './dirty-set.ts';
 import { SnapshotFolder } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 
-export interface KeyValueStateMachineOptions {
+interface KeyValueStateMachineOptions {
   /** The node's data folder. It is created if missing. */
   readonly folder: string;
   /** If true, a retried operation is applied only once (dissertation §6.3). */

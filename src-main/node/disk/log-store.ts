@@ -20,7 +20,7 @@ import { LastRowDigestTracker } from './last-rows.ts';
 import { assertContiguous, buildLastRowQuery, loadRows, computeRowChecksum, createTableSql } from './rows.ts';
 import { syncFolder } from './sync-folder.ts';
 
-export interface LogStoreOptions {
+interface LogStoreOptions {
   /** The node's data folder. It is created if missing. */
   readonly folder: string;
   /** The expected id of the disk. An empty disk is initialized with this id. */

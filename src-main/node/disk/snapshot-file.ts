@@ -14,7 +14,7 @@ import { closeSync, fstatSync, fsyncSync, openSync, readSync, renameSync, rmSync
 import { crc32 } from 'node:zlib';
 import type { LogIndex } from '../../consensus/replica.ts';
 
-export interface SnapshotHeader {
+interface SnapshotHeader {
   readonly index: LogIndex;
   /** The size of the image. */
   readonly bytes: number;
@@ -23,7 +23,7 @@ export interface SnapshotHeader {
 
 const magic = Buffer.from('QLABSNAP');
 const version = 1;
-export const snapshotHeaderBytes = 40;
+const snapshotHeaderBytes = 40;
 
 /**
  * Writes the file under a temporary name, syncs it and renames it. The caller must sync the folder.

@@ -22,7 +22,7 @@ const tables = [
  * The changes to the key-value state since `state.db` was last written. A null value marks a deleted key or
  * session.
  */
-export interface UnsavedKeyValueChanges {
+interface UnsavedKeyValueChanges {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string | null]>;
   readonly sessions: Iterable<readonly [client: string, session: SessionRecord | null]>;

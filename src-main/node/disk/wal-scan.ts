@@ -16,7 +16,7 @@ export const walFrameHeaderBytes = 24;
 const magic = 0x377f0682;
 const formatVersion = 3007000;
 
-export interface WalDamage {
+interface WalDamage {
   /** The 1-based number of the damaged frame, or 0 if the WAL header is damaged. */
   readonly frame: number;
   /** The byte offset of the damaged frame in the file. */

@@ -61,7 +61,7 @@ export function estimateStandardDeviationMs(distribution: DelayDistribution): nu
 }
 
 /** The standard normal CDF, accurate to 1.5e-7. Source: Abramowitz and Stegun, 26.2.17. */
-export function normalCdf(z: number): number {
+function normalCdf(z: number): number {
   if (z < 0) return 1 - normalCdf(-z);
   const t = 1 / (1 + 0.2316419 * z);
   const series =

@@ -3,7 +3,7 @@ import type { Milliseconds, NodeId } from '../../consensus/replica.ts';
 
 /** The message type of a node heartbeat. It belongs to no group, so no trace records it. */
 export const NODE_HEARTBEAT_TYPE = 'NodeHeartbeat';
-export const NODE_HEARTBEAT_MS: Milliseconds = 1_000;
+const NODE_HEARTBEAT_MS: Milliseconds = 1_000;
 /** A node that has been silent for this long is not live. */
 export const NODE_SILENCE_MS: Milliseconds = 3_000;
 
@@ -12,7 +12,7 @@ export interface LivenessChange {
   readonly kind: 'silent' | 'returned' | 'restarted';
 }
 
-export interface LivenessEffects {
+interface LivenessEffects {
   /** The nodes to send a heartbeat to. */
   readonly heartbeatsTo: readonly NodeId[];
   readonly changes: readonly LivenessChange[];

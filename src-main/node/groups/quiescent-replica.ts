@@ -36,7 +36,7 @@ import { NODE_SILENCE_MS, type LivenessChange } from './node-liveness.ts';
 import type { QuiescenceBug } from './planted-bugs.ts';
 
 /** A leader lets its group sleep after this long without a request. */
-export const IDLE_MS: Milliseconds = 3_000;
+const IDLE_MS: Milliseconds = 3_000;
 /** The followers of a lost leader start an election at a random time within this interval. */
 export const WAKE_JITTER_MS: Milliseconds = 1_000;
 

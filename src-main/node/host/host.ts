@@ -35,7 +35,7 @@ import { WaitingReads } from './waiting-reads.ts';
 import { WriteQueue } from './write-queue.ts';
 import type { WriteBatch } from './write-queue.ts';
 
-export interface ReplicaRunnerOptions<P extends PackedMessage> {
+interface ReplicaRunnerOptions<P extends PackedMessage> {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly disk: Disk;

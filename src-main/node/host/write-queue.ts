@@ -9,7 +9,7 @@ import type {
 import type { EventId } from '../../trace/model/events.ts';
 
 /** A message that is held back until all disk writes requested before it are durable. */
-export interface DeferredMessage {
+interface DeferredMessage {
   readonly message: Message;
   readonly step: number;
   readonly cause: EventId | undefined;
@@ -19,7 +19,7 @@ export interface DeferredMessage {
  * A change to the state machine: either applying committed entries or restoring a snapshot. It waits until
  * all earlier disk writes are durable, so that the stored state is never ahead of the stored log.
  */
-export type DeferredStateMachineChange =
+type DeferredStateMachineChange =
   | {
       readonly kind: 'apply';
       readonly entries: readonly Entry[];

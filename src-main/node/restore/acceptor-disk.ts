@@ -12,12 +12,12 @@ import type { RestoredAcceptorState, RestoredNode, SlotPromise } from './restore
  * Identifies the value in a slot. `term` is the ballot in which the value was first proposed, which
  * identifies the value within that slot. `ballot` is the ballot in which this node accepted the value.
  */
-export interface SlotValue {
+interface SlotValue {
   readonly term: Term;
   readonly ballot: Term;
 }
 
-export interface AcceptorDiskContents {
+interface AcceptorDiskContents {
   /** Indexed by slot. Slots up to `start` have been compacted, but their values are still tracked here. */
   slots: (SlotValue | undefined)[];
   start: LogIndex;

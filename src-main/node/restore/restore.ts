@@ -24,7 +24,7 @@ import type {
 } from './restore-messages.ts';
 import { writeDisks } from './write-disks.ts';
 
-export interface RestoreResult {
+interface RestoreResult {
   readonly inherited: readonly InheritedEntriesEvent[];
   readonly restoration: RestoredClusterState;
 }

@@ -10,7 +10,7 @@ import type { ReconstructedNode } from './reconstructed-node.ts';
 
 const ROWS_AT_ONCE = 10_000;
 
-export interface WriteDisksOptions {
+interface WriteDisksOptions {
   /** The folder in which a subfolder is created for each node. */
   readonly folder: string;
   readonly protocol: ProtocolId;

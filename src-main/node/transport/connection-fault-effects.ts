@@ -17,7 +17,7 @@ export interface ConnectionFaultEffects {
 }
 
 /** Settings for reading a few bytes at a time, with pauses in between. */
-export interface ThrottledReadSettings {
+interface ThrottledReadSettings {
   readonly bytes: number;
   readonly gapNs: Nanoseconds;
   readonly nowNs: () => Nanoseconds;

@@ -7,7 +7,7 @@ import type { HandshakeStep, RemoteIdentity } from './handshake.ts';
 /** How long the other end may take to authenticate. */
 const handshakeMsMax = 1000;
 
-export interface ConnectionEvents {
+interface ConnectionEvents {
   /**
    * Handles a handshake payload. If it returns the state `ignored`, the connection sends no reply and stops
    * reading.

@@ -13,7 +13,7 @@ export interface AcceptedConnection {
   readonly connection: Connection;
 }
 
-export interface ListenerEvents {
+interface ListenerEvents {
   /** True if connections that claim this identity should be ignored. */
   ignores(other: RemoteIdentity): boolean;
   opened(guest: AcceptedConnection): void;

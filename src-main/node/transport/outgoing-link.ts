@@ -11,7 +11,7 @@ const retryMsMax = 80;
 /** The maximum number of bytes queued for a node that is not reading. */
 const queuedBytesMax = MAX_PAYLOAD_BYTES;
 
-export interface OutgoingLinkEvents {
+interface OutgoingLinkEvents {
   up(): void;
   /** Called when the link goes down, or when connecting fails for a new reason. */
   down(reason: string): void;

@@ -24,7 +24,7 @@ import {
 } from './wire.ts';
 import type { TcpPackedMessage } from './wire.ts';
 
-export interface TcpNetworkOptions {
+interface TcpNetworkOptions {
   readonly self: LocalIdentity;
   /** The addresses of all nodes, including this one. */
   readonly members: readonly PeerAddress[];

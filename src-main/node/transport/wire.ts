@@ -26,7 +26,7 @@ export interface TcpPackedMessage extends PackedMessage {
  * A client request as it is sent over the network. It omits the client's connection, which the receiving node
  * adds.
  */
-export type WireRequest = Omit<IncomingClientRequest, 'client' | 'cause'> & {
+type WireRequest = Omit<IncomingClientRequest, 'client' | 'cause'> & {
   readonly invokeIncarnation: number;
   readonly invokeSeq: number;
 };

@@ -6,7 +6,7 @@ import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportData } from '../report-data.ts';
 
-export interface TableSection {
+interface TableSection {
   id: string;
   title: string;
   caption?: string;

@@ -131,7 +131,7 @@ export async function forkSimulation(
 }
 
 /** The changes to apply when a simulated scenario is forked. Omitted fields keep their original values. */
-export type SimulatedForkSettings = Omit<SimulatedForkCommand, 'kind' | 'from'>;
+type SimulatedForkSettings = Omit<SimulatedForkCommand, 'kind' | 'from'>;
 
 /**
  * Forks a simulated scenario by replaying it up to the fork point, as {@link forkSimulation} does for a

@@ -61,7 +61,7 @@ export interface PreparedFork {
 }
 
 /** Settings for a fork that runs on real processes. */
-export interface ProcessForkSettings {
+interface ProcessForkSettings {
   /** Option overrides. Any option may change, because the nodes are started with the new values. */
   readonly options?: OptionOverrides;
   readonly seed?: number;

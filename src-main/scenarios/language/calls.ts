@@ -34,12 +34,12 @@ const isNamed = ({ node, only }: { node?: unknown; only?: boolean | undefined })
   only !== true || node !== undefined;
 const UNNAMED = { path: ['only'], error: '"only" requires a node; add one, such as node: n2' };
 
-export const putStepSchema = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
-export const deleteStepSchema = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
-export const compareAndSetStepSchema = z
+const putStepSchema = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
+const deleteStepSchema = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
+const compareAndSetStepSchema = z
   .strictObject({ key, from: value, to: value, ...how })
   .refine(isNamed, UNNAMED);
-export const readStepSchema = z
+const readStepSchema = z
   .strictObject({
     key,
     /**

@@ -8,7 +8,7 @@ import type { ParsedCondition, Condition } from './condition.ts';
 /**
  * Maps a node alias such as `$old` to its node id, or returns undefined if the alias has not been assigned.
  */
-export type AliasLookup = (alias: string) => string | undefined;
+type AliasLookup = (alias: string) => string | undefined;
 
 /** A ballot is encoded as `round * 100 + node number`. */
 const BALLOTS_PER_ROUND = 100;

@@ -24,8 +24,8 @@ import { faultTargetSchema, nodeNameSchema, singleNodeTargetSchema, type NodeTar
 
 type WithoutLinks<F> = F extends LinkFault ? Omit<F, 'links'> : never;
 type WithoutNode<F> = F extends NodeFault ? Omit<F, 'node'> : never;
-export type LinkFaultParameters = WithoutLinks<LinkFault>;
-export type NodeFaultParameters = WithoutNode<NodeFault>;
+type LinkFaultParameters = WithoutLinks<LinkFault>;
+type NodeFaultParameters = WithoutNode<NodeFault>;
 
 export type PartitionShape =
   | { readonly groups: readonly (readonly NodeTarget[])[] }

@@ -17,7 +17,7 @@ export interface ClockOffset {
 }
 
 /** The places in a server's log at which its clock may have changed, on its own clock. */
-export interface ClockSigns {
+interface ClockSigns {
   /** A clock that is set forward leaves a silence. */
   readonly silences: readonly SilentInterval[];
   /** A step back has been corrected by its least possible size, so a part of it may remain. */

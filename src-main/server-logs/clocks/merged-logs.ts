@@ -39,7 +39,7 @@ export interface MergedLine {
   readonly source: SourceLine;
 }
 
-export interface MergeInput {
+interface MergeInput {
   readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   readonly members: MemberRegistry;

@@ -28,7 +28,7 @@ export interface WarningForm {
   readonly isCommon?: true;
 }
 
-export interface LoggedWarnings {
+interface LoggedWarnings {
   readonly facts: readonly WarningFact[];
   /** True if only a server of this system logs such a line. */
   readonly isIdentifying: boolean;

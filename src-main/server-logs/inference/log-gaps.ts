@@ -26,7 +26,7 @@ interface Missing {
   readonly atUs: number;
 }
 
-export interface GapSearchInput {
+interface GapSearchInput {
   readonly servers: readonly ServerWithLogs[];
   readonly clocks: readonly ServerClock[];
   /** The facts of each server, on the common clock. */

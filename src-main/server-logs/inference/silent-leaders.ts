@@ -18,7 +18,7 @@ const HEARD_WITHIN_US = 1_000_000;
  */
 const LEASE_LOST_WITHIN_US = 2_000_000;
 
-export interface SilentLeader {
+interface SilentLeader {
   readonly leadership: LeadershipPeriod;
   /** The time at which the next leader took over. */
   readonly atUs: number;

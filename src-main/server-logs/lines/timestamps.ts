@@ -21,7 +21,7 @@ export interface YearlessTimestamp {
 
 export type WrapperTimestamp = Timestamp | YearlessTimestamp;
 
-export interface FoundTimestamp {
+interface FoundTimestamp {
   readonly stamp: WrapperTimestamp;
   readonly start: number;
   readonly end: number;

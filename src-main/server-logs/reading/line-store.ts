@@ -27,7 +27,7 @@ export interface LineSelection extends LoggingProgram {
   readonly writer?: MemberRef;
 }
 
-export interface StoredLine {
+interface StoredLine {
   readonly stream: number;
   readonly time: LineTime;
   readonly program: LoggingProgram | undefined;

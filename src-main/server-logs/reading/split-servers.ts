@@ -22,7 +22,7 @@ export interface LineRange {
   readonly count: number;
 }
 
-export type ServerSplit =
+type ServerSplit =
   | { readonly kind: 'consecutive'; readonly ranges: readonly LineRange[] }
   | { readonly kind: 'interleaved'; readonly writers: readonly MemberRef[] };
 

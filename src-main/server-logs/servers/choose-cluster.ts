@@ -11,7 +11,7 @@ import type { ServerLog } from '../reading/server-log.ts';
 import { selectServerLogs } from './whole-servers.ts';
 import { splitClusters, type ClusterLogs } from './split-clusters.ts';
 
-export interface ChosenCluster {
+interface ChosenCluster {
   readonly logs: readonly ServerLog[];
   /** Sentences that tell the user what was left out. */
   readonly notes: readonly string[];

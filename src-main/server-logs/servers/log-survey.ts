@@ -346,7 +346,7 @@ class Survey {
   }
 }
 
-export function getSilenceDurationUs({ fromUs, toUs }: SilentInterval): number {
+function getSilenceDurationUs({ fromUs, toUs }: SilentInterval): number {
   return toUs - fromUs;
 }
 

@@ -7,7 +7,7 @@ import { runWorkerPool } from '../../runtime/worker-pool.ts';
 import type { ScheduleRequest } from '../schedule/generate.ts';
 import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStartData } from './seed-messages.ts';
 
-export interface CampaignPlan {
+interface CampaignPlan {
   readonly firstSeed: number;
   readonly schedules: number;
   readonly workers: number;
@@ -16,7 +16,7 @@ export interface CampaignPlan {
   readonly violationsMax: number;
 }
 
-export interface CampaignProgress {
+interface CampaignProgress {
   readonly done: number;
   readonly violations: number;
   readonly schedulesPerSecond: number;

@@ -19,7 +19,7 @@ import { resolveFaultTargets } from './resolve-fault-targets.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
-export interface ActionSchedulerDependencies {
+interface ActionSchedulerDependencies {
   readonly timeline: VirtualTimeline;
   readonly book: SimulatedFaults;
   readonly oldFaults: LegacyFaults;

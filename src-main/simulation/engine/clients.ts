@@ -8,7 +8,7 @@ import type { RandomStream } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
 import { VirtualClientConnection, type ConnectionTarget } from './virtual-client-connection.ts';
 
-export interface ClientEnvironment {
+interface ClientEnvironment {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly recorder: ProcessEventJournal;

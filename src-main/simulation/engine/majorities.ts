@@ -12,7 +12,7 @@ type Nodes = ReadonlyMap<NodeId, SimNode>;
  * Given the number of voters, returns how many of them are needed to guarantee progress. This is usually a
  * majority.
  */
-export type QuorumSizeFunction = (voters: number) => number;
+type QuorumSizeFunction = (voters: number) => number;
 
 /**
  * Returns the configurations that may be active: the last committed one, and any uncommitted ones after it.

@@ -22,7 +22,7 @@ import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
-export interface SimulatedFaultsContext<Node extends FaultableNode = SimNode> {
+interface SimulatedFaultsContext<Node extends FaultableNode = SimNode> {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, Node>;

@@ -14,7 +14,7 @@ import { findActiveConfigurations, hasQuorumInAllConfigurations } from './majori
 import type { SimNode } from './sim-node.ts';
 import type { Simulation } from './simulation.ts';
 
-export interface StablePhaseSetup {
+interface StablePhaseSetup {
   readonly healthy: readonly NodeId[];
   /**
    * True if the protocol's rules give no node a way to disrupt an elected leader, so the leader is expected

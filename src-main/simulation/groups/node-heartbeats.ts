@@ -9,7 +9,7 @@ import type { VirtualTimeline } from '../engine/timeline.ts';
 import { VirtualClock, type SimulatedProcessClock } from '../engine/virtual-clock.ts';
 import { VirtualNetwork, type MessageArrivalHandler } from '../engine/virtual-network.ts';
 
-export interface NodeHeartbeatsEnvironment {
+interface NodeHeartbeatsEnvironment {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly streams: RandomStreams;

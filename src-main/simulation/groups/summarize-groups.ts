@@ -5,7 +5,7 @@ import type { ObservedCall } from './group-observer.ts';
 import type { MultiGroupSimulation } from './multi-group-simulation.ts';
 
 /** Percentiles of the latency of acknowledged calls. */
-export interface LatencyPercentiles {
+interface LatencyPercentiles {
   p50: number;
   p99: number;
 }

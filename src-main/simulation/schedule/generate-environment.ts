@@ -36,7 +36,7 @@ export function generateEnvironment(dice: RandomChoices, options: ProtocolOption
 }
 
 /** Overrides for how client calls are generated. */
-export interface ClientCallGenerationOverrides {
+interface ClientCallGenerationOverrides {
   /**
    * Overrides for client reads: `share` is the fraction of calls that are reads, and `anyNode` makes clients
    * often send calls to a random node.

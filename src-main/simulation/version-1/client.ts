@@ -16,7 +16,7 @@ import type { ClientPlan, NodeRef, PlannedCall } from '../schedule/schedule.ts';
 /** The pause after a rejection, before the next node is tried. */
 const PAUSE_NS = { min: 2e6, max: 20e6 };
 
-export interface LegacyClientEnvironment {
+interface LegacyClientEnvironment {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly recorder: ProcessEventJournal;

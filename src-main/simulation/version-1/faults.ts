@@ -10,7 +10,7 @@ import type { NodeRef } from '../schedule/schedule.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
 import type { LegacyFault } from './actions.ts';
 
-export interface LegacyFaultEnvironment {
+interface LegacyFaultEnvironment {
   readonly timeline: VirtualTimeline;
   readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;

@@ -12,7 +12,7 @@ export interface PeerMessage {
 }
 
 /** A frame is a Raft message, or the bytes that keep an idle stream open. */
-export type PeerFrame = PeerMessage | { readonly keepAlive: Buffer };
+type PeerFrame = PeerMessage | { readonly keepAlive: Buffer };
 
 /** The first byte of a frame on a `msgapp` stream. A `short` append continues the previous one. */
 const FRAME = { keepAlive: 0, short: 1, full: 2 } as const;

@@ -57,7 +57,7 @@ const REQUEST_NAMES: Readonly<Record<number, string>> = {
 };
 
 /** The fields of a `MsgApp` that the `msgapp` stream leaves out or shortens. */
-export interface Append {
+interface Append {
   readonly term: Term;
   readonly index: LogIndex;
   readonly entries: readonly Buffer[];

@@ -17,7 +17,7 @@ export interface HashicorpServer extends RelayedServer {
 }
 
 /** What differs between the programs that embed the library. */
-export interface HashicorpProgram extends Pick<RelayDialect, 'raftByte' | 'readCommand'> {
+interface HashicorpProgram extends Pick<RelayDialect, 'raftByte' | 'readCommand'> {
   readonly hasPreVote: boolean;
   findCaller(socket: Socket, servers: readonly HashicorpServer[]): NodeId | undefined;
   /** The server must log JSON lines, and advertise 127.0.0.1. */

@@ -17,7 +17,7 @@ export interface HttpApi {
   write(method: 'PUT' | 'DELETE', path: string, body?: object): Promise<HttpResult>;
 }
 
-export interface HttpResult {
+interface HttpResult {
   /** True if a condition of the write did not hold. */
   readonly isConflict: boolean;
   /** Undefined if the response has no content. */

@@ -4,7 +4,7 @@
  */
 
 /** Floats and extensions are returned as their bytes, because Raft's messages have none that matter. */
-export type PackedValue = null | boolean | number | Buffer | PackedValue[] | PackedMap;
+type PackedValue = null | boolean | number | Buffer | PackedValue[] | PackedMap;
 
 /** Thrown if the input ends inside a value. */
 export class TruncatedInputError extends RangeError {

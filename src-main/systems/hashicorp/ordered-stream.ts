@@ -5,7 +5,7 @@ import type { Frame, FrameReader } from './raft-calls.ts';
 export type RelayWire = Pick<Wire, 'pass' | 'recordGap' | 'whenWhole' | 'afterWrites'>;
 
 /** One direction of a relayed connection. */
-export interface StreamEnds {
+interface StreamEnds {
   readonly from: NodeId;
   readonly to: NodeId;
   /** The socket to the receiver. */

@@ -4,7 +4,7 @@ import type { ObservedBodies } from '../observer/observed-message.ts';
 import { toObservedEntry, type EntryDialect } from './log-entry.ts';
 import { MessagePackReader, TruncatedInputError, type PackedMap } from './message-pack.ts';
 
-export type DecodedMessage = Pick<Message, 'type' | 'term' | 'body'>;
+type DecodedMessage = Pick<Message, 'type' | 'term' | 'body'>;
 
 /** A message, and the bytes that encode it. */
 export interface Frame extends DecodedMessage {

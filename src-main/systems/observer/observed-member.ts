@@ -16,7 +16,7 @@ import type { EntryContents } from './observed-message.ts';
 export type RecordEvent = (event: EventPayload & EventProvenance, cause?: EventId) => void;
 
 /** What a member's messages have proved to be on its disk. It survives a restart, but not a wipe. */
-export interface ProvenDisk {
+interface ProvenDisk {
   readonly storageId: string;
   term: Term;
   vote: { readonly term: Term; readonly candidate: NodeId } | undefined;

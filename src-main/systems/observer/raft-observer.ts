@@ -11,7 +11,7 @@ import { createEmptyDisk, ObservedMember } from './observed-member.ts';
 import { isOfType, type EntryContents, type MessageOf } from './observed-message.ts';
 
 /** What the observer must know about a system. */
-export interface ObservedSystem {
+interface ObservedSystem {
   readonly members: readonly NodeId[];
   /** Returns the facts in a log line. The observer uses `role`, `because` and the loss of a `leader`. */
   readFacts(line: LogLine): readonly LogFact[];

@@ -3,7 +3,7 @@ import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../../che
 import { runChildTask } from '../../processes/child-task.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 
-export interface AuditOptions {
+interface AuditOptions {
   /** Whether to report the acknowledgement time of each write. Defaults to true. */
   readonly times?: boolean;
   /** Called with the pid of the audit process. */

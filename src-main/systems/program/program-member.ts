@@ -14,7 +14,7 @@ export interface ErrorOutputBudget {
   bytes: number;
 }
 
-export type MessageHandler = (message: ProgramMessage, line: Buffer) => void;
+type MessageHandler = (message: ProgramMessage, line: Buffer) => void;
 
 const MB = 1_000_000;
 const OUTPUT_LIMITS = { lineBytes: 4 * MB, linesPerSecond: 10_000 };

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { findOnPath } from '../installed-program.ts';
 
-export type StraceSupport =
+type StraceSupport =
   | {
       readonly file: string;
       /** True if Yama lets a process trace only its descendants and the processes that consent. */

@@ -3,7 +3,7 @@ import type { Nanoseconds } from './events.ts';
 import type { GroupOverview } from './groups.ts';
 
 /** A period in which one range had no leader that could commit. */
-export interface GroupOutage {
+interface GroupOutage {
   readonly group: number;
   readonly fromNs: Nanoseconds;
   /** Null if the range was still unavailable at the end of the run. */

@@ -24,7 +24,7 @@ export interface RaftGroup {
   readonly members: readonly NodeId[];
 }
 
-export interface CheckedGroup extends RaftGroup {
+interface CheckedGroup extends RaftGroup {
   /** The number of rule violations in the group, or null if the group was not checked. */
   readonly violations: number | null;
 }

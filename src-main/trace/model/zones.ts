@@ -8,7 +8,7 @@ export const ROUND_TRIP_MS_MAX = 10_000;
 /** Longer than the names in scenarios, because redaction replaces a name by its hash. */
 const NAME_LENGTH_MAX = 80;
 
-export interface Zone {
+interface Zone {
   readonly name: string;
   /** The zone's nodes, including those that join later. A zone for the clients may have none. */
   readonly nodes: readonly NodeId[];

@@ -15,7 +15,7 @@ import { checkTraceHeader, createInUseByOlderVersionError, toTraceOpenError } fr
 import { checkTraceSchema } from './check-schema.ts';
 import { QueryableTrace } from './queryable-trace.ts';
 
-export interface ConnectionOptions {
+interface ConnectionOptions {
   /**
    * True if the trace is external. Its contents are then validated, and the file is not migrated in place.
    */

@@ -19,7 +19,7 @@ const SAMPLE_MS = 100;
 /** An upper bound for how much a trace and its write-ahead log grow per byte of the spools. */
 const TRACE_BYTES_PER_SPOOL_BYTE = 8;
 
-export interface RecordingProgress {
+interface RecordingProgress {
   /** The size of the events that are not in the trace yet. */
   readonly backlogBytes: number;
   /** How far the trace lags behind the present. */

@@ -35,7 +35,7 @@ interface OperationCounts {
  * Maps each link (`n1>n2`) to four message counts: election messages, messages with entries, heartbeats, and
  * messages that were never delivered.
  */
-export type LinkMessageCounts = Record<string, [number, number, number, number]>;
+type LinkMessageCounts = Record<string, [number, number, number, number]>;
 
 /** Each node's last appended index and its commit index. */
 interface LogProgress {

@@ -5,7 +5,7 @@ import { formatShortSize } from '../../text/amounts.ts';
 import type { TraceLimits } from '../trace-messages.ts';
 
 /** The default free space to leave on the disk. Closing the trace needs some of it. */
-export const FREE_BYTES_MIN = 256e6;
+const FREE_BYTES_MIN = 256e6;
 /**
  * How often the limits are checked. Each check is a system call, and a busy cluster writes only a few
  * megabytes in between.

@@ -3,7 +3,7 @@
  * transaction, which is the main cost when there are few events.
  */
 
-export interface PollingPolicy {
+interface PollingPolicy {
   /** The delay between polls while events are arriving. */
   readonly busyMs: number;
   /** While no events arrive, the delay doubles up to this limit. */
@@ -28,7 +28,7 @@ export const BACKGROUND_POLLING_POLICY: PollingPolicy = {
  */
 const BACKLOG_BYTES_MAX = 2 * 1024 * 1024;
 
-export interface SpoolPollResult {
+interface SpoolPollResult {
   readonly recorded: number;
   readonly caughtUp: boolean;
   /**

@@ -9,7 +9,7 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
  * Describes a table with one row per fixed time interval. A row is `(slot_ns, slot, …columns)`, where
  * `slot_ns` is the interval's width and `slot` is its number.
  */
-export interface TimeSlotTable<V> {
+interface TimeSlotTable<V> {
   readonly table: string;
   readonly columns: readonly string[];
   readonly widthsNs: readonly number[];

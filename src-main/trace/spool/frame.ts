@@ -23,7 +23,7 @@ export interface SpoolHeader {
   originNs: bigint;
 }
 
-export type FrameCheckResult =
+type FrameCheckResult =
   /** A complete frame. `next` is the offset after it. */
   | { state: 'whole'; bodyFrom: number; next: number }
   /** The data ends inside the frame: it is still being written, or its writer died. */

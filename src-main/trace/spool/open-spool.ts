@@ -22,7 +22,7 @@ export function openSpool(options: SpoolOptions, untraced = false): EventSpoolFi
  * A spool that discards all events. It still assigns sequence numbers, so that events can refer to each
  * other.
  */
-export class NullSpool implements EventSpoolFile {
+class NullSpool implements EventSpoolFile {
   readonly source: SourceId;
   readonly incarnation: number;
   readonly #originNs: bigint;

@@ -21,7 +21,7 @@ export interface SpooledEvent extends BatchedEvent {
   missing: number;
 }
 
-export interface SpoolBatch {
+interface SpoolBatch {
   events: SpooledEvent[];
   /** True if every complete frame in the file has been read. */
   atEnd: boolean;
@@ -34,7 +34,7 @@ export interface SpoolPosition {
 }
 
 /** What follows the last complete frame: nothing, an incomplete frame, or corrupt data. */
-export type SpoolTailStatus = 'clean' | 'torn' | 'damaged';
+type SpoolTailStatus = 'clean' | 'torn' | 'damaged';
 
 /**
  * One read buffer that all `SpoolReader` instances share, because a long run has thousands of spool files.

@@ -29,7 +29,7 @@ export function describeRecordedFault(fault: unknown): string | undefined {
 }
 
 /** Describes a delay distribution: `20 ms ± 5 ms`. */
-export function describeDelayDistribution(distribution: DelayDistribution): string {
+function describeDelayDistribution(distribution: DelayDistribution): string {
   switch (distribution.kind) {
     case 'fixed':
       return phrase`${distribution.ms} ms`;

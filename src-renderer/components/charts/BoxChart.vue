@@ -11,7 +11,7 @@ import { useChartStyle } from './chart-style.ts';
  * One box of the box plot, for one configuration of an experiment. Outliers are dots that link to their
  * trials.
  */
-export interface BoxRow {
+interface BoxRow {
   readonly name: string;
   readonly colour: string;
   /**

@@ -10,7 +10,7 @@ export interface TableColumn {
   readonly read?: (value: number) => string;
 }
 
-export interface TableRow {
+interface TableRow {
   readonly cells: readonly (string | number | null)[];
   /** Navigates to the row's time in the trace. If set, the first cell is a button. */
   readonly go?: () => unknown;

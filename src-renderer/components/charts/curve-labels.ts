@@ -20,7 +20,7 @@ export interface Box extends Size {
   readonly top: number;
 }
 
-export interface DrawnCurve {
+interface DrawnCurve {
   /** The corners of the line, in pixels. A point that is not finite is a gap. */
   readonly points: readonly Point[];
   /** Curves of one colour belong together, such as a measured curve and its published one. */

@@ -13,7 +13,7 @@ import { useActionWithError } from '../../stores/attempt.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 
 /** A new or edited bookmark that has not been saved to the trace yet. */
-export interface BookmarkDraft {
+interface BookmarkDraft {
   /** The id of the bookmark being edited, or null for a new one. */
   id: string | null;
   atNs: Nanoseconds;

@@ -2,7 +2,7 @@ import type { Command, NodeId, ClientReadMode } from '../../../src-main/api/inde
 
 export type ConsoleCommand = Extract<Command, { kind: 'put' | 'get' | 'delete' | 'cas' }>;
 
-export type ParsedConsoleLine =
+type ParsedConsoleLine =
   | { kind: 'command'; command: ConsoleCommand }
   | { kind: 'help' }
   | { kind: 'clear' }

@@ -9,7 +9,7 @@ import { formatCount, formatError } from '../../../src-main/explain/wording/form
 import { parseConsoleLine, CONSOLE_USAGE } from './console-line.ts';
 import type { ConsoleCommand } from './console-line.ts';
 
-export interface ConsoleLine {
+interface ConsoleLine {
   number: number;
   tone: 'input' | 'ok' | 'fail' | 'unknown' | 'note';
   /** The highlighted first word: the value that was read, `ok` or `fail`. */

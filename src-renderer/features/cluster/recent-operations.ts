@@ -9,7 +9,7 @@ import { useRunStore } from '../../stores/run.ts';
 const BUCKET_NS = 250e6;
 const BUCKETS = 120;
 
-export interface RecentOperations {
+interface RecentOperations {
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
   atNs: Nanoseconds;

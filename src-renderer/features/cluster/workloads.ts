@@ -1,6 +1,6 @@
 /** The workload presets that the user can choose from. */
 
-export interface WorkloadPreset {
+interface WorkloadPreset {
   /** The suffix of the preset's command id, `workload.ID`. */
   readonly id: string;
   readonly label: string;

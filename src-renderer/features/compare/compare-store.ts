@@ -13,7 +13,7 @@ import { getAlignmentTimeNs, chooseDefaultAlignment } from './alignment.ts';
 import type { SyncedTimelineState, ComparisonSide } from './linked-sides.ts';
 
 /** The stores for one of the two compared runs, available while its component is mounted. */
-export interface ComparedRunStores extends SyncedTimelineState {
+interface ComparedRunStores extends SyncedTimelineState {
   readonly timeline: ReturnType<typeof useTimelineStore>;
   readonly cursor: ReturnType<typeof useCursorStore>;
   readonly selection: ReturnType<typeof useSelectionStore>;

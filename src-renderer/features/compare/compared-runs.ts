@@ -30,7 +30,7 @@ import type { useCompareStore } from './compare-store.ts';
 import type { ComparisonSide } from './linked-sides.ts';
 import { explainIncomparableEvents } from './setup-warning.ts';
 
-export interface ComparedRunData {
+interface ComparedRunData {
   readonly runId: RunId;
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
@@ -43,7 +43,7 @@ export interface ComparedRunData {
   readonly ballots: readonly BallotOutcomeCounts[] | undefined;
 }
 
-export interface ComparedRuns {
+interface ComparedRuns {
   readonly both: ShallowRef<Record<ComparisonSide, ComparedRunData> | null>;
   /** The error message if a query on either run failed. */
   readonly error: Ref<string | null>;

@@ -13,7 +13,7 @@ export interface SyncedTimelineState {
   readonly cursor: { readonly atNs: number; seek(ns: number): void };
 }
 
-export interface TimelineSyncOptions {
+interface TimelineSyncOptions {
   /**
    * Returns which run is active and the time of each run's alignment event. The inactive run scrolls with the
    * active one, even past its own start or end.

@@ -3,7 +3,7 @@ import { getImportFormat, type TraceInfo } from '../../../src-main/api/index.ts'
 import { formatRunMetricValue, type MetricGroup, type MetricRow } from './metrics-table.ts';
 
 /** One result of both runs, formatted with its unit. */
-export interface ComparedResult {
+interface ComparedResult {
   readonly label: string;
   readonly a: string;
   readonly b: string;

@@ -20,7 +20,7 @@ import { bytes, formatError } from '../../../src-main/explain/wording/format.ts'
 const SHOWN_AFTER_MS = 300;
 
 /** The run to export. */
-export interface ExportTarget {
+interface ExportTarget {
   readonly runId: RunId;
   readonly title: string;
   readonly protocol: string;

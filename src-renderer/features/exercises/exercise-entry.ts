@@ -6,7 +6,7 @@ import { useLocationStore } from '../places/location-store.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
 /** How the student gets into an exercise from the course. */
-export interface ExerciseEntry {
+interface ExerciseEntry {
   readonly status: string;
   /** "Resume" returns to an attempt that is running, or whose final question is unanswered. */
   readonly verb: 'Begin' | 'Resume';

@@ -19,7 +19,7 @@ interface QuestionCard {
 }
 
 /** A question is answered by a built-in experiment, or it has its own page, which `button` opens. */
-export type Question = QuestionCard &
+type Question = QuestionCard &
   (
     | { readonly preset: ExperimentPreset; readonly page?: undefined }
     | { readonly preset?: undefined; readonly page: Component; readonly button: string }

@@ -4,8 +4,8 @@ import type { DelayDistribution, FaultType } from '../../../src-main/api/index.t
 
 /** The fault groups, in display order. */
 export const FAULT_GROUPS = ['Process', 'Clock', 'Disk', 'Messages', 'Connections'] as const;
-export type FaultGroup = (typeof FAULT_GROUPS)[number];
-export type FaultScope = 'node' | 'links';
+type FaultGroup = (typeof FAULT_GROUPS)[number];
+type FaultScope = 'node' | 'links';
 
 /**
  * A form field for a fault parameter. `name` is the key in the fault's schema. An optional field that is left

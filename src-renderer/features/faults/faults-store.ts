@@ -35,7 +35,7 @@ import {
 } from './partitions.ts';
 
 /** A node that the user is dragging to another side of a network partition. */
-export interface DraggedNode {
+interface DraggedNode {
   node: NodeId;
   /** The drop target under the pointer, or null if there is none. */
   over: DropTarget | null;

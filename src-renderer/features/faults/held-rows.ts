@@ -15,7 +15,7 @@ export interface HeldMessageRow {
   readonly isFolded: boolean;
 }
 
-export interface LinkWithHeldMessages {
+interface LinkWithHeldMessages {
   /** The link name, such as `n1>n2`. */
   readonly link: string;
   readonly from: NodeId;

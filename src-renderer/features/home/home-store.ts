@@ -4,7 +4,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 
 /** What Home shows. `options` is the start page with the form for a new cluster over it. */
-export type HomePage = 'start' | 'options' | 'runs' | 'scenarios';
+type HomePage = 'start' | 'options' | 'runs' | 'scenarios';
 
 export const useHomeStore = defineStore('home', () => {
   const view = useViewStore();

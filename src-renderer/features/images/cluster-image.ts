@@ -15,7 +15,7 @@ import type { TrafficFrame } from '../cluster/topology/traffic.ts';
 const WIDTH_PX = 960;
 const CAPTION_PX = 28;
 
-export interface ClusterImageContent {
+interface ClusterImageContent {
   readonly state: ClusterState;
   readonly traffic: TrafficFrame;
   /** The playback speed of an animation's frame, or null for a still image. */

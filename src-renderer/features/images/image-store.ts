@@ -24,7 +24,7 @@ import { renderTimelineImage } from '../../../src-main/explain/timeline/timeline
 import { renderClusterImage } from './cluster-image.ts';
 import { parseTimeRange, planFrames, type AnimationFrame } from './plan-frames.ts';
 
-export type ImageFormat = 'svg' | 'png' | 'gif';
+type ImageFormat = 'svg' | 'png' | 'gif';
 type ImageSubject = 'cluster' | 'timeline';
 
 /** The suggested time range of an election includes this much time before and after it. */

@@ -54,7 +54,7 @@ export function getEventColour(event: TraceEvent): ColourName {
 }
 
 /** Returns the colour of a message type, which is the same in every view. */
-export function getMessageColour(type: string): ColourName {
+function getMessageColour(type: string): ColourName {
   const mark = getMessageTypeInfo(type)?.mark;
   return mark === undefined ? 'follower' : MESSAGE_COLOURS[mark];
 }

@@ -6,7 +6,7 @@ import { formatCount } from '../../../src-main/explain/wording/format.ts';
 /** A median of this many values or fewer says less than the values themselves. */
 const LISTED_MAX = 3;
 
-export interface LeaderlessFigure {
+interface LeaderlessFigure {
   readonly name: string;
   readonly value: string;
   /** The period that the value was measured from. */

@@ -18,7 +18,7 @@ import { useOverlaidCurvesStore } from './overlay-store.ts';
 import type { OverlaidRun } from './overlay-store.ts';
 
 /** One curve of the distribution chart, with the statistics for its table row. */
-export interface RunLatencyCurve {
+interface RunLatencyCurve {
   readonly name: string;
   readonly colour: string;
   readonly curve: CdfCurve;

@@ -12,7 +12,7 @@ export interface ChartChoice {
   series: number | null;
 }
 
-export interface ChartData {
+interface ChartData {
   /** The labels of the bars. The `x` of a bar is an index into this list. Empty for a line chart. */
   readonly labels: string[];
   readonly series: { readonly name: string; readonly points: { x: number; y: number | null }[] }[];

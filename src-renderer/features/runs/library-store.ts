@@ -27,7 +27,7 @@ import { useNewRunNoticeStore } from './notices-store.ts';
 const YAML = /\.ya?ml$/i;
 
 /** The operation in progress, so that its button can show a busy state. */
-export type RunLibraryAction =
+type RunLibraryAction =
   | 'start'
   | 'scenario'
   | 'open'

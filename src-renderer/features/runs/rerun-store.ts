@@ -15,7 +15,7 @@ import { useLocationStore } from '../places/location-store.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
 
 /** The fields of the "Run again" dialog. An empty field keeps the value of the original run. */
-export interface RerunDraft {
+interface RerunDraft {
   readonly runId: RunId;
   readonly title: string;
   /** True if the original run is still live, in which case it is stopped first. */

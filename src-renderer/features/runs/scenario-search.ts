@@ -16,7 +16,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Planted bugs': 'The nodes contain a deliberate mistake, and the checks find it.',
 };
 
-export interface ScenarioGroup {
+interface ScenarioGroup {
   readonly name: string;
   readonly about: string;
   readonly scenarios: readonly ScenarioSummary[];

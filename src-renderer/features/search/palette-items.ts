@@ -25,7 +25,7 @@ import { useGalleryStore } from '../gallery/gallery-store.ts';
 import { useHelpStore } from '../help/help-store.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 
-export interface CommandPaletteItem {
+interface CommandPaletteItem {
   readonly id: string;
   readonly title: string;
   readonly kind: string;

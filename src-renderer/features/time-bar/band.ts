@@ -4,7 +4,7 @@ import type { LaneSegment, NodeId, ProtocolVocabulary } from '../../../src-main/
 import type { RunIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
 
 /** `leaderless` means that no leader could commit, and `no-leader-seen` only that the trace shows none. */
-export type BandState =
+type BandState =
   | { readonly kind: 'leader'; readonly node: NodeId; readonly term: number }
   | { readonly kind: 'starting' | 'leaderless' | 'no-leader-seen' };
 

@@ -6,7 +6,7 @@ import { isAboutLeader } from '../../../src-main/explain/summary/describe-claims
 import type { BandPeriod } from './band.ts';
 import type { ThroughputPoint } from './throughput.ts';
 
-export interface TimeBarDrawing {
+interface TimeBarDrawing {
   readonly endNs: number;
   readonly band: readonly BandPeriod[];
   readonly incidents: readonly Incident[];
@@ -18,7 +18,7 @@ export interface TimeBarDrawing {
 const LINE_TOP_PX = 9;
 const LINE_BOTTOM_PX = 22;
 export const BAND_TOP_PX = 26;
-export const BAND_BOTTOM_PX = 42;
+const BAND_BOTTOM_PX = 42;
 const BAND_PX = BAND_BOTTOM_PX - BAND_TOP_PX;
 const LABELS_PX = 54;
 /** Shorter outages are widened to this, so that one of milliseconds can be seen in a run of hours. */

@@ -6,7 +6,7 @@ import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 
-export type ThroughputBucket = Pick<OperationBucket, 'fromNs' | 'toNs' | 'acknowledged'>;
+type ThroughputBucket = Pick<OperationBucket, 'fromNs' | 'toNs' | 'acknowledged'>;
 
 const BUCKETS = 250;
 /** A live snapshot has the last 30 s, so the trace is read only this often. */

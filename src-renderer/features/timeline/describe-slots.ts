@@ -9,7 +9,7 @@ import type {
 import { stripWorkloadValuePadding } from '../../../src-main/api/index.ts';
 import type { LogMatrixCell, LogMatrixRow } from './matrix-rows.ts';
 
-export interface ChosenValue {
+interface ChosenValue {
   /** A short form for a narrow column: the written value, or else the name of the operation. */
   readonly short: string;
   /** The full command, such as `put lamp on`. */
@@ -29,7 +29,7 @@ export function getChosenValue({ chosen, commands }: NodeLogsSlice, at: number):
   return { short: value ?? call, whole };
 }
 
-export interface SlotDescription {
+interface SlotDescription {
   readonly index: LogIndex;
   /** The value chosen in this slot. */
   readonly value: string;

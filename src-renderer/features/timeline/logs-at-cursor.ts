@@ -12,7 +12,7 @@ import { getPageStartForIndex, getPageStartForLogTail, getPageStartAfterPaging }
 /** The minimum time between reloads in a live run or during playback. Faster changes would be unreadable. */
 const RUNNING_MS = 400;
 
-export interface LogsAtCursor {
+interface LogsAtCursor {
   readonly answer: ShallowRef<NodeLogsSlice | null>;
   readonly error: Ref<string | null>;
   /** The visible log indexes, whether or not they hold an entry. */

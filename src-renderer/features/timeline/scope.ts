@@ -32,7 +32,7 @@ import type {
 import type { FollowedItem } from '../../../src-main/explain/following/followed-item.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 
-export interface TimelineRunState extends ViewportRunState {
+interface TimelineRunState extends ViewportRunState {
   readonly nodes: readonly NodeId[];
   /** The start of the run in ISO 8601 format, or null until the run has loaded. */
   readonly startedAt: string | null;
@@ -41,12 +41,12 @@ export interface TimelineRunState extends ViewportRunState {
   query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryResult<Q>>;
 }
 
-export interface TimelineCursorState extends ViewportCursorState {
+interface TimelineCursorState extends ViewportCursorState {
   seek(atNs: number): void;
   pause(): void;
 }
 
-export interface TimelineSelectionState {
+interface TimelineSelectionState {
   readonly item: SelectedItem | null;
   select(kind: SelectionKind, id: string): void;
   clear(): void;

@@ -27,7 +27,7 @@ import { describeDeliveryStatus } from '../../../src-main/explain/timeline/arrow
 import { LANE_MARKER_LABELS } from '../../../src-main/explain/timeline/lane-marks.ts';
 import { describeSegment } from '../../../src-main/explain/timeline/segments.ts';
 
-export interface TooltipText {
+interface TooltipText {
   readonly title: string;
   readonly lines: readonly string[];
 }

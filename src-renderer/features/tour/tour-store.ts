@@ -10,7 +10,7 @@ import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 
 /** What a feature adds to a tour that it starts. */
-export interface TourExtras {
+interface TourExtras {
   /** Identifies what the tour is about, for that feature. */
   readonly subject: string;
   /** The button of the last step. */

@@ -22,7 +22,7 @@ interface Write {
   readonly value: string;
 }
 
-export interface WipedDiskOutcome {
+interface WipedDiskOutcome {
   readonly result: ScenarioResult;
   /** The number of acknowledged writes whose value the surviving cluster does not return. */
   readonly missing: number;

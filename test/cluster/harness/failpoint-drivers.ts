@@ -4,7 +4,7 @@ import type { FailpointName } from '../../../src-main/trace/model/faults/failpoi
 import type { TestCluster } from './test-cluster.ts';
 
 /** The cluster before a crash: three running voters, one of which is the leader. */
-export interface FailpointSetup {
+interface FailpointSetup {
   readonly run: TestCluster;
   readonly leader: NodeId;
   readonly followers: readonly [NodeId, NodeId];

@@ -29,7 +29,7 @@ export const forkPointAt = async (file: string, atNs: number): Promise<ForkPoint
   atNs,
 });
 
-export interface Forked {
+interface Forked {
   cluster: Cluster;
   live: AwaitableClusterState;
   traceFile: string;

@@ -22,7 +22,7 @@ export function writeRaftNode(folder: string): string {
   return file;
 }
 
-export interface TrialOutcome {
+interface TrialOutcome {
   /** True if a correct node passed, or a mistake failed the stage with the expected message. */
   readonly isExpected: boolean;
   /** What the stage told the program's author first. */

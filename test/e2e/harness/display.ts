@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { Missing } from '../../runner/missing.ts';
 
-export type Display =
+type Display =
   | { readonly available: true; readonly name: string; stop(): void }
   | ({ readonly available: false } & Missing);
 

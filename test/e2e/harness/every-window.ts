@@ -12,7 +12,7 @@ import {
 } from './launch.ts';
 
 /** Opens a window. When the test ends, the window is checked for problems and closed. */
-export type Open = (options?: LaunchOptions) => Promise<LabWindow>;
+type Open = (options?: LaunchOptions) => Promise<LabWindow>;
 
 const kinds: readonly WindowKind[] = ['desktop', 'browser'];
 

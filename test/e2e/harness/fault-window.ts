@@ -18,7 +18,7 @@ const CALM_PER_SECOND = 15;
  * Maps a field's label to the value to enter or select. A label that starts with `type ` selects a message
  * type.
  */
-export type Fields = Readonly<Record<string, string>>;
+type Fields = Readonly<Record<string, string>>;
 
 interface Bridge {
   /** Calls an API method and resolves with its result as JSON text. */

@@ -6,7 +6,7 @@ import { FaultWindow } from './fault-window.ts';
 import { inSharedWindow } from './shared-window.ts';
 
 /** Returns the shared window, with a healthy cluster and the given number of writing clients. */
-export type GetHealthyCluster = (clients?: 0 | 8) => Promise<FaultWindow>;
+type GetHealthyCluster = (clients?: 0 | 8) => Promise<FaultWindow>;
 
 /**
  * Runs the tests that `body` declares on a shared cluster. After a failure, the next test gets a new window

@@ -165,7 +165,7 @@ export function launchChromium(): Promise<Browser> {
   });
 }
 
-export async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
+async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
   const { home, remove } = await dataRoot(options.home);
   const server = await serveLab(home, options.open ?? []);
   const browser = await launchChromium();
@@ -229,7 +229,7 @@ interface Served {
  * Starts `quorum-lab serve` on a free port. Uses the built CLI, which needs half as much CPU time to start as
  * the sources do.
  */
-export function serveLab(home: string, open: readonly string[]): Promise<Served> {
+function serveLab(home: string, open: readonly string[]): Promise<Served> {
   return startServer(home, ['out/main/cli.js', 'serve', ...open]);
 }
 

@@ -23,7 +23,7 @@ import {
 } from '../../unit/simulation/plain-schedule.ts';
 import { sampleHeader } from '../../unit/trace/sample-run.ts';
 
-export interface Hole {
+interface Hole {
   readonly node: string;
   readonly slot: number;
   readonly fromNs: number;
@@ -38,7 +38,7 @@ export interface PaxosTrace {
   readonly adopted: Adopted;
 }
 
-export interface Adopted {
+interface Adopted {
   readonly slot: number;
   readonly atNs: number;
   readonly proposer: string;

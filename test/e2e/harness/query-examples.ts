@@ -2,7 +2,7 @@
 import type { QueryName, QueryParams } from '../../../src-main/trace/model/queries/queries.ts';
 import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
 
-export type QueryExamples = { [Q in QueryName]: QueryParams<Q>[] };
+type QueryExamples = { [Q in QueryName]: QueryParams<Q>[] };
 
 /** Returns about five items, spread evenly. */
 const spread = <T>(items: readonly T[]): T[] =>

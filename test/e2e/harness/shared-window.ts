@@ -13,7 +13,7 @@ import {
 const OPEN_MS_MAX = 30_000;
 
 /** Returns the shared window, and opens it on first use. */
-export type GetSharedWindow = (options?: LaunchOptions) => Promise<{ window: LabWindow; isNew: boolean }>;
+type GetSharedWindow = (options?: LaunchOptions) => Promise<{ window: LabWindow; isNew: boolean }>;
 
 /**
  * Runs the tests that `body` declares in a shared window. After a failure, the next test gets a new window.
@@ -87,7 +87,7 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: ShowTr
 }
 
 /** Opens a file in the running app, as a second instance of the app would. */
-export async function openAnother({ electron }: LabWindow, file: string): Promise<void> {
+async function openAnother({ electron }: LabWindow, file: string): Promise<void> {
   if (electron === undefined) throw new Error('a browser cannot open a local file by path');
   await electron.evaluate(
     ({ app }, given) => app.emit('second-instance', {}, ['quorum-lab', given], '/'),

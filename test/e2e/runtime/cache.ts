@@ -13,7 +13,7 @@ export function cacheFolder(): string {
   return path.join(base, 'quorum-lab');
 }
 
-export function pathExists(file: string): Promise<boolean> {
+function pathExists(file: string): Promise<boolean> {
   return stat(file).then(
     () => true,
     () => false,

@@ -1,6 +1,6 @@
 /** Helpers for Markdown tables. The formatter aligns the columns afterwards. */
 
-export type Cell = string | number;
+type Cell = string | number;
 
 export function table(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
   const line = (cells: readonly Cell[]): string =>

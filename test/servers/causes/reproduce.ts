@@ -16,7 +16,7 @@ import type { Truth } from './truth.ts';
 
 export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
-export interface SimulatedOutcome {
+interface SimulatedOutcome {
   /** The winner of each election, in order. */
   readonly leaders: readonly string[];
   /** The longest time between two acknowledged writes. */
@@ -84,7 +84,7 @@ function measureRealOutage({ actions, leaders, writes }: Truth): { leader: strin
   };
 }
 
-export interface Score {
+interface Score {
   readonly realMs: number;
   readonly simulatedMs: readonly number[];
   /** The seeds in which the corresponding member led first, and lost its leadership. */

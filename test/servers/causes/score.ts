@@ -14,7 +14,7 @@ export interface JudgedView extends Verdict {
   readonly isRefused: boolean;
 }
 
-export interface Rate {
+interface Rate {
   readonly what: string;
   /** The lowest acceptable fraction. */
   readonly target: number;

@@ -41,7 +41,7 @@ interface Node extends Disk {
 }
 
 /** An entry to append: `c1/1 put x a` (an operation id and its command), `no-op`, or a configuration. */
-export type EntrySpec = string | Configuration;
+type EntrySpec = string | Configuration;
 
 /** A scripted run. Events are 1 ms apart, except inside `atOnce`. */
 export class History {
@@ -366,7 +366,7 @@ export class History {
   }
 }
 
-export class CheckResults {
+class CheckResults {
   readonly #checks: InvariantChecker;
 
   constructor(checks: InvariantChecker) {

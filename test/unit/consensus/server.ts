@@ -30,7 +30,7 @@ export interface Write {
 }
 
 /** A replicated state machine whose state is the list of applied commands. */
-export interface Machine {
+interface Machine {
   applied: LogIndex;
   commands: readonly string[];
 }
@@ -53,7 +53,7 @@ export interface ServerEnvironment {
 /** The startup state of a replica, independent of its protocol and options. */
 export type ReplicaStartupState = Omit<ReplicaConfig<unknown, never>, 'options' | 'bug'>;
 
-export interface ServerSetup {
+interface ServerSetup {
   readonly id: NodeId;
   readonly configuration: Configuration;
   readonly random: () => number;

@@ -26,7 +26,7 @@ import type { EventHeader, EventPayload, TraceEvent } from '../../../src-main/tr
 
 export type Journal = string[];
 
-export const nothing: ReplicaEffects = {
+const nothing: ReplicaEffects = {
   send: [],
   sendAfterPersist: [],
   apply: [],

@@ -99,7 +99,7 @@ export class LinkFilterHarness {
   }
 }
 
-export interface SampleStats {
+interface SampleStats {
   readonly mean: number;
   readonly deviation: number;
 }

@@ -19,7 +19,7 @@ export function createPeer(atMs: number, store: Store, region: number, term: num
   ];
 }
 
-export function startStore(atMs: number, store: Store, regions: readonly number[], term: number): TikvLine[] {
+function startStore(atMs: number, store: Store, regions: readonly number[], term: number): TikvLine[] {
   return [
     [atMs, store, 'Welcome to TiKV'],
     ...regions.flatMap((region) => createPeer(atMs + 500, store, region, term)),

@@ -3,7 +3,7 @@ import { election, IDS, start, type Happened } from './written-logs.ts';
 
 export const MINUTE_MS = 60_000;
 
-export interface SteppedLog {
+interface SteppedLog {
   /** The local time of the first line, with `Z` if the log states its zone. */
   readonly from: string;
   /** The true time of each step since the start, and its size. */

@@ -7,7 +7,7 @@ export interface WrittenLine {
   readonly text: string;
 }
 
-export interface TestWrapper {
+interface TestWrapper {
   readonly name: string;
   readonly hasHost: boolean;
   /** True if the wrapper's timestamp identifies a point in time without any other evidence. */

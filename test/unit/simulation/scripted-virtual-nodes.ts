@@ -20,7 +20,7 @@ const MS = 1e6;
 const steady: LinkQuality = { delayNs: { min: MS, max: MS }, loss: 0, duplicate: 0, straggle: 0 };
 
 /** A simulated node that does nothing but send scripted replies to clients. */
-export class ScriptedNode implements ConnectionTarget {
+class ScriptedNode implements ConnectionTarget {
   readonly id: string;
   alive = true;
   readonly callers = new Set<NodeStartStopObserver>();

@@ -5,7 +5,7 @@ import type { ConsistencyModel } from './model.ts';
 import type { Operation } from './operation.ts';
 import { formatOperation, formatValue } from './value-text.ts';
 
-export interface Contradiction {
+interface Contradiction {
   readonly model: ConsistencyModel;
   /** The name of the object, such as `key k1` or `the register`. */
   readonly object: string;

@@ -78,7 +78,7 @@ interface KeyState {
   isViolated: boolean;
 }
 
-export interface HistoryCheckLimits {
+interface HistoryCheckLimits {
   /**
    * After this many consecutive overlapping operations on a key, its current history segment is ended early.
    * The order in which the operations were applied then decides where to split it.

@@ -8,7 +8,7 @@ import type { RemainingOperations } from './remaining-operations.ts';
  */
 export type SearchMove = number;
 
-export interface CandidateMoves {
+interface CandidateMoves {
   readonly moves: readonly SearchMove[];
   /**
    * The position of the last invocation among the writes that may have gone unobserved, or 0 if there are

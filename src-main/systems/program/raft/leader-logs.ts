@@ -7,7 +7,7 @@ import { EntryCatalog } from './entry-catalog.ts';
 import type { InferredMember, Tenure } from './inferred-member.ts';
 
 /** An AppendEntries request with the lab's index numbering. */
-export interface Append {
+interface Append {
   readonly term: Term;
   readonly prevLogIndex: LogIndex;
   readonly prevLogTerm: Term | undefined;

@@ -7,7 +7,7 @@ import { isRecord } from '../../../text/records.ts';
 export type RequestKey = number | string;
 
 /** A Raft message with the program's own index numbering. */
-export type RecognizedMessage = { readonly term: Term } & (
+type RecognizedMessage = { readonly term: Term } & (
   | {
       readonly type: 'AppendEntries';
       readonly key: RequestKey | undefined;

@@ -33,7 +33,7 @@ export type Ability =
 export type Abilities = Readonly<Partial<Record<Ability, string>>>;
 
 /** What limits a cluster. A part that is omitted sets no limits. */
-export interface AbilitySources {
+interface AbilitySources {
   readonly systemAbilities?: Abilities | undefined;
   readonly protocol?: string | undefined;
   readonly engine?: 'process' | 'simulation' | undefined;

@@ -30,8 +30,8 @@ export const COVERAGE_ASPECTS = Object.keys(COVERAGE_ASPECT_NAMES) as readonly C
  * - `partial`: some occurrences or details are missing, so a count is a lower bound.
  * - `none`: nothing is recorded, so a count of zero means nothing.
  */
-export const COVERAGE_LEVELS = ['full', 'partial', 'none'] as const;
-export type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
+const COVERAGE_LEVELS = ['full', 'partial', 'none'] as const;
+type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
 
 /**
  * How reliable the timestamps of a trace are.
@@ -40,8 +40,8 @@ export type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
  * - `approximate`: they come from several clocks that were aligned afterwards.
  * - `none`: the source has no timestamps. Event times only give the order.
  */
-export const TIMESTAMP_ACCURACY_LEVELS = ['exact', 'approximate', 'none'] as const;
-export type TimestampAccuracy = (typeof TIMESTAMP_ACCURACY_LEVELS)[number];
+const TIMESTAMP_ACCURACY_LEVELS = ['exact', 'approximate', 'none'] as const;
+type TimestampAccuracy = (typeof TIMESTAMP_ACCURACY_LEVELS)[number];
 
 /**
  * Why the client history of a run cannot be related in time to the server logs that were imported with it.

@@ -7,7 +7,7 @@ import { formatLinkName } from '../faults/links.ts';
 import { blocksLink, type RecordedFaultEffect } from '../faults/blocking.ts';
 import { formsQuorum } from './quorums.ts';
 
-export interface CommitAbilityInputs {
+interface CommitAbilityInputs {
   /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
   termIfRunning(node: NodeId): Term | undefined;
   readonly faults: readonly (RecordedFaultEffect & { readonly targets: readonly string[] })[];

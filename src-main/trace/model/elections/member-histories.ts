@@ -10,7 +10,7 @@ import type { MemberLog, Nanoseconds } from '../events.ts';
  * `electing`: the member is a candidate or a pre-candidate. `idle`: it runs, and may follow a leader without
  * logging that. `lost`: it logged that it has no leader. `follows`: it follows `leader`, which may be itself.
  */
-export type MemberChange =
+type MemberChange =
   | { readonly state: 'down' | 'electing' | 'idle' | 'lost' }
   | { readonly state: 'follows'; readonly leader: NodeId };
 

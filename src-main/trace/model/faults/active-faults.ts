@@ -28,7 +28,7 @@ export type TrackedFault<Extra> = InjectedFault &
   };
 
 /** The cluster that the faults act on. */
-export interface FaultTarget {
+interface FaultTarget {
   /** Returns a node. Throws {@link RequestRejectedError} if it is unknown or was removed. */
   readonly node: (id: NodeId) => NodeProcessStatus;
   /** Throws {@link RequestRejectedError} if the engine cannot apply the fault. */
@@ -36,7 +36,7 @@ export interface FaultTarget {
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
 }
 
-export interface FaultStart {
+interface FaultStart {
   readonly cause?: EventId | undefined;
   /** The planned duration. */
   readonly forMs?: number | undefined;
@@ -45,9 +45,7 @@ export interface FaultStart {
 }
 
 /** How an engine ends a fault: by resuming or restarting its node, or by lifting it from the nodes. */
-export type FaultEnding =
-  | { readonly by: 'resume' | 'restart'; readonly node: NodeId }
-  | { readonly by: 'lift' };
+type FaultEnding = { readonly by: 'resume' | 'restart'; readonly node: NodeId } | { readonly by: 'lift' };
 
 /** The result of healing a cluster. */
 export interface HealResult {
@@ -60,7 +58,7 @@ export interface HealResult {
   readonly refused: readonly { readonly node: NodeId; readonly reason: string }[];
 }
 
-export interface HealPlan<Extra> {
+interface HealPlan<Extra> {
   readonly onLinks: readonly TrackedFault<Extra>[];
   /** Returns the result, given the reason for each node that could not be healed. */
   readonly finish: (failures: ReadonlyMap<NodeId, string>) => HealResult;

@@ -12,7 +12,7 @@ export const REGIONS = [
 export type Region = (typeof REGIONS)[number];
 
 /** The minimum, mean and maximum one-way latency. */
-export interface OneWayLatency {
+interface OneWayLatency {
   readonly minMs: number;
   readonly meanMs: number;
   readonly maxMs: number;

@@ -10,7 +10,7 @@ import { formatEventId } from '../events.ts';
  * How a ballot ended. `outbid`: a higher ballot preempted it. `given-up`: another value was chosen in its
  * slot. `died`: the proposer's process exited.
  */
-export type BallotOutcome = 'chosen' | 'outbid' | 'given-up' | 'died';
+type BallotOutcome = 'chosen' | 'outbid' | 'given-up' | 'died';
 
 export interface BallotRow {
   ballot: Term;

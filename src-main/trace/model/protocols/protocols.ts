@@ -21,7 +21,7 @@ import {
 } from './protocol-vocabulary.ts';
 import { RAFT_MESSAGE_GROUPS, RAFT_MESSAGES } from './raft-messages.ts';
 
-export interface ProtocolInfo {
+interface ProtocolInfo {
   readonly name: string;
   /** A summary of what distinguishes the protocol, shown when the user picks one. */
   readonly about: string;

@@ -47,7 +47,7 @@ export interface RunDivergence {
   partings: EventSourceDivergence[];
 }
 
-export interface DivergenceSearchOptions {
+interface DivergenceSearchOptions {
   sources: readonly SourceId[];
   scope: RunComparisonScope;
   /**

@@ -170,7 +170,7 @@ export interface RunHighlights {
 export type ClientImpact = Record<OperationRow['outcome'], number> & Pick<RunHighlights, 'unanswered'>;
 
 /** Maps each query name to its result. `query-schemas.ts` defines the parameters. */
-export interface TraceQueries {
+interface TraceQueries {
   info: TraceInfo;
   totals: TraceTotals;
   figures: RunMetrics;

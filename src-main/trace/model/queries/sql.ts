@@ -14,7 +14,7 @@ export const SQL_LIMITS = {
 } as const;
 
 /** A value that JSON can carry. A blob is text in the form `x'00ff'`. */
-export type SqlValue = string | number | null;
+type SqlValue = string | number | null;
 /** A value as SQLite returned it. It is a `bigint` only if a number cannot hold it exactly. */
 export type ExactSqlValue = SqlValue | bigint;
 

@@ -26,7 +26,7 @@ export interface LogTermRange {
   ballot?: Term;
 }
 
-export interface FollowerProgress {
+interface FollowerProgress {
   match: LogIndex;
   next: LogIndex;
   state: FollowerProgressState;
@@ -49,7 +49,7 @@ export interface ActiveConfiguration {
 }
 
 /** A snapshot that is being received from the leader. */
-export interface IncomingSnapshot {
+interface IncomingSnapshot {
   from: NodeId;
   index: LogIndex;
   bytes: number;

@@ -4,16 +4,13 @@ import type { NodeState } from '../../../../src-main/api/index.ts';
 import { getCommandAvailability, isCommandHidden } from '../../../commands/registry.ts';
 import { NODE_OPERATIONS } from '../../faults/node-operations.ts';
 
-export interface NodeAction {
+interface NodeAction {
   readonly command: string;
   readonly label: string;
 }
 
 /** Returns the commands that suit the node's state, whether or not this run allows them. */
-export function listUsualActions(
-  node: Pick<NodeState, 'status' | 'role'>,
-  isSeparated: boolean,
-): NodeAction[] {
+function listUsualActions(node: Pick<NodeState, 'status' | 'role'>, isSeparated: boolean): NodeAction[] {
   if (node.status === 'absent') return [];
   const network = isSeparated
     ? { command: 'fault.reconnect', label: 'Reconnect' }

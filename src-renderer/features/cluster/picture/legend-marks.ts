@@ -2,7 +2,7 @@
 import type { Coverage, NodeState, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import { formatCount } from '../../../../src-main/explain/wording/format.ts';
 
-export interface ClusterMark {
+interface ClusterMark {
   /** The short name, and the explanation that follows it. */
   readonly word: string;
   readonly means: string;

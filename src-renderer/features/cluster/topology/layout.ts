@@ -18,7 +18,7 @@ export interface Line {
  * The form of a node's box. `compact` is a tighter `full`. `mini` is the smallest readable form, and shows the log
  * without numbers.
  */
-export type NodeBoxSize = 'full' | 'compact' | 'mini';
+type NodeBoxSize = 'full' | 'compact' | 'mini';
 
 /** What the boxes of a run must have room for. */
 export interface BoxContent {

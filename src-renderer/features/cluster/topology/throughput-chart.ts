@@ -15,7 +15,7 @@ export interface FaultTimeRange {
   toNs: Nanoseconds | null;
 }
 
-export interface ThroughputChartData {
+interface ThroughputChartData {
   size: Size;
   fromNs: Nanoseconds;
   toNs: Nanoseconds;

@@ -8,7 +8,7 @@ import {
 import { formatCount, pluralize } from '../../../../src-main/explain/wording/format.ts';
 
 /** What slow fsyncs cost a system. */
-export interface DiskCost {
+interface DiskCost {
   readonly title: string;
   readonly axisTitle: string;
   read(row: PlanRow): PlanRange | null;
@@ -32,7 +32,7 @@ export function getDiskCost({ system }: Pick<Plan, 'system'>): DiskCost {
       };
 }
 
-export interface PlanMark {
+interface PlanMark {
   readonly row: PlanRow;
   readonly p50Ms: number;
   /** The ends of the row's range, as positions on the vertical axis. */
@@ -42,7 +42,7 @@ export interface PlanMark {
   readonly isOpenEnded: boolean;
 }
 
-export interface PlanChartLayout {
+interface PlanChartLayout {
   /** False if no row has a known cost. The vertical axis then lists the rows instead. */
   readonly showsCost: boolean;
   /** The labels of the positions 0, 1, 2 and so on. With costs, these are 0 and then powers of ten. */

@@ -10,7 +10,7 @@ import type { PlanProblem, PlanRequest, PlanSystem, PlanTimers } from '../../../
 /** The value of a number field, which is `''` while the field is empty. */
 export type NumberField = number | '';
 
-export interface ZoneDraft {
+interface ZoneDraft {
   /** Identifies the zone while the user renames it. */
   readonly key: number;
   name: string;
@@ -36,7 +36,7 @@ export interface PlanDraft {
   stallMs: NumberField;
 }
 
-export interface ZonePair {
+interface ZonePair {
   readonly key: string;
   readonly between: readonly [string, string];
   readonly isWithinZone: boolean;

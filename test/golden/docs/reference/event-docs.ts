@@ -4,7 +4,7 @@
  */
 import type { EventKind } from '../../../../src-main/trace/model/events.ts';
 
-export interface EventDoc {
+interface EventDoc {
   readonly by: 'lab' | 'node' | 'leader' | 'candidate' | 'lab, node' | 'load' | 'recorder';
   readonly says: string;
 }

@@ -4,7 +4,7 @@
  */
 import type { FaultType } from '../../../../src-main/trace/model/faults/fault.ts';
 
-export interface FaultDoc {
+interface FaultDoc {
   readonly does: string;
   readonly promised: string;
 }

@@ -1,7 +1,7 @@
 /** A description of each option. The option tables in the manual are generated from these. */
 import type { AllProtocolOptions } from '../../../../src-main/consensus/protocols.ts';
 
-export interface OptionDescription {
+interface OptionDescription {
   readonly purpose: string;
   /**
    * Where the option comes from: a section of the Raft paper, Ongaro's dissertation (diss.) or another paper,

@@ -3,7 +3,7 @@
  * so that the two cannot share a mistake.
  */
 
-export interface RecordedCall {
+interface RecordedCall {
   /** `read`, `write`, `delete` or `cas`. */
   readonly call: string;
   readonly value?: unknown;

@@ -6,7 +6,7 @@ import { createVoterConfiguration } from '../../../../src-main/consensus/configu
 import type { ReplicaEffects, StorageRow } from '../../../../src-main/consensus/replica.ts';
 import { ReplicaDriver } from '../replica-driver.ts';
 
-export interface Setup {
+interface Setup {
   readonly options?: Partial<BasicPaxosOptions>;
   readonly rows?: readonly StorageRow[];
   readonly applied?: number;

@@ -8,7 +8,7 @@ import type { Server } from '../server.ts';
  * One action in a schedule. `at` is the index of a server or an in-flight message, taken modulo the number of
  * servers or messages.
  */
-export type Action =
+type Action =
   | { kind: 'timer' | 'start' | 'isolate' | 'crash' | 'snapshot'; at: number }
   | { kind: 'deliver'; at: number; repeat: boolean }
   | { kind: 'lose'; at: number }

@@ -51,7 +51,7 @@ export const THREE_ZONES =
  * Random faults on 20 groups, first under load and then with so few calls that quiescent groups sleep. The seed also
  * selects the cluster's size, profile and zones.
  */
-export function writeRandomFaultScenario(seed: number, quiescence: boolean): string {
+function writeRandomFaultScenario(seed: number, quiescence: boolean): string {
   const nodes = ['nodes: 5', 'nodes: 9, replicas: 5', `nodes: 6, ${THREE_ZONES}, leaderZone: a`][seed % 3];
   const profile = seed % 2 === 0 ? 'cockroachdb' : 'tikv';
   const options = '{ snapshotEveryEntries: 10, snapshotKeepEntries: 2 }';

@@ -23,7 +23,7 @@ import { findRevealedEntries } from './revealed-entries.ts';
 import { readAllNodes, getTraceEndNs } from '../state-at.ts';
 
 /** A period during which one node held the entry. */
-export interface EntryHoldingPeriod {
+interface EntryHoldingPeriod {
   readonly node: NodeId;
   readonly term: Term;
   readonly fromNs: Nanoseconds;

@@ -5,7 +5,7 @@ import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
 
 const EVENTS_MAX = 4_000;
 
-export interface RevealedEntry {
+interface RevealedEntry {
   readonly index: LogIndex;
   readonly term: Term;
   readonly id?: OperationId;

@@ -6,7 +6,7 @@ import type { ClusterState } from '../../../model/state/state.ts';
 import { readRunQuorums } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 
-export interface BallotQuorums extends QuorumSizes {
+interface BallotQuorums extends QuorumSizes {
   readonly voters: readonly NodeId[];
 }
 

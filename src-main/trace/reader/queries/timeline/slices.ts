@@ -16,7 +16,7 @@ const SEARCH_MS_MAX = 1_000;
  */
 const SLICE_EVENTS = 5_000;
 
-export interface SearchSlice {
+interface SearchSlice {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
   /**

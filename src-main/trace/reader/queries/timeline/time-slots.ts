@@ -21,12 +21,12 @@ export interface TimeSlotRange {
 }
 
 /** The disjoint parts of a time range, in no particular order. */
-export interface TimeRangeParts {
+interface TimeRangeParts {
   readonly slots: TimeSlotRange[];
   readonly rows: TimeInterval[];
 }
 
-export interface TimeSlotSource {
+interface TimeSlotSource {
   /** The widths for which the query's table has time slots, narrowest first. */
   readonly widthsNs: readonly Nanoseconds[];
   /** True if the range has so few rows that all of them can be read. */
