@@ -70,7 +70,8 @@ describe('the Debian package', () => {
     );
     for (const icon of ['16x16/apps/quorum-lab.png', 'scalable/apps/quorum-lab.svg'])
       expect(existsSync(path.join(installed, 'usr/share/icons/hicolor', icon)), icon).toBe(true);
-    expect(Number(/Installed-Size: (\d+)/.exec(control)?.[1])).toBeLessThan(240_000);
+    // In KiB, about 25% above the size with Electron 33.
+    expect(Number(/Installed-Size: (\d+)/.exec(control)?.[1])).toBeLessThan(296_000);
   });
 
   it('depends on the libraries that it links against, and on no particular desktop', () => {

@@ -41,8 +41,8 @@ beforeAll(async () => {
   tarball = packNpm(staged, folder);
   const prefix = path.join(folder, 'prefix');
   // Turn install scripts back on, as they are for users. Otherwise this process would inherit the checkout's
-  // `ignore-scripts` setting from npm.
-  const flags = ['--global', '--prefer-offline', '--ignore-scripts=false'];
+  // `ignore-scripts` setting from npm, and the silence of `npm run -s`.
+  const flags = ['--global', '--prefer-offline', '--ignore-scripts=false', '--loglevel=notice'];
   const args = ['install', ...flags, '--prefix', prefix, tarball];
   const { stdout, stderr } = await run('npm', args, { cwd: empty });
   said = stdout + stderr;
@@ -59,10 +59,11 @@ function sizeOf(place: string): number {
 
 describe('the npm package', () => {
   it('is small, has few dependencies, and runs no install scripts', () => {
-    expect(statSync(tarball).size).toBeLessThan(5.5 * MB);
+    // The limits catch an accident, such as a bundled library. Each is about 25% above the actual size.
+    expect(statSync(tarball).size).toBeLessThan(6.7 * MB);
     expect(Number(/added (\d+) package/.exec(said)?.[1])).toBeLessThanOrEqual(5);
     expect(said).not.toContain('install-scripts');
-    expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(45 * MB);
+    expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(55 * MB);
   });
 
   it('runs a scenario on real processes, and calls itself quorum-lab in its output', async () => {
