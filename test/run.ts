@@ -26,6 +26,21 @@ function skipPolicy(): SkipPolicy {
   throw new SelectionError(`QUORUM_LAB_MAY_SKIP is "${given}". Use one of: ${SKIP_POLICIES.join(', ')}.`);
 }
 
+async function runTestStages(
+  suite: Suite,
+  tests: Selection['tests'],
+  record: (outcome: Outcome) => void,
+): Promise<void> {
+  // The quick suite downloads nothing. Otherwise, the idle time of the cluster tests is enough to prepare Electron.
+  const includes = (name: string): boolean => tests.some(({ stage }) => stage === name);
+  const preparing =
+    suite !== 'quick' && includes('cluster') && includes('e2e') ? runTools('runtime') : undefined;
+  for (const { stage, files } of tests) {
+    record(await runTests(stage, files, suite));
+    if (stage === 'cluster' && preparing) record(await preparing);
+  }
+}
+
 async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolicy): Promise<number> {
   const outcomes: Outcome[] = [];
   const record = (outcome: Outcome): void => {
@@ -39,7 +54,7 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   const tools = needsBuild ? [...checks, 'build' as const] : checks;
   await Promise.all(tools.map((stage) => runTools(stage).then(record)));
   rmSync(FAILURES_FOLDER, { recursive: true, force: true });
-  if (!hasFailed()) for (const { stage, files } of tests) record(await runTests(stage, files, suite));
+  if (!hasFailed()) await runTestStages(suite, tests, record);
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
 
   const durations: Durations = Object.assign({}, ...outcomes.map(({ tally }) => tally?.durations));

@@ -2,7 +2,7 @@ import path from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { compileCacheFolder } from '../src-main/processes/compile-cache.ts';
-import { FILES_AT_ONCE, windowsAtOnce } from './runner/files-at-once.ts';
+import { FILES_AT_ONCE } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 import { ALONE } from './runner/named-files.ts';
 import { TEST_SEED } from './support/seed.ts';
@@ -31,6 +31,7 @@ const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTime
 
 const slowInWindows = 'test/e2e/**/*.{slow,campaign}.test.ts';
 const inWindows = {
+  ...natively,
   globalSetup: 'test/e2e/setup.ts',
   pool: 'forks',
   testTimeout: 120_000,
@@ -45,7 +46,7 @@ const inWindows = {
  *   Vite, and `unit-mocked` does not share them.
  * - `cluster`: real processes, sockets and disks, three files at a time. Their assertions hold on a busy machine. `cluster-alone` runs one file
  *   at a time.
- * - `e2e`: real windows over a build, two or three files at a time, each on its own display. `e2e-live` runs one file at a time, and
+ * - `e2e`: real windows over a build, three files at a time, each on its own display. `e2e-live` runs one file at a time, and
  *   `e2e-quick` downloads no Electron.
  * - `package`: builds and installs the packages.
  * - `bench`: measures speed and cost. It is in neither suite, because the results mean little on a busy machine.
@@ -55,6 +56,8 @@ export default defineConfig({
   plugins: [vue()],
   test: {
     runner: path.join(root, 'test/runner/file-sandbox.ts'),
+    // With its cache, Vitest would order the files by the results of the previous run.
+    cache: false,
     sequence: { sequencer: LongestFirst },
     env: {
       // Hundreds of processes and threads start from the same sources. Compiling them once halves their CPU
@@ -125,7 +128,7 @@ export default defineConfig({
           name: 'e2e',
           include: [slowInWindows],
           exclude: [live],
-          maxWorkers: windowsAtOnce(),
+          maxWorkers: FILES_AT_ONCE,
           // Share loaded modules between test files, because reloading the window driver would cost half a
           // second per file.
           isolate: false,
@@ -160,6 +163,8 @@ export default defineConfig({
           globalSetup: ['test/e2e/setup.ts'],
           pool: 'forks',
           fileParallelism: false,
+          // Benchmarks need what users get: a newly started app, with its animations.
+          env: { QUORUM_LAB_FULL_SIZE: '1' },
           testTimeout: 400_000,
           hookTimeout: 120_000,
         },

@@ -12,7 +12,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const root = path.resolve(import.meta.dirname, '../..');
-const cli = path.join(root, 'src-main/cli/main.ts');
+const cli = path.join(root, 'out/main/cli.js');
 
 let home: string;
 let host: ChildProcess;
@@ -182,7 +182,7 @@ describe('quorum-lab serve prints a one-line error and exits with code 2', () =>
       /^Port \d+ on 127\.0\.0\.1 is in use\. Choose another with --port/,
     ],
     ['if the port is invalid', () => ['--port', '99999'], /^--port must be an integer from 0 to 65535/],
-    ['if the file is not a trace', () => [cli], /main\.ts is not a trace/],
+    ['if the file is not a trace', () => [cli], /cli\.js is not a trace/],
     ['if the file does not exist', () => ['missing.qlab'], /missing\.qlab does not exist/],
     ['if the link is invalid', () => ['quorum-lab://run/nonsense'], /is not a valid Quorum Lab link/],
   ])('%s', async (_what, args, sentence) => {

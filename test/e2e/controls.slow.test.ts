@@ -5,6 +5,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { formatShortcut } from '../../src-renderer/commands/keys.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../servers/causes/stored-runs.ts';
+import { writeTree } from '../support/write-tree.ts';
 import { actOnNode } from './harness/cluster-view.ts';
 import { listVisibleControls } from './harness/controls.ts';
 import { drop } from './harness/drop.ts';
@@ -44,9 +45,11 @@ const readCommands = (page: Page) =>
       ]),
     );
 
+const folder = writeTree({});
+
 inAnyWindow('the window at 1366×768', (open) => {
   it('shows few controls, and lists every released command with its shortcuts', async () => {
-    const { page, home } = await open({ size: { width: 1366, height: 768 } });
+    const { page } = await open({ size: { width: 1366, height: 768 } });
     const listed = new Map();
     /** Reads the palette as soon as it has the command, because a view registers its own when it has loaded. */
     const readPalette = async (expected: string) => {
@@ -93,7 +96,7 @@ inAnyWindow('the window at 1366×768', (open) => {
 
     // Dropped logs lead to their cause without a click.
     const [{ logs }] = readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-slow-disk-leader'));
-    await drop(page, ...writeLogs(path.join(home, 'dropped'), logs));
+    await drop(page, ...writeLogs(path.join(folder, 'dropped'), logs));
     await page.getByRole('heading', { name: /had no leader.*slow disk/ }).waitFor(WAIT);
 
     await page.keyboard.press('Shift+D');

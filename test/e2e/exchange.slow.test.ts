@@ -8,13 +8,14 @@ import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { isCompressedTrace } from '../../src-main/trace/reader/compressed-header.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { writeBookmark } from '../../src-main/trace/writer/write-bookmark.ts';
+import { sized } from '../support/full-size.ts';
 import { withTrace } from '../unit/exchange/exchange-helpers.ts';
 import { formatTikvLog, STORES, TWO_REGIONS } from '../unit/server-logs/sharded-logs.ts';
 import { etcdLog } from '../unit/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { drop } from './harness/drop.ts';
-import { inEveryWindow, inWindow } from './harness/every-window.ts';
+import { inWindow } from './harness/every-window.ts';
 import { openAllRuns } from './harness/home.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { goTo } from './harness/navigation.ts';
@@ -247,27 +248,29 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
   });
 });
 
-inEveryWindow('server logs with several Raft groups', (open) => {
-  it('open on the busiest group without a question, and offer the others', async () => {
-    const window = await open();
-    const { page } = window;
-    const logs = STORES.map((store) => {
-      const log = path.join(folder, `kv-${store}.log`);
-      writeFileSync(log, formatTikvLog(TWO_REGIONS, store));
-      return log;
+// The desktop app imports dropped logs in the tests above.
+for (const kind of sized(['browser'], ['desktop', 'browser']))
+  inWindow(kind, 'server logs with several Raft groups', (open) => {
+    it('open on the busiest group without a question, and offer the others', async () => {
+      const window = await open();
+      const { page } = window;
+      const logs = STORES.map((store) => {
+        const log = path.join(folder, `kv-${store}.log`);
+        writeFileSync(log, formatTikvLog(TWO_REGIONS, store));
+        return log;
+      });
+      const dialog = page.getByRole('dialog', { name: 'Choose a Raft group' });
+      await drop(page, ...logs);
+      await page.getByRole('heading', { name: /^TiKV region 3\b/ }).waitFor({ timeout: WAIT_MS });
+      await page.getByRole('button', { name: 'Choose another…' }).click({ timeout: WAIT_MS });
+      await dialog.getByRole('radio', { name: 'TiKV region 3', checked: true }).waitFor({ timeout: WAIT_MS });
+      await expectAccessible(page);
+      await takeScreenshot(window, 'choose-group');
+      await dialog.getByRole('radio', { name: 'TiKV region 2' }).check();
+      await page.keyboard.press('Enter');
+      await page.getByRole('heading', { name: /^TiKV region 2\b/ }).waitFor({ timeout: WAIT_MS });
     });
-    const dialog = page.getByRole('dialog', { name: 'Choose a Raft group' });
-    await drop(page, ...logs);
-    await page.getByRole('heading', { name: /^TiKV region 3\b/ }).waitFor({ timeout: WAIT_MS });
-    await page.getByRole('button', { name: 'Choose another…' }).click({ timeout: WAIT_MS });
-    await dialog.getByRole('radio', { name: 'TiKV region 3', checked: true }).waitFor({ timeout: WAIT_MS });
-    await expectAccessible(page);
-    await takeScreenshot(window, 'choose-group');
-    await dialog.getByRole('radio', { name: 'TiKV region 2' }).check();
-    await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: /^TiKV region 2\b/ }).waitFor({ timeout: WAIT_MS });
   });
-});
 
 inWindow('browser', 'exporting', (open) => {
   it('delivers the file as a download, redacted on request', async () => {

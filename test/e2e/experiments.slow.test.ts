@@ -7,7 +7,7 @@ import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
-import { inEveryWindow, inWindow } from './harness/every-window.ts';
+import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { exportFigure } from './harness/figures.ts';
 import { listVisibleControls } from './harness/controls.ts';
@@ -147,7 +147,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('#app', 'drop', { dataTransfer: dropped });
 }
 
-inEveryWindow('a custom experiment file', (open, kind) => {
+inAnyWindow('a custom experiment file', (open, kind) => {
   it('is rejected with a line and column, and once fixed can be loaded, run and found after a reload', async () => {
     const { page } = await open();
     await drop(page, 'My study.yaml', OWN.replace('kill: leader', 'kil: leader'));

@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import { readSampleTrace } from '../../src-main/lab/content/sample.ts';
 import { parseTour } from '../../src-main/lab/teaching/tour-file.ts';
 import { readBundledTour } from '../../src-main/lab/teaching/tours.ts';
+import { writeTree } from '../support/write-tree.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { drop } from './harness/drop.ts';
@@ -34,9 +35,11 @@ const outlined = (page: Page) =>
       ),
     );
 
+const folder = writeTree({});
+
 inAnyWindow('the first launch', (open) => {
   it('leads through the tour to the first exercise by keyboard', async () => {
-    const window = await open();
+    const window = await open({ animated: true });
     const { page } = window;
     await start(page).waitFor(WAIT);
     await expect.poll(() => start(page).evaluate((it) => it === document.activeElement)).toBe(true);
@@ -82,8 +85,8 @@ inAnyWindow('the first launch', (open) => {
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await heading(page, 'is killed').waitFor(WAIT);
     await panel(page).getByRole('button', { name: 'Close the tour' }).click();
-    const tour = path.join(teacher.home, 'tour.yaml');
-    const trace = path.join(teacher.home, 'run.qlab');
+    const tour = path.join(folder, 'tour.yaml');
+    const trace = path.join(folder, 'run.qlab');
     await page.keyboard.press('Control+K');
     await page.keyboard.type('Export the bookmarks as a tour');
     await saveDownload(teacher, () => page.keyboard.press('Enter'), tour);
@@ -96,7 +99,7 @@ inAnyWindow('the first launch', (open) => {
 
     const { page: student } = await open();
     await start(student).waitFor(WAIT);
-    const bad = path.join(teacher.home, 'bad.yaml');
+    const bad = path.join(folder, 'bad.yaml');
     writeFileSync(bad, 'format: quorum-lab/tour\nversion: 2\n');
     await drop(student, bad);
     await student.getByRole('alert').filter({ hasText: 'bad.yaml:2:' }).waitFor(WAIT);

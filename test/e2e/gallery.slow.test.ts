@@ -3,11 +3,13 @@
  * that axe finds no serious problems.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, it } from 'vitest';
+import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
+import { withRateLimit } from '../cluster/harness/scenario-folder.ts';
 import { itInCampaign } from '../support/full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
@@ -38,11 +40,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Starts a run, and kills its lab as soon as the first leader is lost or a second one is elected. */
 async function recordAndKill(trace: string): Promise<void> {
-  const lab: ChildProcess = spawn(
-    process.execPath,
-    [cli, 'run', 'leader-crash', '--trace', trace, '--json'],
-    { cwd: root, stdio: ['ignore', 'ignore', 'pipe'] },
-  );
+  const scenario = path.join(folder, 'leader-crash.yaml');
+  writeFileSync(scenario, withRateLimit(loadBuiltInScenario('leader-crash').text));
+  const lab: ChildProcess = spawn(process.execPath, [cli, 'run', scenario, '--trace', trace, '--json'], {
+    cwd: root,
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   await new Promise<void>((resolve) => {
     let told = '';
     lab.stderr?.setEncoding('utf8').on('data', (text: string) => {

@@ -10,7 +10,7 @@ import { ACTIONS_MAX } from './harness/person.ts';
 
 inAnyWindow('the main workflow', (open) => {
   it('starts a cluster in one click, kills its leader in two, replays the election in one, and reopens the run', async () => {
-    const { page } = await open();
+    const { page } = await open({ animated: true });
     expect(await followMainWorkflow(page)).toBeLessThanOrEqual(ACTIONS_MAX);
     await expectAccessible(page);
   });

@@ -1,11 +1,14 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runCli } from '../cluster/harness/run-cli.ts';
+import { writeTree } from '../support/write-tree.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
 import { takeScreenshot } from './harness/pictures.ts';
+
+const folder = writeTree({});
 
 inAnyWindow('the main workflow', (open) => {
   it('can be completed with the keyboard alone, and saved as a scenario that reproduces it', async () => {
@@ -36,11 +39,11 @@ inAnyWindow('the main workflow', (open) => {
       .waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
     await takeScreenshot(window, 'by-hand');
-    const scenario = path.join(window.home, 'again.yaml');
+    const scenario = path.join(folder, 'again.yaml');
     const save = dialog.getByRole('button', { name: 'Save as scenario…' });
     const name = await saveDownload(window, () => person.enterOn(save), scenario);
     expect(name).toMatch(/\.yaml$/);
-    const trace = path.join(window.home, 'again.qlab');
+    const trace = path.join(folder, 'again.qlab');
     const again = await runCli('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
     const result = JSON.parse(again.stdout) as { elections: { leader: string }[] };
     expect(result).toMatchObject({ ok: true, failure: null, nodes: 5 });

@@ -1,8 +1,8 @@
 /** Tests replay pages in a real browser, opened from `file://`. */
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright';
-import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it, beforeAll } from 'vitest';
 import type { ReplayHost } from '../../src-main/api/index.ts';
 import { readSampleTrace } from '../../src-main/lab/content/sample.ts';
 import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts';
@@ -11,12 +11,14 @@ import type { QueryName } from '../../src-main/trace/model/queries/queries.ts';
 import { queryHandlers } from '../../src-main/trace/reader/queries/index.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { skipIfMissing } from '../runner/missing.ts';
+import { sized } from '../support/full-size.ts';
 import { createFaultAction, MS, plainSchedule, writer } from '../unit/simulation/plain-schedule.ts';
 import { ExchangeFolder, withTrace } from '../unit/exchange/exchange-helpers.ts';
 import { importLogs } from '../unit/server-logs/short-logs.ts';
 import { etcdLog } from '../unit/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { brokenTrace } from './harness/broken-trace.ts';
+import { keepFailure } from './harness/keep-failure.ts';
 import { findMissingRequirement, launchChromium } from './harness/launch.ts';
 import { chooseInViewMenu, goTo } from './harness/navigation.ts';
 import { listQueryExamples } from './harness/query-examples.ts';
@@ -30,11 +32,19 @@ const folder = new ExchangeFolder();
 let browser: Browser | undefined;
 let opened: OpenReplayPage | undefined;
 
+const sample = folder.file('qlab');
+let broken: string;
+
+beforeAll(async () => {
+  writeFileSync(sample, await readSampleTrace());
+  broken = await brokenTrace();
+});
 beforeEach((context) => skipIfMissing(context, findMissingRequirement('browser')));
-afterEach(async () => {
+afterEach(async ({ task }) => {
   const last = opened;
   opened = undefined;
   if (last === undefined) return;
+  await keepFailure(task, last);
   const seen = { problems: await last.problems.all(), requests: last.requests };
   await last.page.close();
   expect(seen).toEqual({ problems: [], requests: [] });
@@ -44,9 +54,17 @@ afterAll(async () => {
   folder.remove();
 });
 
+const pages = new Map<string, Promise<string>>();
+
+/** Returns the path of a trace's replay page, which is written once. */
+function getPage(traceFile: string): Promise<string> {
+  if (!pages.has(traceFile)) pages.set(traceFile, writeReplayPage(traceFile));
+  return pages.get(traceFile)!;
+}
+
 async function open(traceFile: string): Promise<Page> {
   browser ??= await launchChromium();
-  opened = await openReplayPage(browser, await writeReplayPage(traceFile));
+  opened = await openReplayPage(browser, await getPage(traceFile));
   return opened.page;
 }
 
@@ -57,12 +75,6 @@ async function show(page: Page, view: string): Promise<void> {
   else await goTo(page, view);
   await page.waitForURL(new RegExp(`view=${view.toLowerCase()}`));
   await page.locator('main > *').first().waitFor();
-}
-
-async function sampleTrace(): Promise<string> {
-  const file = folder.file('qlab');
-  writeFileSync(file, await readSampleTrace());
-  return file;
 }
 
 async function protocolTrace(protocol: 'paxos' | 'basic-paxos'): Promise<string> {
@@ -84,10 +96,10 @@ const withoutFileSize = (json: string): string => json.replace(/"fileBytes":\d+/
 
 describe('a replay page', () => {
   it.each([
-    ['Raft', sampleTrace],
+    ['Raft', () => sample],
     ['Paxos', () => protocolTrace('paxos')],
-    ['basic Paxos', () => protocolTrace('basic-paxos')],
-    ['a run with findings', brokenTrace],
+    ...sized([], [['basic Paxos', () => protocolTrace('basic-paxos')]]),
+    ['a run with findings', () => broken],
     ['an imported run', importedTrace],
   ])('answers every query like the reader and shows every view, for %s', async (_, create) => {
     const file = await create();
@@ -116,7 +128,7 @@ describe('a replay page', () => {
   });
 
   it('plays the run, keeps its position on reload, and offers nothing that needs the lab', async () => {
-    const page = await open(await sampleTrace());
+    const page = await open(sample);
     await show(page, 'Cluster');
     const position = () => new URL(page.url()).searchParams.get('at');
     await expect.poll(position).not.toBeNull();
@@ -148,7 +160,7 @@ describe('a replay page', () => {
   });
 
   it('shows the stored check, and contains Help and the licences', async () => {
-    const page = await open(await brokenTrace());
+    const page = await open(broken);
     await show(page, 'Checks');
     await page
       .getByRole('button', { name: /^violated/ })
@@ -199,7 +211,7 @@ describe('a replay page', () => {
   });
 
   it('has a policy that blocks requests and other scripts', async () => {
-    const page = await open(await sampleTrace());
+    const page = await open(sample);
     const blocked = await page.evaluate(async () => {
       const script = document.createElement('script');
       script.textContent = 'document.title = "ran"';
@@ -218,7 +230,7 @@ describe('a replay page', () => {
   });
 
   it('says so if the file is incomplete', async () => {
-    const html = readFileSync(await writeReplayPage(await sampleTrace()), 'utf8');
+    const html = readFileSync(await getPage(sample), 'utf8');
     browser ??= await launchChromium();
     const page = await browser.newPage();
     await page.goto(pathToFileURL(folder.write('html', html.slice(0, html.length / 2))).href);
@@ -226,8 +238,8 @@ describe('a replay page', () => {
     await page.close();
   });
 
-  it('is at most 2.5 MB for the sample, and at most 4 MB for 45,000 events', async () => {
-    expect(statSync(await writeReplayPage(await sampleTrace())).size).toBeLessThanOrEqual(2.5 * MB);
+  // The limits catch an accident, such as a bundled library. Each is about 25% above the actual size.
+  it('has a viewer of limited size, and grows by a limited number of bytes per event', async () => {
     const file = folder.file('qlab');
     const schedule = plainSchedule({
       nodes: 5,
@@ -236,7 +248,11 @@ describe('a replay page', () => {
       untilMs: 11_000,
     });
     await writeSimulatedTrace(schedule, file, sampleHeader([...schedule.voters]));
-    expect(withTrace(file, (trace) => trace.query('info', {})).events).toBeGreaterThanOrEqual(45_000);
-    expect(statSync(await writeReplayPage(file)).size).toBeLessThanOrEqual(4 * MB);
+    const { events } = withTrace(file, (trace) => trace.query('info', {}));
+    expect(events).toBeGreaterThan(30_000);
+    const html = readFileSync(await writeReplayPage(file), 'latin1');
+    const traceBytes = /id="replay-trace">([^<]+)/.exec(html)![1].length;
+    expect.soft(html.length - traceBytes, 'the viewer').toBeLessThan(2.2 * MB);
+    expect.soft(traceBytes / events, 'bytes per event').toBeLessThan(56);
   });
 });

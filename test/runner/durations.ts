@@ -11,7 +11,7 @@ const LISTED_FILES = 10;
 const longestFirst = (durations: Durations): [file: string, seconds: number][] =>
   Object.entries(durations).sort(([, a], [, b]) => b - a);
 
-function readDurations(file: string = DURATIONS_FILE): Durations {
+function readDurations(file: string): Durations {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Durations) : {};
 }
 

@@ -2,12 +2,10 @@
  * A Vitest runner that gives each test file its own temporary folder and data folder, so that no test depends on
  * the runs of the user or of another file. After a failed test, it keeps the traces and logs in those folders.
  */
-import { cpSync, globSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { TestRunner, type RunnerTestCase } from 'vitest';
-import { getFailureFolder } from './failures.ts';
-
-const KEPT_FILES = '**/*.{qlab,qlab-wal,spool,log}';
+import { getFailureFolder, copyTraces } from './failures.ts';
 
 export default class FileSandbox extends TestRunner {
   #folder: string | undefined;
@@ -23,13 +21,6 @@ export default class FileSandbox extends TestRunner {
   /** Runs before the hooks that remove the test's files. */
   onTaskFinished(test: RunnerTestCase): void {
     if (test.result?.state !== 'fail' || this.#folder === undefined) return;
-    for (const name of globSync(KEPT_FILES, { cwd: this.#folder })) {
-      try {
-        cpSync(path.join(this.#folder, name), path.join(getFailureFolder(test), name));
-      } catch (error) {
-        // A running cluster may remove a file meanwhile, and that must not hide the test's own error.
-        console.error(`Cannot keep ${name}: ${String(error)}`);
-      }
-    }
+    copyTraces(this.#folder, getFailureFolder(test));
   }
 }

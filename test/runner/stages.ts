@@ -15,6 +15,8 @@ export const root = path.resolve(import.meta.dirname, '../..');
 /** Outside `node_modules`, which `npm ci` deletes. */
 const CACHE = '.cache/checks';
 
+type ToolStage = CheckStage | 'build' | 'runtime';
+
 /** A script, relative to the checkout, and its arguments. */
 type Command = readonly [script: string, ...args: string[]];
 
@@ -36,7 +38,7 @@ function lintCache(): string {
   return `${CACHE}/eslint-${hash.digest('hex').slice(0, 12)}`;
 }
 
-const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
+const COMMANDS: Readonly<Record<ToolStage, () => Command[]>> = {
   types: () => [
     [TSC, '-p', '.'],
     [TSC, '-p', 'src-main'],
@@ -65,6 +67,7 @@ const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
     ],
   ],
   build: () => [['src-main/desktop/launcher/build.ts', '--if-stale']],
+  runtime: () => [['test/e2e/runtime/prepare.ts']],
 };
 
 /**
@@ -101,7 +104,7 @@ function runCommand(
 const secondsSince = (startMs: number): number => (performance.now() - startMs) / 1000;
 
 /** Runs a stage that has no tests. A command's output is printed only if it fails, so stages can run side by side. */
-export async function runTools(stage: CheckStage | 'build'): Promise<Outcome> {
+export async function runTools(stage: ToolStage): Promise<Outcome> {
   const startMs = performance.now();
   let exitCode = 0;
   for (const command of COMMANDS[stage]()) {
@@ -119,9 +122,12 @@ export async function runTests(stage: TestStage, files: readonly string[], suite
   const tallyFile = path.join(root, 'test/.results', `${suite}-${stage}.json`);
   mkdirSync(path.dirname(tallyFile), { recursive: true });
   rmSync(tallyFile, { force: true });
+  // The workflow splits a stage among several machines, as in `1/2`.
+  const shard = process.env['QUORUM_LAB_SHARD'];
+  const flags = ['--project', `${stage}*`, ...(shard ? [`--shard=${shard}`] : [])];
   const scratch = mkdtempSync(path.join(tmpdir(), 'ql-'));
   const reporters = ['--reporter', 'default', '--reporter', './test/runner/tally.ts'];
-  const exitCode = await runCommand([...VITEST, '--project', `${stage}*`, ...reporters, ...files], {
+  const exitCode = await runCommand([...VITEST, ...flags, ...reporters, ...files], {
     QUORUM_LAB_TALLY: tallyFile,
     QUORUM_LAB_TEST_SCRATCH: scratch,
     ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),

@@ -10,7 +10,7 @@ import { takeThemeScreenshots } from '../harness/pictures.ts';
 
 inWindow('desktop', 'faults', (open) => {
   it('are drawn on their targets, and all their controls are accessible', async () => {
-    const opened = await open();
+    const opened = await open({ animated: true });
     const window = new FaultWindow(opened);
     const { page } = window;
     await window.start();

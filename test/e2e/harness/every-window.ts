@@ -2,16 +2,11 @@
 import { afterEach, beforeEach, describe, expect } from 'vitest';
 import { isFullSize } from '../../support/full-size.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { closeAndCollectProblems, photographFailure } from './close.ts';
-import {
-  launch,
-  findMissingRequirement,
-  type LabWindow,
-  type LaunchOptions,
-  type WindowKind,
-} from './launch.ts';
+import { keepFailure } from './keep-failure.ts';
+import { findMissingRequirement, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
+import { borrowWindow, closeSpareWindowAtEnd, returnWindow } from './spare-window.ts';
 
-/** Opens a window. When the test ends, the window is checked for problems and closed. */
+/** Opens a window. When the test ends, the window is checked for problems, and closed or reset. */
 type Open = (options?: LaunchOptions) => Promise<LabWindow>;
 
 const kinds: readonly WindowKind[] = ['desktop', 'browser'];
@@ -41,16 +36,18 @@ export function inWindow(
 ): void {
   describe(`${title} (${kind})`, () => {
     const opened: LabWindow[] = [];
+    closeSpareWindowAtEnd();
     beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async ({ task }) => {
       const windows = opened.splice(0);
-      await photographFailure(task, windows);
+      await keepFailure(task, ...windows);
       const complaints: string[] = [];
-      for (const window of windows) complaints.push(...(await closeAndCollectProblems(window)));
+      for (const window of windows)
+        complaints.push(...(await returnWindow(window, task.result?.state === 'fail')));
       expect(complaints, 'a window reported problems').toEqual([]);
     });
     body(async (options) => {
-      const window = await launch(kind, options);
+      const window = await borrowWindow(kind, options);
       opened.push(window);
       return window;
     }, kind);

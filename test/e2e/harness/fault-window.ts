@@ -8,6 +8,7 @@ import type { Command, CommandResult } from '../../../src-main/trace/model/comma
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trace/model/queries/queries.ts';
 import type { ClusterState } from '../../../src-main/trace/model/state/state.ts';
+import { callLab } from './call-lab.ts';
 import { actOnNode, chooseAction, chooseLoad } from './cluster-view.ts';
 import type { LabWindow } from './launch.ts';
 
@@ -19,11 +20,6 @@ const CALM_PER_SECOND = 15;
  * type.
  */
 type Fields = Readonly<Record<string, string>>;
-
-interface Bridge {
-  /** Calls an API method and resolves with its result as JSON text. */
-  call(method: string, params: object): Promise<string>;
-}
 
 export class FaultWindow {
   readonly window: LabWindow;
@@ -210,15 +206,8 @@ export class FaultWindow {
   }
 
   async #call(method: string, params: object): Promise<unknown> {
-    const json = await this.page.evaluate(
-      ([name, given]) => {
-        const runId = new URLSearchParams(window.location.search).get('run');
-        const { quorumLab } = window as unknown as { quorumLab: Bridge };
-        return quorumLab.call(name, { runId, ...given });
-      },
-      [method, params] as const,
-    );
-    return JSON.parse(json);
+    const runId = await this.page.evaluate(() => new URLSearchParams(window.location.search).get('run'));
+    return callLab(this.page, method, { runId, ...params });
   }
 
   async now(): Promise<number> {

@@ -10,6 +10,7 @@ import path from 'node:path';
 import { _electron, chromium, type Browser, type Page } from 'playwright';
 import { inject } from 'vitest';
 import type { Missing } from '../../runner/missing.ts';
+import { isFullSize } from '../../support/full-size.ts';
 import { LISTENER, mainProcess, type MainProcess } from './main-process.ts';
 import { watchProblems, type Problems } from './problems.ts';
 import './provided.ts';
@@ -23,6 +24,8 @@ export interface LaunchOptions {
   readonly home?: string;
   /** The page size in CSS pixels, before zoom. */
   readonly size?: { readonly width: number; readonly height: number };
+  /** Keeps the animations, which the suites otherwise turn off because they cost CPU time. */
+  readonly animated?: boolean;
 }
 
 export interface LabWindow {
@@ -123,10 +126,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
       width,
       height,
     ] as const);
-  const { width, height } = options.size ?? SIZE;
-  await resize(width, height);
-  await page.waitForSelector(SHOWN);
-  return {
+  const window: LabWindow = {
     kind: 'desktop',
     page,
     problems,
@@ -154,6 +154,18 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
       await remove();
     },
   };
+  await prepareDesktop(window, options);
+  return window;
+}
+
+const motionOf = ({ animated = isFullSize }: LaunchOptions) => (animated ? 'no-preference' : 'reduce');
+
+/** Applies the options for the window's appearance, and waits until the page is shown. */
+export async function prepareDesktop({ page, resize }: LabWindow, options: LaunchOptions): Promise<void> {
+  const { width, height } = options.size ?? SIZE;
+  await resize(width, height);
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: motionOf(options) });
+  await page.waitForSelector(SHOWN);
 }
 
 export function launchChromium(): Promise<Browser> {
@@ -170,7 +182,7 @@ async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
   const server = await serveLab(home, options.open ?? []);
   const browser = await launchChromium();
   let size = options.size ?? SIZE;
-  const context = await browser.newContext({ viewport: size });
+  const context = await browser.newContext({ viewport: size, reducedMotion: motionOf(options) });
   const page = await context.newPage();
   const problems = watchProblems(page);
   await page.goto(server.address);

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect } from 'vitest';
+import { sized } from '../../support/full-size.ts';
 import { waitForFrames } from './frames.ts';
 import type { LabWindow } from './launch.ts';
 
@@ -12,7 +13,8 @@ const areWanted = process.env['QUORUM_LAB_PICTURES'] === 'screenshots';
 
 const SIZES = [
   { name: '1024', width: 1024, height: 700, zoom: 1 },
-  { name: '1366', width: 1366, height: 768, zoom: 1 },
+  // The other two sizes leave less room, in both directions.
+  ...sized([], [{ name: '1366', width: 1366, height: 768, zoom: 1 }]),
   // Projector density also makes everything 50% larger.
   { name: '1366-zoom150', width: 1366, height: 768, zoom: 1.5 },
 ] as const;

@@ -7,6 +7,8 @@ import type { Page } from 'playwright';
 export interface Problems {
   /** Returns all problems so far, including CSP violations from before watching started. */
   all(): Promise<string[]>;
+  /** Forgets the problems of earlier pages. */
+  clear(): void;
 }
 
 export function watchProblems(page: Page): Problems {
@@ -19,6 +21,7 @@ export function watchProblems(page: Page): Problems {
   page.on('pageerror', (error) => seen.push(`uncaught: ${error.stack ?? error.message}`));
   page.on('crash', () => seen.push('the page crashed'));
   return {
+    clear: () => void seen.splice(0),
     async all() {
       if (page.isClosed()) return seen;
       // The browser buffers violation reports for observers that are created later.

@@ -1,14 +1,9 @@
 /** Lets consecutive tests share one window, because opening a window takes longer than most tests. */
 import { afterAll, afterEach, beforeEach, describe, expect } from 'vitest';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { closeAndCollectProblems, photographFailure } from './close.ts';
-import {
-  launch,
-  findMissingRequirement,
-  type LabWindow,
-  type LaunchOptions,
-  type WindowKind,
-} from './launch.ts';
+import { keepFailure } from './keep-failure.ts';
+import { findMissingRequirement, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
+import { borrowWindow, closeSpareWindowAtEnd, openInRunningApp, returnWindow } from './spare-window.ts';
 
 const OPEN_MS_MAX = 30_000;
 
@@ -17,7 +12,7 @@ type GetSharedWindow = (options?: LaunchOptions) => Promise<{ window: LabWindow;
 
 /**
  * Runs the tests that `body` declares in a shared window. After a failure, the next test gets a new window.
- * The window is checked for problems when it is closed.
+ * The window is checked for problems after the last test.
  */
 export function inSharedWindow(
   kind: WindowKind,
@@ -26,22 +21,23 @@ export function inSharedWindow(
 ): void {
   describe(`${title} (${kind})`, () => {
     let shared: LabWindow | undefined;
-    const close = async (): Promise<void> => {
+    const release = async (hasFailed: boolean): Promise<void> => {
       const left = shared;
       shared = undefined;
-      const complaints = left === undefined ? [] : await closeAndCollectProblems(left);
+      const complaints = left === undefined ? [] : await returnWindow(left, hasFailed);
       expect(complaints, 'the window reported problems').toEqual([]);
     };
+    closeSpareWindowAtEnd();
     beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async ({ task }) => {
-      if (shared !== undefined) await photographFailure(task, [shared]);
-      if (task.result?.state === 'fail') await close();
+      if (shared !== undefined) await keepFailure(task, shared);
+      if (task.result?.state === 'fail') await release(true);
     });
-    afterAll(close);
+    afterAll(() => release(false));
 
     body(async (options) => {
       const isNew = shared === undefined;
-      shared ??= await launch(kind, options);
+      shared ??= await borrowWindow(kind, options);
       return { window: shared, isNew };
     });
   });
@@ -68,7 +64,7 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: ShowTr
       const known = addresses.get(trace);
       if (!isNew) await page.goto(known ?? addresses.get(undefined) ?? '');
       if (known === undefined && trace !== undefined) {
-        if (!isNew) await openAnother(window, trace);
+        if (!isNew) await openInRunningApp(window, trace);
         // Wait for the `view` parameter. The app adds the run to the URL first, and adds the view only once
         // the run is open.
         await expect
@@ -84,13 +80,4 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: ShowTr
       return window;
     });
   });
-}
-
-/** Opens a file in the running app, as a second instance of the app would. */
-async function openAnother({ electron }: LabWindow, file: string): Promise<void> {
-  if (electron === undefined) throw new Error('a browser cannot open a local file by path');
-  await electron.evaluate(
-    ({ app }, given) => app.emit('second-instance', {}, ['quorum-lab', given], '/'),
-    file,
-  );
 }

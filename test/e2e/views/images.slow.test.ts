@@ -2,16 +2,19 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { writeTree } from '../../support/write-tree.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { saveDownload } from '../harness/downloads.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
 import { chooseInRunMenu } from '../harness/navigation.ts';
 import { openSample } from '../harness/sample.ts';
 
+const folder = writeTree({});
+
 inAnyWindow('images of a run', (open) => {
   it('show the election timers, and are exported as SVG, PNG and GIF', async () => {
-    const window = await open();
-    const { page, home } = window;
+    const window = await open({ animated: true });
+    const { page } = window;
     await openSample(page);
     const followers = await page.locator('button[data-role="follower"][data-status="running"]').count();
     expect(followers).toBeGreaterThanOrEqual(3);
@@ -41,7 +44,7 @@ inAnyWindow('images of a run', (open) => {
       await dialog.getByRole('radio', { name: format }).click();
     };
     const save = async (name: RegExp): Promise<Buffer> => {
-      const file = path.join(home, 'exported');
+      const file = path.join(folder, 'exported');
       expect(await saveDownload(window, submit, file)).toMatch(name);
       await dialog.waitFor({ state: 'hidden' });
       return readFileSync(file);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { writeTree } from '../../support/write-tree.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { saveDownload } from '../harness/downloads.ts';
 import { exportFigure } from '../harness/figures.ts';
@@ -10,10 +11,12 @@ import { WAIT_MS } from '../harness/person.ts';
 import { takeScreenshot } from '../harness/pictures.ts';
 import { openSample } from '../harness/sample.ts';
 
+const folder = writeTree({});
+
 inAnyWindow('the SQL view', (open) => {
   it('runs presets and typed queries, cancels, exports, and jumps to an event', async () => {
     const window = await open();
-    const { page, home } = window;
+    const { page } = window;
     const editor = page.getByRole('textbox', { name: 'SQL query' });
     const rows = page.getByRole('region', { name: 'Result rows' });
     const status = page.getByTestId('query-status');
@@ -57,7 +60,7 @@ inAnyWindow('the SQL view', (open) => {
     await run(`SELECT event, '<b>x</b>' AS note FROM election ORDER BY number DESC LIMIT 1`);
     await rows.getByRole('cell', { name: '<b>x</b>' }).waitFor(waiting);
     const event = await rows.getByRole('cell').nth(1).innerText();
-    const file = path.join(home, 'exported.csv');
+    const file = path.join(folder, 'exported.csv');
     await saveDownload(window, () => page.getByRole('button', { name: 'Export CSV' }).click(), file);
     expect(readFileSync(file, 'utf8')).toBe(`event,note\r\n${event},<b>x</b>\r\n`);
 

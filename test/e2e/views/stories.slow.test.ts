@@ -1,7 +1,7 @@
 /** Tests that typical user questions can be answered with a few clicks. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { itInCampaign } from '../../support/full-size.ts';
 import { brokenTrace } from '../harness/broken-trace.ts';
 import { enterInConsole } from '../harness/cluster-view.ts';
@@ -11,18 +11,10 @@ import { recordedCrash } from '../harness/recorded-crash.ts';
 
 const WAIT_MS = 40_000;
 
-let crash: string;
-let broken: string;
-beforeAll(async () => {
-  crash = await recordedCrash(3);
-  broken = await brokenTrace();
-});
-afterAll(() => rmSync(path.dirname(broken), { recursive: true, force: true }));
-
 inWindow('browser', 'answering a user’s question', (open) => {
   // Runs only in the full test campaign, because `timeline.slow.test.ts` already selects an election.
   itInCampaign('why was there no leader for so long?', async () => {
-    const { page } = await open({ open: [crash] });
+    const { page } = await open({ open: [await recordedCrash(3)] });
     await goTo(page, 'Timeline');
     await page.keyboard.press('End');
     await page.keyboard.press('Shift+E');
@@ -86,6 +78,8 @@ inWindow('browser', 'answering a user’s question', (open) => {
 
   // Runs only in the full test campaign, because `checks.slow.test.ts` already covers findings.
   itInCampaign('what did this Raft implementation do wrong?', async () => {
+    const broken = await brokenTrace();
+    onTestFinished(() => rmSync(path.dirname(broken), { recursive: true, force: true }));
     const { page } = await open({ open: [broken] });
     await goTo(page, 'Timeline');
     await page.getByRole('region', { name: 'Violations' }).waitFor({ timeout: WAIT_MS });
@@ -98,7 +92,8 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.getByRole('region', { name: 'Findings in time order' }).getByRole('article').first().waitFor();
   });
 
-  it('is 150–300 ms better than 150–155 ms?', async () => {
+  // Runs only in the full test campaign, because `experiments.slow.test.ts` runs the same experiment with fewer trials.
+  itInCampaign('is 150–300 ms better than 150–155 ms?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: /^Experiments/ }).click();
     await page.getByRole('button', { name: 'Choose timeouts' }).click({ timeout: WAIT_MS });

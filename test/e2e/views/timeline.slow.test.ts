@@ -1,11 +1,12 @@
 /** Tests the Timeline in the desktop app. All tests of a saved run share one window and one trace. */
 import type { Locator, Page } from 'playwright';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, afterEach } from 'vitest';
 import { skipIfMissing } from '../../runner/missing.ts';
 import type { DrawnFrame } from '../../../src-renderer/features/timeline/frame-log.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { inWindow } from '../harness/every-window.ts';
 import { waitForFrames } from '../harness/frames.ts';
+import { keepFailure } from '../harness/keep-failure.ts';
 import { launchDesktop, findMissingRequirement, type LabWindow } from '../harness/launch.ts';
 import { chooseInViewMenu } from '../harness/navigation.ts';
 import { takeScreenshot } from '../harness/pictures.ts';
@@ -71,6 +72,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await lab.close();
     expect(complaints, 'the window reported problems').toEqual([]);
   });
+  afterEach(({ task }) => keepFailure(task, lab));
   beforeEach((context) => skipIfMissing(context, findMissingRequirement('desktop')));
 
   /**
