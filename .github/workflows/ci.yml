@@ -18,19 +18,60 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # Together, these jobs do what .ci/run does on one machine.
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: quick suite, script: test }
+          - { name: unit and package, script: 'test:slow', stages: unit package }
+          - { name: cluster 1, script: 'test:slow', stages: cluster, shard: 1/2 }
+          - { name: cluster 2, script: 'test:slow', stages: cluster, shard: 2/2 }
+          - { name: e2e 1, script: 'test:slow', stages: e2e, shard: 1/2 }
+          - { name: e2e 2, script: 'test:slow', stages: e2e, shard: 2/2 }
     runs-on: ${{ inputs.runner || 'ubuntu-24.04' }}
-    timeout-minutes: 60
+    timeout-minutes: 30
     container:
       # Ubuntu ships Chromium only as a snap, which cannot run in a container.
       image: node:24-bookworm
       # Chromium renders into shared memory, and a container gets only 64 MB by default.
       options: --init --shm-size=1g
+    env:
+      QUORUM_LAB_MAY_SKIP: nothing
+      QUORUM_LAB_SHARD: ${{ matrix.shard }}
+      SCRIPT: ${{ matrix.script }}
+      STAGES: ${{ matrix.stages }}
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - run: .ci/run
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: |
+            ~/.npm
+            ~/.cache/electron
+          key: downloads-${{ matrix.name }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}
+      - if: matrix.script == 'test'
+        uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: .cache/checks
+          key: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-${{ github.sha }}
+          restore-keys: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-
+      - run: .ci/setup
+      - shell: bash
+        run: |
+          read -ra stages <<< "$STAGES"
+          npm run "$SCRIPT" -- "${stages[@]}"
+      - if: failure()
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: failures of ${{ matrix.name }} on ${{ runner.arch }}
+          path: test/.results
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true
 
   quick:
     # A release calls this workflow once per Linux runner, and runs the quick suite in its own packaging jobs.
@@ -52,6 +93,20 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          cache: npm
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: .cache/checks
+          key: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-${{ github.sha }}
+          restore-keys: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-
       - run: npm ci
       - run: npx install-electron
       - run: npm test
+      - if: failure()
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: failures on ${{ matrix.runner }}
+          path: test/.results
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true

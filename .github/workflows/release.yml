@@ -133,10 +133,19 @@ jobs:
 
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
-          name: ${{ matrix.runner }}
+          name: packages-${{ matrix.runner }}
           path: dist/quorum-lab*
           if-no-files-found: error
           compression-level: 0
+
+      - if: failure()
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: failures on ${{ matrix.runner }}
+          path: test/.results
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true
 
   release:
     needs: [test, package]
@@ -147,6 +156,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
+          # An earlier attempt may have uploaded the files of failed tests.
+          pattern: packages-*
           path: packages
           merge-multiple: true
       - name: Draft the release

@@ -8,6 +8,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { select } from '../../runner/selection.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const folder = path.join(root, '.github/workflows');
@@ -62,6 +63,18 @@ describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scri
     for (const { uses } of steps)
       if (uses !== undefined) expect(uses).toMatch(/^[\w-]+\/[\w-]+@[0-9a-f]{40}$/);
   });
+});
+
+it('the parallel jobs run every stage of the slow suite, with all its shards', () => {
+  const { include } = parse(readFileSync(path.join(folder, 'ci.yml'), 'utf8')).jobs.test.strategy.matrix;
+  expect(include.filter(({ script, stages }) => script === 'test' && !stages)).toHaveLength(1);
+  for (const { stage } of select(root, 'slow', []).tests) {
+    const shards = include
+      .filter(({ script, stages }) => script === 'test:slow' && stages.split(' ').includes(stage))
+      .map(({ shard = '1/1' }) => shard);
+    expect(shards, stage).not.toEqual([]);
+    expect(shards, stage).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
+  }
 });
 
 it('a release is rejected if the tag does not match the version', (context) => {
