@@ -1,9 +1,12 @@
-/** Runs the CLI inside the test's process, which saves the start of a process for each argument error. */
+/** Runs the CLI inside the test's process, which saves the start of a process for each call. */
 import { vi } from 'vitest';
 import { main } from '../../src-main/cli/program.ts';
 import type { CliResult } from '../cluster/harness/run-cli.ts';
 
-/** Like `runCli`. It captures the output of the whole process, so calls must not overlap. */
+/**
+ * Like `runCli`. It captures the output of the whole process, so calls must not overlap. It misses what a child
+ * process writes, as with `--out -`.
+ */
 export async function callCli(...args: string[]): Promise<CliResult> {
   const output = { stdout: '', stderr: '' };
   const spies = (['stdout', 'stderr'] as const).map((name) =>

@@ -14,7 +14,6 @@ import { listPlantedBugScenarios, type Scenario } from '../../../src-main/scenar
 import { replacePlantedBug } from '../../../src-main/scenarios/with-bug.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { isFullSize, sized } from '../../support/full-size.ts';
-import { runCli } from '../harness/run-cli.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'planted-bugs-'))));
@@ -128,10 +127,10 @@ describe('The scenario of a planted bug on real processes', () => {
   it('can be run by name with or without the bug, and only the trace with the bug fails the check', async () => {
     const trace = path.join(folder, 'by-name.qlab');
     const flags = ['run', 'bugs/stale-read', '--engine', 'simulation', '--trace', trace];
-    expect((await runCli(...flags)).code).toBe(0);
-    expect((await runCli('check', trace)).code).toBe(1);
-    expect((await runCli(...flags, '--protocol', 'paxos', '--bug', 'none')).code).toBe(0);
-    expect((await runCli('check', trace)).code).toBe(0);
+    expect((await callCli(...flags)).code).toBe(0);
+    expect((await callCli('check', trace)).code).toBe(1);
+    expect((await callCli(...flags, '--protocol', 'paxos', '--bug', 'none')).code).toBe(0);
+    expect((await callCli('check', trace)).code).toBe(0);
     const onDisks = await callCli(
       'run',
       'lost-reply',

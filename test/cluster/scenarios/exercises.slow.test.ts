@@ -10,7 +10,6 @@ import { serializeStudentResults } from '../../../src-main/exercises/results-fil
 import { callCli } from '../../support/call-cli.ts';
 import { itInCampaign } from '../../support/full-size.ts';
 import { ScenarioFolder } from '../harness/scenario-folder.ts';
-import { runCli } from '../harness/run-cli.ts';
 
 const EXERCISE = 'see-an-election';
 
@@ -19,7 +18,7 @@ beforeAll(() => (folder = new ScenarioFolder()));
 afterAll(() => folder.remove());
 
 async function json<T>(...args: string[]): Promise<{ code: number; said: T }> {
-  const { code, stdout } = await runCli(...args, '--json');
+  const { code, stdout } = await callCli(...args, '--json');
   return { code, said: JSON.parse(stdout) as T };
 }
 
@@ -31,8 +30,8 @@ describe('an exercise on real processes', () => {
 
     const text = `${trace}.ndjson`;
     const copy = folder.trace('copy');
-    expect((await runCli('trace', 'export', trace, '--format', 'ndjson', '--out', text)).code).toBe(0);
-    expect((await runCli('trace', 'import', text, '--out', copy)).code).toBe(0);
+    expect((await callCli('trace', 'export', trace, '--format', 'ndjson', '--out', text)).code).toBe(0);
+    expect((await callCli('trace', 'import', text, '--out', copy)).code).toBe(0);
     for (const file of [trace, copy]) {
       const { code, said } = await json<{ results: AttemptGrade[] }>('exercise', 'grade', file);
       expect(code).toBe(0);
@@ -88,7 +87,7 @@ it('grades a folder of traces and results files into one table that contains no 
   folder.write('handed-in/ada.json', serializeStudentResults(handedIn));
   folder.write('handed-in/other.json', '{"format": "something"}');
   const table = path.join(folder.path, 'table.csv');
-  const { stderr } = await runCli('exercise', 'grade', own, '--csv', table);
+  const { stderr } = await callCli('exercise', 'grade', own, '--csv', table);
   expect(stderr).toMatch(/other\.json is not a results file/);
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
@@ -117,7 +116,7 @@ it('reports a wrong first answer as solved but not understood, in run and in gra
 
 it('rejects a trace that is not an exercise attempt, and an unknown exercise', async () => {
   const trace = folder.trace('other');
-  expect((await runCli('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
+  expect((await callCli('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
   const graded = await callCli('exercise', 'grade', trace);
   expect(graded).toMatchObject({ code: 2, stdout: '' });
   expect(graded.stderr).toContain('is not an exercise attempt');

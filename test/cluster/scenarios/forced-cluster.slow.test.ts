@@ -4,12 +4,12 @@ import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenar
 import { readForcedChanges } from '../../../src-main/trace/forced-changes.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { callCli } from '../../support/call-cli.ts';
 import {
   findLostWrites,
   writeRecoveryScenario,
   type Recovery,
 } from '../../unit/scenarios/recovery/lost-quorum.ts';
-import { runCli } from '../harness/run-cli.ts';
 import { ScenarioFolder } from '../harness/scenario-folder.ts';
 
 const folder = new ScenarioFolder();
@@ -64,20 +64,20 @@ describe('a forced new cluster', () => {
       folder.trace('fork'),
       '--json',
     ];
-    const { code, stdout } = await runCli('fork', folder.trace('wrong'), ...flags);
+    const { code, stdout } = await callCli('fork', folder.trace('wrong'), ...flags);
     expect([code, JSON.parse(stdout)]).toMatchObject([0, { nodes: 1, findings: [] }]);
   });
 
   it('reports the lost writes on real processes, and in an exported copy', async () => {
     const lost = await runAndCompare('real', { survivor: 'n1', options }, []);
     expect(lost).toBeGreaterThan(0);
-    const diagnosis = await runCli('diagnose', folder.trace('real'));
+    const diagnosis = await callCli('diagnose', folder.trace('real'));
     expect(diagnosis.stdout).toContain(`Forcing n1 to form a new cluster lost ${lost} acknowledged write`);
     expect(diagnosis.stdout).toContain('an operator forced');
     const file = `${folder.path}/real.ndjson`;
-    await runCli('trace', 'export', folder.trace('real'), '--format', 'ndjson', '--out', file);
-    await runCli('trace', 'import', file, '--out', folder.trace('copy'));
-    const { code, stdout } = await runCli('check', folder.trace('copy'));
+    await callCli('trace', 'export', folder.trace('real'), '--format', 'ndjson', '--out', file);
+    await callCli('trace', 'import', file, '--out', folder.trace('copy'));
+    const { code, stdout } = await callCli('check', folder.trace('copy'));
     expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([
       1,
       expect.stringContaining(`that choice lost ${lost} `),

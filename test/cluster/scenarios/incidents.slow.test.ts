@@ -7,9 +7,10 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { listIncidentEntries } from '../../../src-main/scenarios/incidents/incident-entry.ts';
+import { isWholeRunExpectation } from '../../../src-main/scenarios/language/expectation.ts';
 import { loadBuiltInScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { sized } from '../../support/full-size.ts';
+import { itInCampaign } from '../../support/full-size.ts';
 import { listIncidentProblems, readIncidentTour, simulateScenario } from '../harness/incident-runs.ts';
 import { runCliWith } from '../harness/run-cli.ts';
 import { RUN_MS_MAX, SCENARIO_MS_MAX, ScenarioFolder } from '../harness/scenario-folder.ts';
@@ -27,6 +28,22 @@ async function runText(text: string, seed: number): Promise<ScenarioResult> {
   return (await folder.run(folder.write(`${name}.yaml`, text), [], name)).result;
 }
 
+/** Evaluates further final expectations on the same run, and returns their results apart from the scenario's own. */
+async function runWithAddedExpectations(text: string, more: object[]) {
+  const written = parse(text);
+  const combined = stringify({ ...written, expect: [...written.expect, ...more] });
+  const result = await runText(combined, 1);
+  expect(result).toMatchObject({ failure: null, interrupted: false, trace: { complete: true, gaps: 0 } });
+  // The results end with the final expectations: first those that need a running cluster, and then the others.
+  const all = readScenarioText('combined', combined).scenario.expect;
+  const order = [...all.filter((one) => !isWholeRunExpectation(one)), ...all.filter(isWholeRunExpectation)];
+  const added = all
+    .slice(written.expect.length)
+    .map((one) => result.expectations.at(order.indexOf(one) - order.length));
+  const expectations = result.expectations.filter((one) => !added.includes(one));
+  return { own: { ...result, expectations, ok: expectations.every(({ met }) => met) }, added };
+}
+
 const pairs = listIncidentEntries().flatMap(({ name, fixedName }) => [
   { name, other: fixedName },
   { name: fixedName, other: name },
@@ -35,14 +52,18 @@ const pairs = listIncidentEntries().flatMap(({ name, fixedName }) => [
 describe.each(pairs)('$name', { timeout: SCENARIO_MS_MAX }, ({ name, other }) => {
   const { text } = loadBuiltInScenario(name);
 
-  it('meets its expectations and reaches all its notes', async () => {
-    expect(await listIncidentProblems(name, await runText(text, 1))).toEqual([]);
+  it('meets its expectations and reaches all its notes, and a fix does not pass as the failure', async () => {
+    const isFix = name.endsWith('-fixed');
+    const { own, added } = await runWithAddedExpectations(
+      text,
+      isFix ? parse(loadBuiltInScenario(other).text).expect : [],
+    );
+    expect(await listIncidentProblems(name, own)).toEqual([]);
+    expect(added.some(({ met }) => !met)).toBe(isFix);
   });
 
-  // The regular suite checks only that the fix does not pass as the failure.
-  if (sized(!name.endsWith('-fixed'), false)) return;
-
-  it('does not meet the expectations of its counterpart', async () => {
+  // The test above checks one direction of this, without a second run.
+  itInCampaign('does not meet the expectations of its counterpart', async () => {
     const { expect: swapped } = parse(loadBuiltInScenario(other).text) as { expect: unknown };
     const { ok, failure, expectations } = await runText(stringify({ ...parse(text), expect: swapped }), 2);
     expect({ ok, failure }).toEqual({ ok: false, failure: null });

@@ -5,8 +5,8 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { listFailures, ScenarioFolder } from '../harness/scenario-folder.ts';
-import { runCli } from '../harness/run-cli.ts';
 
 let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));
@@ -40,7 +40,7 @@ expect:
 `;
 
   it('rejects a scenario that needs real disks, and starts nothing', async () => {
-    const ran = await runCli('run', 'full-disk', '--engine', 'simulation');
+    const ran = await callCli('run', 'full-disk', '--engine', 'simulation');
     expect(ran.code).toBe(2);
     expect(ran.stderr).toContain(
       'needs features that the simulation engine lacks. Run it with --engine process',
@@ -112,7 +112,7 @@ steps:
     'in an invalid file are reported with line and column, and nothing starts (%s)',
     async (engine) => {
       const file = folder.write('negative.yaml', `${bad}  - delay: { on: n1>n3, by: -5ms }\n  - end: run\n`);
-      const ran = await runCli('run', file, '--engine', engine, '--trace', folder.trace('never'));
+      const ran = await callCli('run', file, '--engine', engine, '--trace', folder.trace('never'));
       expect(ran).toMatchObject({ code: 2, stdout: '' });
       expect(ran.stderr).toMatch(
         /negative\.yaml:14:29: "-5ms" is negative; a duration must be zero or more \(in steps\.5\.delay\.by\)/,
@@ -225,7 +225,7 @@ describe('a run converted to a scenario', () => {
   it('reproduces the steps of the run', async () => {
     await folder.runPaced('joint-partition', ['--engine', 'simulation', '--seed', '3']);
     const out = path.join(folder.path, 'again.yaml');
-    const written = await runCli(
+    const written = await callCli(
       'trace',
       'scenario',
       folder.trace('joint-partition'),

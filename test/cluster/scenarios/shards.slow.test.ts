@@ -7,11 +7,9 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { dumpResults } from '../../support/dump-results.ts';
-import { sized } from '../../support/full-size.ts';
+import { isFullSize } from '../../support/full-size.ts';
 import { missingTools, skipIfMissing } from '../../runner/missing.ts';
 import { cli, root, runCli } from '../harness/run-cli.ts';
-
-const SHARDS = sized(2, 8);
 
 let folder: string;
 const at = (name: string): string => path.join(folder, name);
@@ -73,30 +71,33 @@ describe('an experiment in shards', () => {
   });
 });
 
-describe('the recipes for many machines', () => {
-  it('run as written in the manual', { timeout: 240_000 }, async (context) => {
-    skipIfMissing(context, missingTools({ parallel: 'parallel' }));
-    const page = readFileSync(path.join(root, 'resources/docs/many-machines.md'), 'utf8');
-    const recipes = [...page.matchAll(/^```bash\n([^]*?)^```$/gm)].map(([, block]) => block).join('');
-    const script = `${recipes}quorum-lab experiment election-latency --out one-piece`
-      .replaceAll('election-latency', 'election-latency --trials 8 --quantiles 50 --only range=150-300,12-24')
-      .replace('{}/8', `{}/${SHARDS}`)
-      .replace('seq 8', `seq ${SHARDS}`)
-      .replaceAll('10000', '2')
-      .replaceAll('40000', '8');
-    const PATH = `${folder}${path.delimiter}${process.env['PATH']}`;
-    await promisify(execFile)('bash', ['-ec', script], {
-      cwd: folder,
-      env: { ...process.env, PATH, PARALLEL_HOME: folder },
-    });
-    const whole = dumpResults(at('one-piece'));
-    expect(whole.trial).toHaveLength(16);
-    expect(dumpResults(at('merged'))).toEqual(whole);
-    expect(dumpResults(at('study'))).toEqual(whole);
-    for (const seed of [1, 3, 5, 7])
-      expect(JSON.parse(readFileSync(at(`seeds-${seed}.json`), 'utf8'))).toMatchObject({
-        schedules: 2,
-        violations: [],
+// Runs only in the full test campaign, because the test above also runs and merges shards.
+if (isFullSize)
+  describe('the recipes for many machines', () => {
+    it('run as written in the manual', { timeout: 240_000 }, async (context) => {
+      skipIfMissing(context, missingTools({ parallel: 'parallel' }));
+      const page = readFileSync(path.join(root, 'resources/docs/many-machines.md'), 'utf8');
+      const recipes = [...page.matchAll(/^```bash\n([^]*?)^```$/gm)].map(([, block]) => block).join('');
+      const script = `${recipes}quorum-lab experiment election-latency --out one-piece`
+        .replaceAll(
+          'election-latency',
+          'election-latency --trials 8 --quantiles 50 --only range=150-300,12-24',
+        )
+        .replaceAll('10000', '2')
+        .replaceAll('40000', '8');
+      const PATH = `${folder}${path.delimiter}${process.env['PATH']}`;
+      await promisify(execFile)('bash', ['-ec', script], {
+        cwd: folder,
+        env: { ...process.env, PATH, PARALLEL_HOME: folder },
       });
+      const whole = dumpResults(at('one-piece'));
+      expect(whole.trial).toHaveLength(16);
+      expect(dumpResults(at('merged'))).toEqual(whole);
+      expect(dumpResults(at('study'))).toEqual(whole);
+      for (const seed of [1, 3, 5, 7])
+        expect(JSON.parse(readFileSync(at(`seeds-${seed}.json`), 'utf8'))).toMatchObject({
+          schedules: 2,
+          violations: [],
+        });
+    });
   });
-});

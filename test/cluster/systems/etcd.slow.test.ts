@@ -124,7 +124,7 @@ steps:
       steps:
         - { after: 100ms, step: 1 }
         # "end" cannot have a condition of its own.
-        - { if: { leader: any }, repeat: { times: 1, steps: [{ end: run }] } }
+        - { if: a leader, repeat: { times: 1, steps: [{ end: run }] } }
   - end: run`,
     );
     const released = new Set(readEvents('stepped', 'release').map(({ message }) => message));

@@ -6,10 +6,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IMPORT_LIMITS, startExport, startImport } from '../../../src-main/trace-tasks/exchange-process.ts';
 import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { createAppBackend } from '../../../src-main/lab/lab.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { withTrace, sampleStates } from '../../unit/exchange/exchange-helpers.ts';
 import { etcdLog } from '../../unit/server-logs/written-logs.ts';
-import { startCluster, type TestCluster } from '../harness/test-cluster.ts';
 import { runCli } from '../harness/run-cli.ts';
+import { startCluster, type TestCluster } from '../harness/test-cluster.ts';
 
 let run: TestCluster;
 let folder: string;
@@ -25,9 +26,17 @@ beforeAll(async () => {
   await run.cluster.kill(leader);
   await run.acknowledged(40);
   live = at('live.ndjson');
-  const exported = await runCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', live);
+  const exported = await callCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', live);
   expect(exported).toMatchObject({ code: 0 });
-  const copied = await runCli('trace', 'export', run.traceFile, '--format', 'qlab', '--out', at('copy.qlab'));
+  const copied = await callCli(
+    'trace',
+    'export',
+    run.traceFile,
+    '--format',
+    'qlab',
+    '--out',
+    at('copy.qlab'),
+  );
   expect(copied).toMatchObject({ code: 0 });
   await run.stop();
 });
@@ -48,10 +57,10 @@ async function* chunksOf(bytes: Buffer): AsyncGenerator<Uint8Array> {
 describe('a run on real processes', () => {
   it('has the same state at 100 points in time after an NDJSON export and import', async () => {
     const [a, b] = [at('A.ndjson'), at('B.qlab')];
-    expect(await runCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', a)).toMatchObject({
+    expect(await callCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', a)).toMatchObject({
       code: 0,
     });
-    const imported = await runCli('trace', 'import', a, '--out', b, '--json');
+    const imported = await callCli('trace', 'import', a, '--out', b, '--json');
     expect(imported.code).toBe(0);
     const { events, gaps } = JSON.parse(imported.stdout) as { events: number; gaps: number };
     expect(events).toBeGreaterThan(1_000);
@@ -69,12 +78,12 @@ describe('a run on real processes', () => {
 
   it('can be compressed to a fifth of its size, and commands read the compressed file', async () => {
     const file = at('run.qlab.gz');
-    expect(await runCli('trace', 'export', run.traceFile, '--out', file)).toMatchObject({ code: 0 });
+    expect(await callCli('trace', 'export', run.traceFile, '--out', file)).toMatchObject({ code: 0 });
     const bytes = readFileSync(file);
     expect(bytes.length).toBeLessThanOrEqual(readFileSync(run.traceFile).length / 5);
-    const info = await runCli('trace', 'info', file, '--verify', '--json');
+    const info = await callCli('trace', 'info', file, '--verify', '--json');
     expect(JSON.parse(info.stdout)).toMatchObject({ file, verified: true });
-    const checked = await runCli('check', file, '--json');
+    const checked = await callCli('check', file, '--json');
     expect(JSON.parse(checked.stdout)).toMatchObject({
       trace: file,
       linearizability: { verdict: 'linearizable' },
@@ -85,7 +94,7 @@ describe('a run on real processes', () => {
       ['fork', file, '--at', '1ms', '--engine', 'simulation'],
       ['exercise', 'grade', file],
     ])
-      expect(await runCli(...command)).toMatchObject({
+      expect(await callCli(...command)).toMatchObject({
         code: 2,
         stderr: expect.stringContaining(file) as string,
       });
@@ -93,7 +102,7 @@ describe('a run on real processes', () => {
   });
 
   it('can be exported while it is live, and the imported trace records this', async () => {
-    const imported = await runCli('trace', 'import', live, '--out', at('live.qlab'), '--json');
+    const imported = await callCli('trace', 'import', live, '--out', at('live.qlab'), '--json');
     expect(JSON.parse(imported.stdout)).toMatchObject({ status: 'truncated', format: 'ndjson' });
     expect(withTrace(at('live.qlab'), (trace) => trace.query('info', {}).statusReason)).toBe(
       'exported while it was still being recorded',
@@ -134,9 +143,9 @@ describe('a run on real processes', () => {
     writeFileSync(out, 'mine');
     const refusals = [
       await runCli('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', out),
-      await runCli('trace', 'export', run.traceFile, '--format', 'sonnet', '--out', at('x')),
-      await runCli('trace', 'export', out, '--format', 'ndjson', '--out', at('x')),
-      await runCli(
+      await callCli('trace', 'export', run.traceFile, '--format', 'sonnet', '--out', at('x')),
+      await callCli('trace', 'export', out, '--format', 'ndjson', '--out', at('x')),
+      await callCli(
         'trace',
         'export',
         run.traceFile,
@@ -147,9 +156,9 @@ describe('a run on real processes', () => {
         '--out',
         at('x'),
       ),
-      await runCli('trace', 'import', out, '--out', at('x')),
-      await runCli('trace', 'import', at('missing'), '--out', at('x')),
-      await runCli('trace', 'export', run.traceFile, '--format', 'qlab', '--out', '-'),
+      await callCli('trace', 'import', out, '--out', at('x')),
+      await callCli('trace', 'import', at('missing'), '--out', at('x')),
+      await callCli('trace', 'export', run.traceFile, '--format', 'qlab', '--out', '-'),
     ];
     expect(refusals.map(({ code, stdout }) => [code, stdout])).toEqual(refusals.map(() => [2, '']));
     const said = refusals.map(({ stderr }) => stderr);

@@ -32,7 +32,7 @@ function unpack(page: string): string {
 describe('the report command', () => {
   it('prints the incidents as JSON, with or without a file, also for a compressed trace', async () => {
     const out = folder.file('md');
-    const written = JSON.parse((await runCli('report', trace, '--out', out, '--json')).stdout) as {
+    const written = JSON.parse((await callCli('report', trace, '--out', out, '--json')).stdout) as {
       headline: string;
       incidents: Incident[];
     };
@@ -41,7 +41,7 @@ describe('the report command', () => {
     const [{ row, effect }] = written.incidents;
     expect(readFileSync(out, 'utf8')).toContain(`| 1 | ${row.when} | ${row.noLeader} | ${row.what} |`);
     const compressed = await folder.copied(trace, { compressed: true });
-    expect(JSON.parse((await runCli('report', compressed, '--json')).stdout)).toMatchObject({
+    expect(JSON.parse((await callCli('report', compressed, '--json')).stdout)).toMatchObject({
       out: null,
       incidents: written.incidents,
     });
@@ -51,9 +51,9 @@ describe('the report command', () => {
   it('redacts the trace inside a replay page, and limits it to a time range', async () => {
     const [whole, redacted, part] = [folder.file('html'), folder.file('html'), folder.file('html')];
     const replay = ['report', trace, '--format', 'replay', '--out'];
-    expect(await runCli(...replay, whole)).toMatchObject({ code: 0 });
-    expect(await runCli(...replay, redacted, '--redact')).toMatchObject({ code: 0 });
-    expect(await runCli(...replay, part, '--from', '1s', '--to', '1200ms')).toMatchObject({ code: 0 });
+    expect(await callCli(...replay, whole)).toMatchObject({ code: 0 });
+    expect(await callCli(...replay, redacted, '--redact')).toMatchObject({ code: 0 });
+    expect(await callCli(...replay, part, '--from', '1s', '--to', '1200ms')).toMatchObject({ code: 0 });
     expect(unpack(whole)).toMatch(/zqkey/);
     expect(unpack(redacted)).not.toMatch(/zq(key|value|title)/);
     expect(readFileSync(redacted, 'utf8')).not.toContain('zqtitle');

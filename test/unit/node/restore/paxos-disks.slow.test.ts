@@ -11,9 +11,8 @@ import {
   createInitialClusterState,
   reduceClusterState,
 } from '../../../../src-main/trace/model/state/reducer.ts';
-import { sized } from '../../../support/full-size.ts';
 
-const SEEDS = Array.from({ length: sized(12, 40) }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: 40 }, (_, at) => at + 1);
 const MOMENTS = 20;
 
 interface Moment {
