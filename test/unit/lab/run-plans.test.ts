@@ -17,7 +17,8 @@ describe('a listed scenario', () => {
   const stages = listScenarioSummaries().filter(({ group }) => group === 'Stages');
   const listed = listScenarioSummaries().filter((scenario) => !stages.includes(scenario));
 
-  it('can be started by name, with its planted bug if it has one', async () => {
+  it('can be started by name, with its planted bug if it has one', async (context) => {
+    if (process.platform === 'win32') context.skip('Windows cannot run the scenarios that pause a node');
     for (const { name, title } of listed) {
       expect(parseCall('startScenario', { name }).params).toEqual({ name });
       expect((await planScenario(name, { system: 'lab' })).header.title).toBe(title);

@@ -112,7 +112,8 @@ it('the nemesis draws only faults that etcd supports and must tolerate', () => {
       'kill',
       'kill-leader',
       'pause',
-      'stop',
+      // Windows has no SIGTERM.
+      ...(process.platform === 'win32' ? [] : ['stop']),
       'partition',
       'isolate-leader',
       'one-way',
