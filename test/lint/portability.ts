@@ -1,6 +1,6 @@
 /**
  * Finds test code that cannot work on macOS or Windows and has no guard. It follows the helpers that a test uses.
- * A guard compares `process.platform` with a name, in `skipIf`, `runIf`, an `if` or a conditional expression.
+ * A guard compares `process.platform` with a name, directly in `skipIf`, `runIf`, an `if` or a conditional expression.
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -15,16 +15,16 @@ interface PlatformNeed {
   readonly failsOn: readonly string[];
 }
 
-/** Each pattern matches the source text of a string, including its quotes. */
+/** Each pattern matches the source text of a string with its quotes, or the start of a property or a method call. */
 const FEATURES: readonly (PlatformNeed & { readonly pattern: RegExp; readonly folders?: RegExp })[] = [
-  { what: '/proc', failsOn: PLATFORMS, pattern: /['"`]\/proc\b/ },
-  { what: 'a shell', failsOn: ['win32'], pattern: /['"`]#!\/|'(?:\/bin\/)?(?:ba)?sh'/ },
+  { what: '/proc', failsOn: PLATFORMS, pattern: /(?:['"`]|\bcat )\/proc\b/ },
+  { what: 'a shell', failsOn: ['win32'], pattern: /['"`]#!\/|['`](?:\/bin\/)?(?:ba)?sh[' ]|\/[\w-]+\.sh'/ },
   { what: 'a pause', failsOn: ['win32'], pattern: /'SIG(?:STOP|CONT)'/ },
   // Unit tests pause only simulated nodes.
   {
     what: 'a pause',
     failsOn: ['win32'],
-    pattern: /\bpause: |'[pP]ause'/,
+    pattern: /\bpause: |'pause'|\.pause\([^)]/,
     folders: /^test\/(?:cluster|e2e)\//,
   },
 ];
@@ -35,6 +35,13 @@ function narrow(
   condition: ts.Node | undefined,
   value: boolean,
 ): readonly string[] {
+  // Both sides of a true `&&` are true, and both sides of a false `||` are false.
+  if (
+    condition &&
+    ts.isBinaryExpression(condition) &&
+    condition.operatorToken.getText() === (value ? '&&' : '||')
+  )
+    return narrow(narrow(platforms, condition.left, value), condition.right, value);
   const [, operator, name] = /^process\.platform ([=!]==) '(\w+)'$/.exec(condition?.getText() ?? '') ?? [];
   if (operator === undefined) return platforms;
   const mustMatch = (operator === '===') === value;
@@ -42,7 +49,7 @@ function narrow(
 }
 
 const leavesEarly = (node: ts.Node): node is ts.IfStatement =>
-  ts.isIfStatement(node) && /^(?:return\b|(?:\w+\.)?skip\()/.test(node.thenStatement.getText());
+  ts.isIfStatement(node) && /^\{?\s*(?:return\b|(?:\w+\.)?skip\()/.test(node.thenStatement.getText());
 
 /** Returns those of `platforms` that the guards of the node's parent let through to the node. */
 function applyGuards(platforms: readonly string[], node: ts.Node): readonly string[] {
@@ -75,9 +82,23 @@ function listDeclaredNames(statement: ts.Statement): string[] {
   return isNamed && statement.name ? [statement.name.text] : [];
 }
 
+const callsOnImport = (statement: ts.Statement): boolean =>
+  ts.isVariableStatement(statement) &&
+  statement.declarationList.declarations.some(
+    ({ initializer }) => initializer && ts.isCallExpression(initializer),
+  );
+
 const isPropertyName = (node: ts.Node): boolean =>
   (ts.isPropertyAssignment(node.parent) || ts.isPropertyAccessExpression(node.parent)) &&
   node.parent.name === node;
+
+/** Returns the text that the patterns are tested on. It leaves out nested code, which may have guards of its own. */
+function getOwnText(node: ts.Node): string {
+  if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) return node.getText();
+  if (ts.isPropertyAssignment(node) && ts.isIdentifier(node.name)) return `${node.name.text}: `;
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return '';
+  return `.${node.expression.name.text}(${node.arguments.length > 0 ? '…' : ''})`;
+}
 
 interface FileNeeds {
   /** What each top-level declaration needs. The code that uses it must have the guard. */
@@ -113,8 +134,8 @@ function analyse(file: string, text: string, imported: FileNeeds['declared']): F
 
   function getOwnNeeds(node: ts.Node): readonly PlatformNeed[] {
     if (ts.isIdentifier(node)) return getNeedsOfName(node.text);
-    const isText = ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node);
-    return isText ? features.filter(({ pattern }) => pattern.test(node.getText())) : [];
+    const own = getOwnText(node);
+    return features.filter(({ pattern }) => pattern.test(own));
   }
 
   function findNeeds(node: ts.Node, platforms: readonly string[]): (PlatformNeed & { line: number })[] {
@@ -130,7 +151,7 @@ function analyse(file: string, text: string, imported: FileNeeds['declared']): F
 
   for (const name of declarations.keys()) getNeedsOfName(name);
   const problems = source.statements
-    .filter((statement) => listDeclaredNames(statement).length === 0)
+    .filter((statement) => listDeclaredNames(statement).length === 0 || callsOnImport(statement))
     .flatMap((statement) => findNeeds(statement, PLATFORMS))
     .map(({ what, failsOn, line }) => `${file}:${line} needs ${what}, and fails on ${failsOn.join(' and ')}`);
   return { declared, problems: [...new Set(problems)] };

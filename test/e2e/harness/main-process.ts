@@ -1,10 +1,11 @@
 /** The client that lets tests run code in Electron's main process. */
 import { connect, type Socket } from 'node:net';
+import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { ElectronApplication } from 'playwright';
 
 /** The script that is preloaded into the main process. */
-export const LISTENER = `${import.meta.dirname}/main-process.cjs`;
+export const LISTENER = path.join(import.meta.dirname, 'main-process.cjs');
 
 interface Answer {
   readonly id: number;

@@ -11,7 +11,10 @@ it('finds no unguarded use of /proc, a shell or a pause in the quick suite', () 
   // The examples below are only text.
   const others = files.filter((file) => path.join(root, file) !== import.meta.filename);
   expect(others.length).toBeGreaterThan(100);
-  expect(findUnportableCode(root, others), 'port the test, or guard it with process.platform').toEqual([]);
+  expect(
+    findUnportableCode(root, others),
+    "port the test, or guard it as in it.skipIf(process.platform === 'win32')",
+  ).toEqual([]);
 });
 
 const PROC = '/proc, and fails on darwin and win32';
@@ -20,6 +23,15 @@ const PAUSE = 'a pause, and fails on win32';
 const HELPER = "import { isRunning, listOpen } from './helper.ts';";
 
 const CASES = [
+  ["it('a', () => run.cluster.pause(leader));", PAUSE],
+  ["it('a', () => run([{ pause: 'n1' }]));", PAUSE],
+  ["it('a', () => execSync('bash x'));", SHELL],
+  ["it('a', () => execFileSync('./x.sh'));", SHELL],
+  ["const stat = read('/proc/self/stat'); it.runIf(process.platform === 'linux')('a', () => stat);", PROC],
+  ["it.skipIf(process.platform === 'win32' && x)('a', () => spawn('sh'));", SHELL],
+  ["it.skipIf(process.platform === 'win32' || x)('a', () => spawn('sh'));", undefined],
+  ["it('a', ({ skip }) => { if (process.platform === 'win32') { skip(); } spawn('sh'); });", undefined],
+  ["it('a', () => socket.pause());", undefined],
   ["it('a', () => read(`/proc/${pid}/stat`));", PROC],
   ["it('a', () => execFileSync('sh', [file]));", SHELL],
   ["it('a', () => child.kill('SIGSTOP'));", PAUSE],
