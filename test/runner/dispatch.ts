@@ -19,7 +19,8 @@ if (name !== undefined && Object.hasOwn(scripts, name)) {
     const seed = (process.env['QUORUM_LAB_SEED'] ||= String(randomInt(1, 1_000_000)));
     console.error(`The default seed is ${seed}. To repeat this campaign, set QUORUM_LAB_SEED=${seed}.`);
   }
-  process.argv.splice(1, Infinity, file, ...run.slice(1), ...args);
+  const preset = run.slice(1).map((word) => (word === '$SEED' ? process.env['QUORUM_LAB_SEED']! : word));
+  process.argv.splice(1, Infinity, file, ...preset, ...args);
   await import(pathToFileURL(file).href);
 } else {
   if (name !== undefined) console.error(`Unknown name "${name}".`);

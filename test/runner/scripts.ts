@@ -6,7 +6,7 @@ interface Script {
   /** The file, relative to the checkout, and the arguments that precede the user's. */
   readonly run: readonly [file: string, ...args: string[]];
   readonly env?: Readonly<Record<string, string>>;
-  /** True if the script uses `TEST_SEED`. It then gets a new seed, unless `QUORUM_LAB_SEED` is set. */
+  /** True if the script uses `TEST_SEED` or the argument `$SEED`. The seed is new, unless `QUORUM_LAB_SEED` is set. */
   readonly isSeeded?: true;
 }
 
@@ -37,7 +37,8 @@ const CAMPAIGNS: Scripts = {
   },
   soak: {
     summary: 'injects random faults into a real cluster for ten minutes',
-    run: [LAB, 'run', 'resources/scenarios/random.yaml', '--for', '10m'],
+    run: [LAB, 'run', 'resources/scenarios/random.yaml', '--for', '10m', '--seed', '$SEED'],
+    isSeeded: true,
   },
   simulation: {
     summary: 'searches random simulated schedules for rule violations',
