@@ -53,7 +53,8 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   const needsBuild = tests.some(({ stage }) => stage !== 'unit' || suite !== 'quick');
   const tools = needsBuild ? [...checks, 'build' as const] : checks;
   await Promise.all(tools.map((stage) => runTools(stage).then(record)));
-  rmSync(FAILURES_FOLDER, { recursive: true, force: true });
+  // A campaign can start this script several times, and must keep the failures of every part.
+  if (suite !== 'full') rmSync(FAILURES_FOLDER, { recursive: true, force: true });
   if (!hasFailed()) await runTestStages(suite, tests, record);
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
 
@@ -61,7 +62,8 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   // The campaign runs the same files at another size.
   if (suite !== 'full') storeDurations(durations);
   for (const line of longestFileLines(durations)) console.log(line);
-  if (existsSync(FAILURES_FOLDER)) console.log(`The files of the failed tests are in ${FAILURES_FOLDER}.`);
+  if (hasFailed() && existsSync(FAILURES_FOLDER))
+    console.log(`The files of the failed tests are in ${FAILURES_FOLDER}.`);
   for (const line of closingLines(outcomes, policy, process.getuid?.() === 0)) console.log(line);
   return hasFailed() ? 1 : 0;
 }

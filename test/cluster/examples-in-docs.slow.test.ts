@@ -45,7 +45,7 @@ const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['experiment my.yaml', 'experiment my.yaml --trials 2 --quantiles 50'],
   ['experiment election-latency', 'experiment election-latency --trials 2 --quantiles 50'],
 ];
-/** Pages that run only in the full campaign, each with the slow test that runs the same commands in the suite. */
+/** Pages that run only in the full campaign, each with the slow test that covers the same feature in the suite. */
 const RUN_ELSEWHERE: Readonly<Record<string, string>> = {
   'break-a-cluster.md': 'cluster/faults/planted-bugs',
   'causes.md': 'cluster/traces/diagnose',

@@ -44,8 +44,8 @@ afterEach(async ({ task }) => {
   const last = opened;
   opened = undefined;
   if (last === undefined) return;
-  await keepFailure(task, last);
   const seen = { problems: await last.problems.all(), requests: last.requests };
+  await keepFailure(task, last, seen.problems);
   await last.page.close();
   expect(seen).toEqual({ problems: [], requests: [] });
 });

@@ -4,7 +4,7 @@
  */
 import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
-import { TestRunner, type RunnerTestCase } from 'vitest';
+import { TestRunner, type RunnerTask, type RunnerTestSuite } from 'vitest';
 import { getFailureFolder, copyTraces } from './failures.ts';
 
 export default class FileSandbox extends TestRunner {
@@ -18,9 +18,15 @@ export default class FileSandbox extends TestRunner {
     Object.assign(process.env, { TMPDIR: folder, TEMP: folder, QUORUM_LAB_HOME: path.join(folder, 'home') });
   }
 
+  /** Keeps the files of a failed `beforeAll`. The hook that is added last runs first. */
+  override onBeforeRunSuite(suite: RunnerTestSuite): Promise<void> {
+    TestRunner.getSuiteHooks(suite)?.afterAll.push(() => this.onTaskFinished(suite));
+    return super.onBeforeRunSuite(suite);
+  }
+
   /** Runs before the hooks that remove the test's files. */
-  onTaskFinished(test: RunnerTestCase): void {
-    if (test.result?.state !== 'fail' || this.#folder === undefined) return;
-    copyTraces(this.#folder, getFailureFolder(test));
+  onTaskFinished(task: RunnerTask): void {
+    if (task.result?.state !== 'fail' || this.#folder === undefined) return;
+    copyTraces(this.#folder, getFailureFolder(task));
   }
 }

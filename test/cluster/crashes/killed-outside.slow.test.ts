@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { formatScenarioResult } from '../../../src-main/cli/run/format-scenario-result.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
@@ -19,23 +19,20 @@ steps:
 
 it('the result names the node and says that the run did not request the kill', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'killed-outside-'));
-  try {
-    const scenario = parseScenario('quiet.yaml', TEXT);
-    const { protocol, options } = resolveClusterSetup(scenario);
-    const { title, cluster } = scenario;
-    const header = createRunHeader({ ...cluster, title, protocol, options, seed: 1, scenario: TEXT });
-    const traceFile = path.join(folder, 'run.qlab');
-    const onStarted = ({ nodes }: { nodes: readonly { id: string; pid: number | undefined }[] }): void => {
-      process.kill(nodes.find(({ id }) => id === 'n2')?.pid ?? NaN, 'SIGKILL');
-    };
-    const result = await runScenario({ scenario, header, options, folder, traceFile, onStarted });
-    expect(result.downUnasked).toEqual([
-      { node: 'n2', how: 'kill', atMs: expect.any(Number) as number, error: null },
-    ]);
-    expect(formatScenarioResult(scenario, result)).toMatch(
-      /^node down {3}n2 was killed at \d+\.\d{3} s: the scenario did not request this$/m,
-    );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const scenario = parseScenario('quiet.yaml', TEXT);
+  const { protocol, options } = resolveClusterSetup(scenario);
+  const { title, cluster } = scenario;
+  const header = createRunHeader({ ...cluster, title, protocol, options, seed: 1, scenario: TEXT });
+  const traceFile = path.join(folder, 'run.qlab');
+  const onStarted = ({ nodes }: { nodes: readonly { id: string; pid: number | undefined }[] }): void => {
+    process.kill(nodes.find(({ id }) => id === 'n2')?.pid ?? NaN, 'SIGKILL');
+  };
+  const result = await runScenario({ scenario, header, options, folder, traceFile, onStarted });
+  expect(result.downUnasked).toEqual([
+    { node: 'n2', how: 'kill', atMs: expect.any(Number) as number, error: null },
+  ]);
+  expect(formatScenarioResult(scenario, result)).toMatch(
+    /^node down {3}n2 was killed at \d+\.\d{3} s: the scenario did not request this$/m,
+  );
 });

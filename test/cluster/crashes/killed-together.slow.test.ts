@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { crc32 } from 'node:zlib';
 import Database from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { auditDiskFolders } from '../../../src-main/checks/disks/audit.ts';
 import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
@@ -54,25 +54,22 @@ describe('a lab that is killed together with its recorder', () => {
           env: { ...process.env, QUORUM_LAB_HOME: home },
         });
         const doomed = await firstLine(killed.stdout);
-        try {
-          await wait(random() * MOMENT_MS_MAX);
-          killed.kill('SIGKILL');
-          process.kill(doomed.recorder, 'SIGKILL');
-          while ([...doomed.pids, doomed.recorder].some(isAlive)) await wait(20);
-          const spooled = readSpools(path.join(doomed.folder, 'spool'));
-          expect(spooled.size).toBeGreaterThan(100);
+        onTestFinished(() => rmSync(doomed.folder, { recursive: true, force: true }));
+        await wait(random() * MOMENT_MS_MAX);
+        killed.kill('SIGKILL');
+        process.kill(doomed.recorder, 'SIGKILL');
+        while ([...doomed.pids, doomed.recorder].some(isAlive)) await wait(20);
+        const spooled = readSpools(path.join(doomed.folder, 'spool'));
+        expect(spooled.size).toBeGreaterThan(100);
 
-          const runId = await lab.openFile(doomed.traceFile);
-          const info = (await lab.call('query', { runId, query: 'info', params: {} })) as TraceInfo;
-          expect(info).toMatchObject({ status: 'truncated', gaps: 0 });
-          expect(info.statusReason).toMatch(/^the recorder exited without closing the trace/);
-          expect(missingIn(doomed.traceFile, spooled)).toEqual([]);
-          expect(existsSync(path.join(doomed.folder, 'spool'))).toBe(false);
-          expect(readdirSync(path.join(home, 'recordings'))).toEqual([]);
-          await lab.call('deleteRun', { runId });
-        } finally {
-          rmSync(doomed.folder, { recursive: true, force: true });
-        }
+        const runId = await lab.openFile(doomed.traceFile);
+        const info = (await lab.call('query', { runId, query: 'info', params: {} })) as TraceInfo;
+        expect(info).toMatchObject({ status: 'truncated', gaps: 0 });
+        expect(info.statusReason).toMatch(/^the recorder exited without closing the trace/);
+        expect(missingIn(doomed.traceFile, spooled)).toEqual([]);
+        expect(existsSync(path.join(doomed.folder, 'spool'))).toBe(false);
+        expect(readdirSync(path.join(home, 'recordings'))).toEqual([]);
+        await lab.call('deleteRun', { runId });
       }
       console.log(
         `Killed the lab and its recorder ${ROUNDS} times: every trace opened, was marked as truncated and had all events`,

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import Database from 'better-sqlite3';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { startCluster } from '../harness/test-cluster.ts';
 
 /**
@@ -55,17 +55,14 @@ describe('a lab that is killed', () => {
           });
           lab.once('close', () => reject(new Error('The lab exited before it was killed')));
         });
-        try {
-          expect(pids.length).toBe(7);
-          expect(pids.filter(isAlive)).toEqual(pids);
-          lab.kill('SIGKILL');
-          await new Promise((resolve) => lab.once('exit', resolve));
-          const deadline = performance.now() + 2_000;
-          while (pids.some(isAlive) && performance.now() < deadline) await wait(20);
-          expect(pids.filter(isAlive).map(described)).toEqual([]);
-        } finally {
-          rmSync(folder, { recursive: true, force: true });
-        }
+        onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+        expect(pids.length).toBe(7);
+        expect(pids.filter(isAlive)).toEqual(pids);
+        lab.kill('SIGKILL');
+        await new Promise((resolve) => lab.once('exit', resolve));
+        const deadline = performance.now() + 2_000;
+        while (pids.some(isAlive) && performance.now() < deadline) await wait(20);
+        expect(pids.filter(isAlive).map(described)).toEqual([]);
       }
     },
     rounds(3) * ROUND_MS_MAX,
@@ -95,7 +92,7 @@ describe('a busy node that is killed', () => {
         expect(unsentDeliveries(run.traceFile)).toEqual([]);
       } finally {
         await run.stop().catch(() => undefined);
-        run.remove();
+        onTestFinished(() => run.remove());
       }
     },
     2 * rounds(3) * ROUND_MS_MAX,
@@ -123,7 +120,7 @@ describe('a recorder that is killed', () => {
         expect(unsentDeliveries(run.traceFile)).toEqual([]);
       } finally {
         await run.stop().catch(() => undefined);
-        run.remove();
+        onTestFinished(() => run.remove());
       }
     },
     rounds(3) * ROUND_MS_MAX,

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../../src-main/systems/own-nodes/audit.ts';
 import type { DiskAuditResult } from '../../../src-main/checks/disks/audit-messages.ts';
@@ -261,7 +261,7 @@ describe('Disks that ignore fsync', () => {
       expect(violated).not.toEqual([]);
     } finally {
       await lying.stop().catch(() => undefined);
-      lying.remove();
+      onTestFinished(() => lying.remove());
     }
   });
 });
@@ -279,6 +279,6 @@ it('a slow disk costs a leader with blockingDisk its leadership', async () => {
     expect(durableIndex).toBeLessThan(lastIndex);
   } finally {
     await blocking.stop().catch(() => undefined);
-    blocking.remove();
+    onTestFinished(() => blocking.remove());
   }
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import Database from 'better-sqlite3';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { Cluster } from '../../../src-main/cluster/cluster.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
@@ -50,7 +50,7 @@ describe('concurrent commands', () => {
       expect(recorded.flatMap(({ pid }) => pid ?? []).filter(isAlive)).toEqual([]);
     } finally {
       await run.stop().catch(() => undefined);
-      run.remove();
+      onTestFinished(() => run.remove());
     }
   });
 
@@ -72,7 +72,7 @@ describe('concurrent commands', () => {
       await expect(run.cluster.restart('n1')).rejects.toThrow('being stopped');
     } finally {
       await run.stop().catch(() => undefined);
-      run.remove();
+      onTestFinished(() => run.remove());
     }
   });
 
@@ -89,7 +89,7 @@ describe('concurrent commands', () => {
       expect(run.cluster.node('n3').paused).toBe(true);
     } finally {
       await run.stop().catch(() => undefined);
-      run.remove();
+      onTestFinished(() => run.remove());
     }
   });
 });
@@ -122,7 +122,7 @@ describe('a recorder and a load process that keep failing', () => {
       }
     } finally {
       await run.stop().catch(() => undefined);
-      run.remove();
+      onTestFinished(() => run.remove());
     }
   });
 });
@@ -134,24 +134,21 @@ describe('a cluster that cannot start', () => {
     const header = createRunHeader({ title: 'test', profile: 'raft-paper', options, nodes: 3, seed: 1 });
     const notes = path.join(folder, 'notes.txt');
     writeFileSync(notes, 'a non-empty file that is not a trace');
-    try {
-      const start = Cluster.start({ header, options, folder, traceFile: notes, operationTimeoutMs: 2_000 });
-      await expect(start).rejects.toThrow(/notes\.txt/);
-      expect(readFileSync(notes, 'utf8')).toBe('a non-empty file that is not a trace');
-      expect(readdirSync(folder)).toEqual(['notes.txt']);
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const start = Cluster.start({ header, options, folder, traceFile: notes, operationTimeoutMs: 2_000 });
+    await expect(start).rejects.toThrow(/notes\.txt/);
+    expect(readFileSync(notes, 'utf8')).toBe('a non-empty file that is not a trace');
+    expect(readdirSync(folder)).toEqual(['notes.txt']);
 
-      const inNoFolder = {
-        header,
-        options,
-        folder: path.join(notes, 'run'),
-        traceFile: path.join(folder, 'run.qlab'),
-      };
-      await expect(Cluster.start({ ...inNoFolder, operationTimeoutMs: 2_000 })).rejects.toThrow(
-        /ENOTDIR|EEXIST/,
-      );
-      expect(existsSync(inNoFolder.traceFile)).toBe(false);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    const inNoFolder = {
+      header,
+      options,
+      folder: path.join(notes, 'run'),
+      traceFile: path.join(folder, 'run.qlab'),
+    };
+    await expect(Cluster.start({ ...inNoFolder, operationTimeoutMs: 2_000 })).rejects.toThrow(
+      /ENOTDIR|EEXIST/,
+    );
+    expect(existsSync(inNoFolder.traceFile)).toBe(false);
   });
 });

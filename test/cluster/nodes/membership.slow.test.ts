@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { ScenarioResult } from '../../../src-main/scenarios/run-scenario.ts';
 import { SCENARIO_MS_MAX, ScenarioFolder, type ScenarioOutcome } from '../harness/scenario-folder.ts';
 import { recompute, type Recomputed } from '../harness/recompute.ts';
@@ -167,7 +167,7 @@ expect:
       expect(expectations.map(({ met }) => met)).toEqual([true]);
       expect(trace).toMatchObject({ complete: true, gaps: 0 });
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     }
   }, 60_000);
 });

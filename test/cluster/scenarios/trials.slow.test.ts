@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../../src-main/experiments/trials/run-experiment.ts';
@@ -68,6 +68,6 @@ it('Trials on real processes record machine noise, keep their traces, and resume
     }
   } finally {
     results.close();
-    rmSync(folder, { recursive: true, force: true });
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   }
 });

@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, describe, expect } from 'vitest';
 import { isFullSize } from '../../support/full-size.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { keepFailure } from './keep-failure.ts';
 import { findMissingRequirement, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
 import { borrowWindow, closeSpareWindowAtEnd, returnWindow } from './spare-window.ts';
 
@@ -40,10 +39,8 @@ export function inWindow(
     beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async ({ task }) => {
       const windows = opened.splice(0);
-      await keepFailure(task, ...windows);
       const complaints: string[] = [];
-      for (const window of windows)
-        complaints.push(...(await returnWindow(window, task.result?.state === 'fail')));
+      for (const window of windows) complaints.push(...(await returnWindow(window, task)));
       expect(complaints, 'a window reported problems').toEqual([]);
     });
     body(async (options) => {

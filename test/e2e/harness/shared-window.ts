@@ -1,7 +1,6 @@
 /** Lets consecutive tests share one window, because opening a window takes longer than most tests. */
-import { afterAll, afterEach, beforeEach, describe, expect } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, type RunnerTask } from 'vitest';
 import { skipIfMissing } from '../../runner/missing.ts';
-import { keepFailure } from './keep-failure.ts';
 import { findMissingRequirement, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
 import { borrowWindow, closeSpareWindowAtEnd, openInRunningApp, returnWindow } from './spare-window.ts';
 
@@ -21,19 +20,18 @@ export function inSharedWindow(
 ): void {
   describe(`${title} (${kind})`, () => {
     let shared: LabWindow | undefined;
-    const release = async (hasFailed: boolean): Promise<void> => {
+    const release = async (task: RunnerTask): Promise<void> => {
       const left = shared;
       shared = undefined;
-      const complaints = left === undefined ? [] : await returnWindow(left, hasFailed);
+      const complaints = left === undefined ? [] : await returnWindow(left, task);
       expect(complaints, 'the window reported problems').toEqual([]);
     };
     closeSpareWindowAtEnd();
     beforeEach((context) => skipIfMissing(context, findMissingRequirement(kind)));
     afterEach(async ({ task }) => {
-      if (shared !== undefined) await keepFailure(task, shared);
-      if (task.result?.state === 'fail') await release(true);
+      if (task.result?.state === 'fail') await release(task);
     });
-    afterAll(() => release(false));
+    afterAll(({}, suite) => release(suite));
 
     body(async (options) => {
       const isNew = shared === undefined;

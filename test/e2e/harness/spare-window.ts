@@ -5,10 +5,11 @@
  */
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { test } from 'vitest';
+import { test, type RunnerTask } from 'vitest';
 import type { RunSummary } from '../../../src-main/api/contract.ts';
 import { isFullSize } from '../../support/full-size.ts';
 import { callLab } from './call-lab.ts';
+import { keepFailure } from './keep-failure.ts';
 import { launch, prepareDesktop, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
 
 const SETTINGS = ['folders.json', 'settings.json'];
@@ -50,12 +51,13 @@ export async function borrowWindow(kind: WindowKind, options: LaunchOptions = {}
 }
 
 /** Ends a test's use of a window, even if its page has crashed, and returns the problems that it reported. */
-export async function returnWindow(window: LabWindow, hasFailed: boolean): Promise<string[]> {
+export async function returnWindow(window: LabWindow, task: RunnerTask): Promise<string[]> {
   const problems = await window.problems
     .all()
     .catch((error: unknown) => [`cannot collect problems from the page: ${String(error)}`]);
-  const isSound = !hasFailed && problems.length === 0;
+  const isSound = task.result?.state !== 'fail' && problems.length === 0;
   try {
+    await keepFailure(task, window, problems);
     if (isSound && window.kind === 'desktop' && spare === undefined && !isFullSize) await keepIfClean(window);
   } finally {
     if (spare?.window !== window) await window.close();
