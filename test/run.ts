@@ -31,13 +31,13 @@ async function runTestStages(
   tests: Selection['tests'],
   record: (outcome: Outcome) => void,
 ): Promise<void> {
-  // The quick suite downloads nothing. Otherwise, the idle time of the cluster tests is enough to prepare Electron.
-  const includes = (name: string): boolean => tests.some(({ stage }) => stage === name);
-  const preparing =
-    suite !== 'quick' && includes('cluster') && includes('e2e') ? runTools('runtime') : undefined;
+  // The quick suite downloads nothing.
+  const needsElectron = suite !== 'quick' && tests.some(({ stage }) => stage === 'e2e');
   for (const { stage, files } of tests) {
+    // The cluster tests leave enough idle time to prepare Electron.
+    const preparing = needsElectron && stage === 'cluster' ? runTools('runtime') : undefined;
     record(await runTests(stage, files, suite));
-    if (stage === 'cluster' && preparing) record(await preparing);
+    if (preparing) record(await preparing);
   }
 }
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { compileCacheFolder } from '../src-main/processes/compile-cache.ts';
-import { FILES_AT_ONCE } from './runner/files-at-once.ts';
+import { FILES_AT_ONCE, WINDOWS_AT_ONCE } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 import { ALONE } from './runner/named-files.ts';
 import { TEST_SEED } from './support/seed.ts';
@@ -46,7 +46,7 @@ const inWindows = {
  *   Vite, and `unit-mocked` does not share them.
  * - `cluster`: real processes, sockets and disks, three files at a time. Their assertions hold on a busy machine. `cluster-alone` runs one file
  *   at a time.
- * - `e2e`: real windows over a build, three files at a time, each on its own display. `e2e-live` runs one file at a time, and
+ * - `e2e`: real windows over a build, up to three files at a time, each on its own display. `e2e-live` runs one file at a time, and
  *   `e2e-quick` downloads no Electron.
  * - `package`: builds and installs the packages.
  * - `bench`: measures speed and cost. It is in neither suite, because the results mean little on a busy machine.
@@ -128,7 +128,7 @@ export default defineConfig({
           name: 'e2e',
           include: [slowInWindows],
           exclude: [live],
-          maxWorkers: FILES_AT_ONCE,
+          maxWorkers: WINDOWS_AT_ONCE,
           // Share loaded modules between test files, because reloading the window driver would cost half a
           // second per file.
           isolate: false,

@@ -1,5 +1,5 @@
 /**
- * Downloads and compiles the Electron runtime at the lowest priority, while the earlier stages run. The tests that
+ * Downloads and compiles the Electron runtime at the lowest priority, while the cluster tests run. The tests that
  * need it then find it in the cache, and they report it if it is missing.
  */
 import os from 'node:os';
