@@ -1,4 +1,7 @@
-/** Records the built-in leader-crash scenario on real processes, once for all test files that need it. */
+/**
+ * Records the built-in leader-crash scenario, once for all test files that need it. The suite simulates it, so that
+ * its tests always see the same trace. The full campaign uses real processes.
+ */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -7,6 +10,7 @@ import { promisify } from 'node:util';
 import { inject } from 'vitest';
 import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { withRateLimit } from '../../cluster/harness/scenario-folder.ts';
+import { sized } from '../../support/full-size.ts';
 import './provided.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -36,7 +40,18 @@ async function record(folder: string, trace: string, seed: number): Promise<void
   const unfinished = path.join(folder, 'unfinished.qlab');
   const scenario = path.join(folder, 'leader-crash.yaml');
   writeFileSync(scenario, withRateLimit(loadBuiltInScenario('leader-crash').text, PER_SECOND));
-  const flags = ['run', scenario, '--trace', unfinished, '--seed', String(seed), '--json'];
+  const engine = sized('simulation', 'process');
+  const flags = [
+    'run',
+    scenario,
+    '--engine',
+    engine,
+    '--trace',
+    unfinished,
+    '--seed',
+    String(seed),
+    '--json',
+  ];
   try {
     await promisify(execFile)(process.execPath, [cli, ...flags], { cwd: root });
   } catch (error) {

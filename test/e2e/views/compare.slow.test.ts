@@ -151,6 +151,8 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
     const cursorBefore = await page.getByTestId('cursor').textContent();
     await page.keyboard.press('E');
     await expect.poll(explained, { timeout: WAIT_MS }).not.toBe(before);
+    // The first election may be so close that the rounded time stays the same, so step to the failover too.
+    await page.keyboard.press('E');
     await expect.poll(() => page.getByTestId('cursor').textContent()).not.toBe(cursorBefore);
     await page.keyboard.press('T');
     await page.getByTestId('figures').waitFor();
