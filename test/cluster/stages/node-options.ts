@@ -52,7 +52,12 @@ export const MISTAKES = {
   // Figure 2, AppendEntries RPC
   'accepts-old-term': { stage: 'deposed', says: /^refuses-old-terms.*AppendEntries/ },
   'no-prev-index-check': { stage: 'behind', says: /^checks-previous-entry/ },
-  'no-prev-term-check': { stage: 'conflicts', says: /^checks-previous-entry/ },
+  // If a late AppendEntries of the deposed leader reaches the node, it may have the entry, so the rule cannot accuse
+  // it. The stage's last read then shows the mistake.
+  'no-prev-term-check': {
+    stage: 'conflicts',
+    says: /^checks-previous-entry|^linearizability.*checking prev_log_index/,
+  },
   'accepts-every-heartbeat': { stage: 'conflicts', says: /prev_log_index/ },
   'never-truncates': { stage: 'conflicts', says: /conflict/ },
   'keeps-entries-after-conflict': { stage: 'conflicts', says: /conflict/ },
