@@ -333,8 +333,9 @@ export class Cluster implements RunningCluster {
    */
   async call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
     this.#assertRunning();
+    const isNodeReady = this.nodes.some(({ id, ready, paused }) => id === node && ready && !paused);
     try {
-      return await this.#run.load.call(call, cause, node);
+      return await this.#run.load.call(call, cause, node, isNodeReady);
     } catch (error) {
       throw error instanceof LoadGeneratorUnavailableError
         ? new RequestRejectedError('clients-unavailable', error.message, { cause: error })

@@ -172,8 +172,15 @@ export class LoadGeneratorSupervisor {
    * Runs a single key-value operation for a user or scenario. The promise also resolves if the operation
    * fails or has an unknown outcome. It rejects with {@link LoadGeneratorUnavailableError} if the load generator is
    * not running.
+   *
+   * @param isNodeReady True if `node` accepts connections.
    */
-  call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
+  call(
+    call: ClientCall,
+    cause: EventId,
+    node: NodeId | undefined,
+    isNodeReady: boolean,
+  ): Promise<CallResult> {
     const child = this.#child;
     if (!child?.running) {
       return Promise.reject(
@@ -191,7 +198,7 @@ export class LoadGeneratorSupervisor {
             new Error('The load process exited before the operation completed, so its outcome is unknown.'),
           );
       });
-      child.send({ kind: 'call', id, call, cause, ...(node === undefined ? {} : { node }) });
+      child.send({ kind: 'call', id, call, cause, ...(node === undefined ? {} : { node, isNodeReady }) });
     });
   }
 

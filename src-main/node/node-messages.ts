@@ -238,9 +238,10 @@ export type MessageToLoadGenerator =
   | { kind: 'leader'; node: NodeId | undefined }
   /**
    * Runs a single operation that a user or scenario requested. The operation is sent to `node` first. Stale
-   * reads and calls with the `only` flag are never retried on another node.
+   * reads and calls with the `only` flag are never retried on another node. If `isNodeReady` is true, the
+   * operation first waits for the connection to `node`.
    */
-  | { kind: 'call'; id: number; call: ClientCall; node?: NodeId; cause: string }
+  | { kind: 'call'; id: number; call: ClientCall; node?: NodeId; isNodeReady?: boolean; cause: string }
   /** Freezes or resumes the clients' clock, together with the nodes' clocks. */
   | { kind: 'stand-still'; on: boolean }
   /** Measures the workload for `ms` milliseconds and replies with `measured`. */

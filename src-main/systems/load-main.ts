@@ -52,9 +52,7 @@ async function handleMessage(message: MessageToLoadGenerator): Promise<void> {
       load?.setLeader(message.node);
       return;
     case 'call':
-      load?.call(message.call, message.node, message.cause, (result) =>
-        say({ kind: 'result', id: message.id, result }),
-      );
+      load?.call(message, (result) => say({ kind: 'result', id: message.id, result }));
       return;
     case 'members':
       load?.readdress(message.members);

@@ -1,12 +1,12 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../consensus/replica.ts';
 import { openSpool } from '../../trace/spool/open-spool.ts';
 import type { EventSpoolFile } from '../../trace/spool/open-spool.ts';
-import type { EventId } from '../../trace/model/events.ts';
 import { LOAD_GENERATOR_NAME } from '../node-messages.ts';
 import type {
   CallResult,
-  ClientCall,
   LoadGeneratorStartMessage,
+  MessageToLoadGenerator,
   WorkloadMetrics,
   PeerAddress,
 } from '../node-messages.ts';
@@ -31,6 +31,11 @@ import { getClientLatencyMs } from '../../trace/model/zones.ts';
 const numbersPerIncarnation = 1e9;
 /** In a run that ends promptly, an operation in flight is abandoned once it is this old. */
 const PROMPT_END_MS = 250;
+/** How long a single operation waits for the connection to a node that is ready. */
+const CONNECT_MS_MAX = 2_000;
+const CONNECT_POLL_MS = 5;
+
+type CallMessage = Extract<MessageToLoadGenerator, { kind: 'call' }>;
 
 /**
  * Runs all clients of the cluster: the generated workload, and the single operations that users or scenarios
@@ -45,6 +50,7 @@ export class LoadGeneratorProcess {
   readonly #calls: CallSource | undefined;
   readonly #nodes: readonly NodeId[];
   readonly #endsPromptly: boolean;
+  #callsStarted = Promise.resolve();
 
   constructor(start: LoadGeneratorStartMessage, connectDirectly: ConnectionFactory, calls?: CallSource) {
     const { incarnation, members, spoolFolder, untraced, originNs, seed } = start;
@@ -128,10 +134,19 @@ export class LoadGeneratorProcess {
     }, ms);
   }
 
-  /** Runs a single operation that a user or scenario requested. */
-  call(call: ClientCall, node: NodeId | undefined, cause: EventId, done: (result: CallResult) => void): void {
+  /** Runs a single operation that a user or scenario requested. Operations start in the order of the requests. */
+  call({ call, node, isNodeReady, cause }: CallMessage, done: (result: CallResult) => void): void {
     if (call.call !== 'get') this.#calls?.noteWrite(call.key);
-    this.#console.call(call, node, cause, done);
+    const untilMs = performance.now() + CONNECT_MS_MAX;
+    this.#callsStarted = this.#callsStarted.then(async () => {
+      if (node !== undefined && isNodeReady === true) await this.#waitForConnection(node, untilMs);
+      this.#console.call(call, node, cause, done);
+    });
+  }
+
+  /** The connection to a node that has just started may still be in its reconnect backoff. */
+  async #waitForConnection(node: NodeId, untilMs: number): Promise<void> {
+    while (!this.#session.isConnectedTo(node) && performance.now() < untilMs) await sleep(CONNECT_POLL_MS);
   }
 
   /** Stops starting operations, waits for those in flight, and shuts down. */
@@ -139,6 +154,7 @@ export class LoadGeneratorProcess {
     // Resume the clock, or unanswered operations would never time out.
     this.#clock.setFrozen(false);
     this.#workload.set({ clients: 0, keys: 1, valueBytes: 0, readRatio: 0 });
+    await this.#callsStarted;
     if (this.#endsPromptly) this.#session.setShutdownTimeout(PROMPT_END_MS);
     await this.#session.settled();
     // The final reads get more time, because they are the only evidence of a lost write.

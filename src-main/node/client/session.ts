@@ -142,6 +142,10 @@ export class ClientSession {
     return this.#ring.lines.filter((node) => node.open).length;
   }
 
+  isConnectedTo(node: NodeId): boolean {
+    return this.#ring.get(node)?.open === true;
+  }
+
   /** The number of operations in flight. */
   get inFlight(): number {
     return this.#inFlight.size;

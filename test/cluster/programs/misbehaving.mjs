@@ -42,6 +42,9 @@ if (mistake === 'crash') {
   process.exit(7);
 }
 
+// The lab's clients then try to connect before the nodes are ready.
+if (mistake === 'slow-start') await new Promise((resolve) => setTimeout(resolve, 700));
+
 setInterval(() => undefined, 1_000);
 createInterface(process.stdin).on('line', async (line) => {
   const { src, dest, body } = JSON.parse(line);

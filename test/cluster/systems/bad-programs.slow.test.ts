@@ -131,6 +131,13 @@ describe('a program that misbehaves', () => {
   });
 });
 
+it('reaches a node immediately after its start and its restart, but not while it is down', async () => {
+  const get = (outcome) => `{ get: { key: x, node: n1, only: true, outcome: ${outcome} } }`;
+  const steps = `${get('ok')}, { kill: n1 }, ${get('not ok')}, { restart: n1 }, ${get('ok')}`;
+  const { result } = await run('slow-start', steps);
+  expect(listFailures(result)).toEqual([]);
+});
+
 it('gives each node a data folder that survives a kill, and none of the lab’s variables', async () => {
   const disks = path.join(folder.path, 'disks');
   const steps = `{ kill: n2 }, { restart: n2 }, { wipedDisk: n3 }, { restart: n3 }, ${PUT_AND_GET}`;
