@@ -62,8 +62,6 @@ inAnyWindow('the first launch', (open) => {
       await page.locator('[data-role=candidate] [data-tour-part=term]').waitFor(WAIT);
       await expectAccessible(page);
       await checkAllSizes(window, 'tour');
-      await window.resize(1280, 800);
-      Object.assign(box ?? {}, await back.boundingBox());
     }
     await expect.poll(() => atNs(page), WAIT).toBe(steps.at(-1)?.atNs);
 

@@ -14,6 +14,7 @@ import { isFullSize } from '../../support/full-size.ts';
 import { LISTENER, mainProcess, type MainProcess } from './main-process.ts';
 import { watchProblems, type Problems } from './problems.ts';
 import './provided.ts';
+import { controlViewport } from './viewport.ts';
 
 export type WindowKind = 'desktop' | 'browser';
 
@@ -38,8 +39,9 @@ export interface LabWindow {
   readonly pid: number;
   /** Set only for the desktop app. */
   readonly electron: MainProcess | undefined;
+  /** Resizes the window, and waits until the page is laid out at that size. */
   resize(width: number, height: number): Promise<void>;
-  /** Sets the browser zoom. A factor of 1.5 makes everything 50% larger in the same window. */
+  /** Sets the browser zoom, and waits likewise. A factor of 1.5 makes everything 50% larger in the same window. */
   zoom(factor: number): Promise<void>;
   /** Takes a PNG screenshot of the page. */
   screenshot(): Promise<Buffer>;
@@ -121,11 +123,14 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
   const page = await application.firstWindow();
   const electron = await mainProcess(application, socket);
   const problems = watchProblems(page);
-  const resize = (width: number, height: number) =>
-    electron.evaluate(({ BrowserWindow }, [w, h]) => BrowserWindow.getAllWindows()[0]?.setContentSize(w, h), [
-      width,
-      height,
-    ] as const);
+  const viewport = controlViewport(page, options.size ?? SIZE, (wanted) =>
+    electron.evaluate(({ BrowserWindow }, { width, height, zoom }) => {
+      const [shown] = BrowserWindow.getAllWindows();
+      shown?.setContentSize(width, height);
+      shown?.webContents.setZoomFactor(zoom);
+      return { width, height, ...shown?.getContentBounds(), zoom };
+    }, wanted),
+  );
   const window: LabWindow = {
     kind: 'desktop',
     page,
@@ -133,12 +138,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
     home,
     pid,
     electron,
-    resize,
-    zoom: (factor) =>
-      electron.evaluate(
-        ({ BrowserWindow }, zoomed) => BrowserWindow.getAllWindows()[0]?.webContents.setZoomFactor(zoomed),
-        factor,
-      ),
+    ...viewport,
     // Use Electron's `capturePage`, because Playwright's screenshots ignore resizing and keep the window's
     // initial size.
     async screenshot() {
@@ -163,9 +163,9 @@ const motionOf = ({ animated = isFullSize }: LaunchOptions) => (animated ? 'no-p
 /** Applies the options for the window's appearance, and waits until the page is shown. */
 export async function prepareDesktop({ page, resize }: LabWindow, options: LaunchOptions): Promise<void> {
   const { width, height } = options.size ?? SIZE;
-  await resize(width, height);
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: motionOf(options) });
   await page.waitForSelector(SHOWN);
+  await resize(width, height);
 }
 
 export function launchChromium(): Promise<Browser> {
@@ -181,20 +181,22 @@ async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
   const { home, remove } = await dataRoot(options.home);
   const server = await serveLab(home, options.open ?? []);
   const browser = await launchChromium();
-  let size = options.size ?? SIZE;
+  const size = options.size ?? SIZE;
   const context = await browser.newContext({ viewport: size, reducedMotion: motionOf(options) });
   const page = await context.newPage();
   const problems = watchProblems(page);
   await page.goto(server.address);
   await page.waitForSelector(SHOWN);
   const devtools = await context.newCDPSession(page);
-  const show = (factor: number) =>
-    devtools.send('Emulation.setDeviceMetricsOverride', {
-      width: Math.round(size.width / factor),
-      height: Math.round(size.height / factor),
-      deviceScaleFactor: factor,
+  const viewport = controlViewport(page, size, async ({ width, height, zoom }) => {
+    await devtools.send('Emulation.setDeviceMetricsOverride', {
+      width: Math.round(width / zoom),
+      height: Math.round(height / zoom),
+      deviceScaleFactor: zoom,
       mobile: false,
     });
+    return { width, height, zoom };
+  });
   return {
     kind: 'browser',
     page,
@@ -202,13 +204,7 @@ async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
     home,
     pid: server.pid,
     electron: undefined,
-    async resize(width, height) {
-      size = { width, height };
-      await show(1);
-    },
-    async zoom(factor) {
-      await show(factor);
-    },
+    ...viewport,
     screenshot: () => page.screenshot(),
     async close() {
       await browser.close();
