@@ -88,6 +88,14 @@ function parse(text: string | null): unknown {
   }
 }
 
+/** Returns `saved` with every value that changed between `before` and `now`. A removed value becomes undefined. */
+function applyChanges(saved: unknown, before: unknown, now: unknown): unknown {
+  if (JSON.stringify(before) === JSON.stringify(now)) return saved;
+  if (!isRecord(saved) || !isRecord(before) || !isRecord(now)) return now;
+  const names = Object.keys({ ...saved, ...now });
+  return Object.fromEntries(names.map((name) => [name, applyChanges(saved[name], before[name], now[name])]));
+}
+
 /**
  * The user's settings: appearance, shortcuts and maximum trace size. They are stored in the browser, so that
  * they load immediately and all tabs agree. They are also stored in the backend, so that they survive a
@@ -107,11 +115,17 @@ export const useSettingsStore = makeStoreAppWide(
     function keep(): void {
       bridge.call('keepSettings', { text: serializeSettings(kept.value) }).catch(() => undefined);
     }
+    const initial = serializeSettings(kept.value);
     bridge
       .call('settings', {})
       .then(({ text }) => {
-        if (text !== null) kept.value = parseSettings(text);
-        else keep();
+        // The user may have changed a setting while the request was in flight.
+        const current = serializeSettings(kept.value);
+        if (text !== null) {
+          const merged = applyChanges(parseSettings(text), parseSettings(initial), parseSettings(current));
+          kept.value = parseSettings(serializeSettings(merged as Settings));
+        }
+        if (text === null || current !== initial) keep();
         watch(kept, keep, { deep: true });
       })
       // If the backend cannot provide the settings, use only the browser's copy.

@@ -305,6 +305,20 @@ describe('the library of runs', () => {
     expect(parseSettings(kept.at(-1) ?? '')).toMatchObject({ density: 'projector', sizes: { logs: 12 } });
   });
 
+  it('keeps and saves changes that were made before the saved settings arrived', async () => {
+    const saved = { ...createDefaultSettings(), density: 'projector' as const, panels: { legend: true } };
+    lab.on('settings', () => ({ text: serializeSettings(saved) }));
+    const keep = vi.fn(({ text }: { text: string }) => parseSettings(text));
+    lab.on('keepSettings', keep);
+    const settings = useSettingsStore();
+    settings.theme = 'dark';
+    settings.panels['table'] = true;
+    await settle();
+    const merged = { ...saved, theme: 'dark', panels: { legend: true, table: true } };
+    expect(settings).toMatchObject(merged);
+    expect(keep).toHaveLastReturnedWith(merged);
+  });
+
   it('applies the trace size limit from the settings to new runs', async () => {
     lab.on('startRun', () => ({ runId: RUN }));
     await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
