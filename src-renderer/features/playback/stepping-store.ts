@@ -15,6 +15,7 @@ import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { getSelectionForFinding } from '../../../src-main/explain/findings/check-rows.ts';
+import type { SelectedItem } from '../../../src-main/explain/following/selected-item.ts';
 
 /**
  * Moves the cursor to the next or previous item of a kind (event, message, election…), then selects and
@@ -77,10 +78,10 @@ export const useSteppingStore = defineStore('stepping', () => {
         announcer.announce(`There is no ${nameOf(kind, run.words)}${filtered} ${where} ${when.value(atNs)}.`);
         return;
       }
+      const item = await findItem(kind, answer);
       cursor.seek(answer.atNs);
       met.value = { ...answer, kind };
-      if (answer.ballot === undefined) selectStepResult(kind, answer.id);
-      else selection.select('ballot', String(answer.ballot));
+      selection.select(item.kind, item.id);
       announcer.announce(`${when.value(answer.atNs)}: ${answer.text}`);
     } catch (cause) {
       announcer.announce(formatError(cause));
@@ -105,17 +106,25 @@ export const useSteppingStore = defineStore('stepping', () => {
   }
 
   /**
-   * Selects the message, election or fault that the event `id` belongs to, so that the inspector shows that
-   * item instead of the bare event.
+   * Returns the message, election or fault that a step's event belongs to, so that the inspector shows that item
+   * instead of the bare event. Queries the trace for an election or fault that the page has not loaded yet.
    */
-  function selectStepResult(kind: TimelineStepKind, id: string): void {
-    const election = history.elections.find((candidate) => candidate.event === id);
-    const fault = history.faults.find((candidate) => candidate.event === id);
-    const finding = checks.findings.find((candidate) => candidate.explanation?.stuckAt === id);
-    if (kind === 'message') selection.select('message', id);
-    else if (kind === 'election' && election) selection.select('election', String(election.number));
-    else if (kind === 'fault' && fault) selection.select('fault', fault.id);
-    else selection.select(kind === 'finding' && finding ? 'operation' : 'event', id);
+  async function findItem(kind: TimelineStepKind, { id, ballot }: TimelineStepResult): Promise<SelectedItem> {
+    const hasEvent = ({ event }: { event: string | null }): boolean => event === id;
+    if (ballot !== undefined) return { kind: 'ballot', id: String(ballot) };
+    if (kind === 'message') return { kind, id };
+    if (kind === 'election') {
+      const election =
+        history.elections.find(hasEvent) ?? (await run.query('elections', {})).elections.find(hasEvent);
+      if (election) return { kind, id: String(election.number) };
+    }
+    if (kind === 'fault') {
+      const fault = history.faults.find(hasEvent) ?? (await run.query('faults', {})).faults.find(hasEvent);
+      if (fault) return { kind, id: fault.id };
+    }
+    const isOperation =
+      kind === 'finding' && checks.findings.some(({ explanation }) => explanation?.stuckAt === id);
+    return { kind: isOperation ? 'operation' : 'event', id };
   }
 
   return { met, step };

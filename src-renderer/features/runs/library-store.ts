@@ -1,3 +1,4 @@
+import { until } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import { readDeclaredFormat, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
@@ -143,6 +144,8 @@ export const useRunLibraryStore = defineStore('library', () => {
    * others are opened one by one. YAML files come last, because a tour needs its trace.
    */
   async function openFiles(files: readonly BrowserFile[]): Promise<void> {
+    // Buttons are disabled during another action, but files can be dropped at any time.
+    while (busy.value !== null) await until(busy).toBeNull();
     const together = selectFilesOfOneRun(files);
     const alone = files.filter((file) => !together.includes(file));
     const isYaml = ({ name }: BrowserFile): boolean => YAML.test(name);

@@ -225,6 +225,17 @@ describe('stepping', () => {
     expect(useSelectionStore().item).toEqual({ kind: 'election', id: '1' });
   });
 
+  it('selects an election while the list of elections is still loading', async () => {
+    lab.onQuery('elections', () => new Promise(() => undefined));
+    await openSaved();
+    useElectionsAndFaultsStore();
+    await settle();
+    lab.onQuery('elections', () => ({ elections: [ELECTION] }));
+    lab.onQuery('step', () => ({ atNs: ELECTION.electedNs, id: ELECTION.event, text: 'n2 leads' }));
+    await useSteppingStore().step('election', 'next');
+    expect(useSelectionStore().item).toEqual({ kind: 'election', id: '1' });
+  });
+
   it('shows the election that replaced a lost leader while the cursor is in the leaderless period', async () => {
     const next = { ...ELECTION, number: 2, startedNs: 5e9, firstCandidacyNs: 6e9, electedNs: 6.1e9 };
     lab.onQuery('elections', () => ({ elections: [ELECTION, next] }));
@@ -275,6 +286,17 @@ describe('the library of runs', () => {
     await useRunLibraryStore().start({ nodes: 5, profile: 'workshop' });
     expect(useRunStore().runId).toBe(RUN);
     expect(useViewStore().name).toBe('cluster');
+  });
+
+  it('opens files that are dropped during another action, once that action has ended', async () => {
+    lab.on('deleteRun', () => ({}));
+    const library = useRunLibraryStore();
+    await Promise.all([
+      library.remove(RUN),
+      library.openFiles([new File([], 'a.qlab')]),
+      library.openFiles([new File([], 'b.qlab')]),
+    ]);
+    expect(lab.opened).toEqual([['a.qlab'], ['b.qlab']]);
   });
 
   it('does not switch views if the user chose another view while the cluster was starting', async () => {
