@@ -37,7 +37,7 @@ inAnyWindow('a finished run', (open) => {
     await expect
       .poll(() => slider.getAttribute('aria-valuetext'))
       .toMatch(/No working leader\. Incident 1: n\d lost its quorum/);
-    expect(await page.getByTestId('incident-mark').allTextContents()).toEqual(['1', '2']);
+    await expect.poll(() => page.getByTestId('incident-mark').allTextContents()).toEqual(['1', '2']);
     expect(await page.getByRole('region', { name: 'Time bar' }).getByRole('button').count()).toBe(4);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'ended');

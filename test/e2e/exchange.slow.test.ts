@@ -149,7 +149,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     // The window switches to the run once it has been imported.
     await expect.poll(() => page.url(), { timeout: WAIT_MS }).toContain('view=summary');
     await openAllRuns(page);
-    expect(await figuresOf(page, TITLE)).toEqual(before);
+    await expect.poll(() => figuresOf(page, TITLE)).toEqual(before);
     expect(before.join(' ')).toMatch(new RegExp(`complete .* ${events.toLocaleString('en')}`));
   });
 

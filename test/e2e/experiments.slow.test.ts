@@ -45,7 +45,7 @@ inWindow('desktop', 'an experiment', (open) => {
     expect((await listVisibleControls(page)).length).toBeLessThanOrEqual(16);
     for (const section of ['Statistics', 'Trials']) await button(section).press('Enter');
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
-    expect(await points.count()).toBe(POINTS + 1);
+    await expect.poll(() => points.count()).toBe(POINTS + 1);
     await expectAccessible(page);
     await checkAllSizes(window, 'experiment', 1);
 

@@ -58,7 +58,7 @@ inAnyWindow('the first launch', (open) => {
       if (step.title !== 'A candidate asks for votes') continue;
       await page.keyboard.press('r');
       await expect.poll(() => atNs(page), WAIT).toBe(step.atNs);
-      expect(await outlined(page)).toEqual([step.highlight[0]?.node]);
+      await expect.poll(() => outlined(page)).toEqual([step.highlight[0]?.node]);
       await page.locator('[data-role=candidate] [data-tour-part=term]').waitFor(WAIT);
       await expectAccessible(page);
       await checkAllSizes(window, 'tour');

@@ -49,9 +49,9 @@ async function testStages({ page, home }: LabWindow, file: string): Promise<void
   await expectStatus('elects', 'Running');
   await press('Stop');
   await page.getByRole('button', { name: 'Run the remaining stages' }).waitFor(WAIT);
-  expect(await page.getByRole('heading', { level: 1 }).innerText()).toMatch(
-    /^1 of \d+ stages passed. Next: /,
-  );
+  await expect
+    .poll(() => page.getByRole('heading', { level: 1 }).innerText())
+    .toMatch(/^1 of \d+ stages passed. Next: /);
   expect(await row('elects').innerText()).not.toMatch(/Failed|Inconclusive/);
 
   vi.stubEnv('QUORUM_LAB_HOME', home);

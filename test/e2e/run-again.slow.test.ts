@@ -101,7 +101,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await list.getByText('No scenario matches').waitFor();
 
       await openAllRuns(page);
-      expect(await page.getByTestId('data-folder').textContent()).toContain(window.home);
+      await expect.poll(() => page.getByTestId('data-folder').textContent()).toContain(window.home);
       await expectAccessible(page);
       await page.getByRole('searchbox', { name: 'Find a run' }).fill('raft');
       const rows = page.getByRole('button', { name: /^Open (The leader crashes|3 Paxos nodes)/ });

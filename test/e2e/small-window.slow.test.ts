@@ -38,7 +38,7 @@ inOneWindow('browser', 'a small window', (look) => {
     await window.resize(960, 400);
     await startSampleTour(page);
     await page.getByRole('img', { name: /^Timeline.* 5 lanes/ }).waitFor({ timeout: WAIT_MS });
-    expect(await hiddenPx(page)).toBeGreaterThan(20);
+    await expect.poll(() => hiddenPx(page)).toBeGreaterThan(20);
     const below = page.getByRole('button', { name: /clients$/ });
     await below.click();
     await expect.poll(() => hiddenPx(page)).toBeLessThan(2);

@@ -20,6 +20,23 @@ async function dragTo(window: FaultWindow, node: string, other?: string): Promis
 const shapes = async (window: FaultWindow): Promise<string[]> =>
   (await window.state()).faults.map(({ parameters }) => (parameters as { shape?: string }).shape ?? '');
 
+/**
+ * Waits until one partition blocks this many links, or until there is none for 0. The page must show it too,
+ * because a new partition replaces the one that the page knows.
+ */
+async function expectBlockedLinks(window: FaultWindow, count: number): Promise<void> {
+  const { page } = window;
+  await expect
+    .poll(async () => (await window.state()).faults.map(({ targets }) => targets.length))
+    .toEqual(count === 0 ? [] : [count]);
+  await expect
+    .poll(async () => (await page.getByTestId('topology').getAttribute('data-stopped'))?.match(/>/g) ?? [])
+    .toHaveLength(count);
+  await expect
+    .poll(() => page.getByRole('button', { name: /^Heal all/ }).allInnerTexts())
+    .toEqual(count === 0 ? [] : ['Heal all (1)']);
+}
+
 inCluster('partitions', (whole) => {
   it('can be created by dragging nodes into groups, with a preview of the blocked links', async () => {
     const window = await whole();
@@ -75,8 +92,6 @@ inCluster('partitions', (whole) => {
   it('can be created with the keyboard in every shape that the dialog offers, including one-way', async () => {
     const window = await whole();
     const { page } = window;
-    const cutNow = async (): Promise<number> =>
-      new Set((await window.state()).faults.flatMap(({ targets }) => targets)).size;
     for (const [shape, links] of [
       ['Halves', 12],
       ['Majority ring', 10],
@@ -93,27 +108,21 @@ inCluster('partitions', (whole) => {
         .toContain(`Blocks ${links} links`);
       await page.keyboard.press('Enter');
       await dialog.waitFor({ state: 'detached' });
-      await expect.poll(cutNow, { message: shape }).toBe(links);
+      await expectBlockedLinks(window, links);
     }
-    // The new partition starts before the old one ends, so that no message slips through.
-    await expect
-      .poll(async () => (await window.state()).faults.length, {
-        message: 'a new partition ends the previous one',
-      })
-      .toBe(1);
     await window.heal();
 
     const back = await window.leader();
     await page.keyboard.press(back.slice(1));
     await page.keyboard.press('Shift+I');
-    await expect.poll(cutNow).toBe(8);
+    await expectBlockedLinks(window, 8);
     await actOnNode(page, back, 'Reconnect');
-    await expect.poll(cutNow).toBe(0);
+    await expectBlockedLinks(window, 0);
 
     // The dialog opens with a proposal, which cuts off two nodes.
     await page.getByRole('button', { name: 'Partition…' }).click();
     await page.getByRole('button', { name: 'Partition', exact: true }).click();
-    await expect.poll(cutNow).toBe(12);
+    await expectBlockedLinks(window, 12);
     await page.getByTestId('partition-dialog').waitFor({ state: 'detached' });
     await window.heal();
   });

@@ -190,6 +190,8 @@ export class FaultWindow {
         timeout: WAIT_MS,
       })
       .toBe(true);
+    // The page learns of it later than the trace, and the next action starts from what the page shows.
+    await this.page.getByTestId('active-faults').waitFor({ state: 'detached', timeout: WAIT_MS });
     await this.leader();
   }
 

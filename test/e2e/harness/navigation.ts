@@ -30,4 +30,6 @@ export async function chooseInRunMenu(page: Page, name: string | RegExp): Promis
 export async function showLogs(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: /^(Logs|Slots)$/ });
   if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
+  // With the focus on the button, Space would close the grid instead of starting playback.
+  await button.blur();
 }

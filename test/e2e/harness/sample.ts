@@ -19,6 +19,7 @@ export async function openSample(page: Page): Promise<void> {
   await page.locator('button[data-node]').first().waitFor({ timeout: WAIT_MS });
   await page.keyboard.press('End');
   await page.locator('button[data-status="stopped"]').first().waitFor({ timeout: WAIT_MS });
+  await page.getByTestId('bookmark-mark').first().waitFor({ timeout: WAIT_MS });
   await page.keyboard.press('Shift+V');
   await page.locator('button[data-role="leader"][data-status="running"]').waitFor({ timeout: WAIT_MS });
 }

@@ -26,9 +26,9 @@ inAnyWindow('the gallery of incidents', (open) => {
     await button('Try the fix').press('Enter');
 
     const results = page.getByRole('region', { name: 'Main results' });
-    expect(await results.innerText()).toMatch(
-      /B has the fix: .*PreVote.*New elections\s+A\s*[1-9]\d*\s*B\s*0\s/s,
-    );
+    await expect
+      .poll(() => results.innerText())
+      .toMatch(/B has the fix: .*PreVote.*New elections\s+A\s*[1-9]\d*\s*B\s*0\s/s);
     await expectAccessible(page);
 
     // The notes of the fix use the run that Compare shows.

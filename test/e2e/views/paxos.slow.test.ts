@@ -43,7 +43,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     const slots = page.getByRole('region', { name: 'Slots of all nodes at the cursor' });
     await slots.getByText(`${node}, slot ${slot}: a hole, still empty`).waitFor({ timeout: WAIT_MS });
     const behind = slots.getByRole('button', { name: `Follow ${node}, slot ${slot + 1} of ballot` });
-    expect(await behind.getAttribute('aria-label')).toMatch(/of ballot \d+\.n[123].*\(chosen\)$/);
+    await expect.poll(() => behind.getAttribute('aria-label')).toMatch(/of ballot \d+\.n[123].*\(chosen\)$/);
     const marks = slots.getByRole('list', { name: 'Slot legend' });
     expect(await marks.getByRole('listitem').count()).toBeGreaterThan(5);
     await expectAccessible(page);

@@ -32,8 +32,8 @@ inWindow('browser', 'the Ranges view', (open) => {
     await page.keyboard.press('Enter');
     await page.waitForURL(/view=cluster/, WAIT);
     await expect.poll(() => read('run-range'), WAIT).toBe('Range 1');
-    expect(await readCursorSeconds(page)).toBe(seconds);
-    expect(await read('checks-mark')).toContain('violations in range 0');
+    await expect.poll(() => readCursorSeconds(page)).toBe(seconds);
+    await expect.poll(() => read('checks-mark')).toContain('violations in range 0');
 
     const stored = await folder.unpacked(path.resolve(import.meta.dirname, '../../golden/traces/v8.qlab.gz'));
     const replay = await openReplayPage(page.context().browser()!, await writeReplayPage(stored));
@@ -43,9 +43,9 @@ inWindow('browser', 'the Ranges view', (open) => {
     );
     await replay.page.getByRole('radio', { name: 'Table' }).click();
     const table = replay.page.getByRole('region', { name: 'Ranges as a table', exact: true });
-    expect(await table.getByRole('row').nth(1).innerText()).toMatch(
-      /^Range 0\s.*n5 \(paused\)\s+unavailable.*2$/s,
-    );
+    await expect
+      .poll(() => table.getByRole('row').nth(1).innerText())
+      .toMatch(/^Range 0\s.*n5 \(paused\)\s+unavailable.*2$/s);
     expect(await table.getByRole('button').allInnerTexts()).toEqual(['Range 2']);
     expect(await replay.problems.all()).toEqual([]);
   });

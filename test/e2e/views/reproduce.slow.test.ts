@@ -22,7 +22,7 @@ inSharedWindow('desktop', 'reproducing an incident', (share) => {
     await takeThemeScreenshots(window, 'reproduce-summary');
     await button.click();
     const dialog = page.getByRole('dialog', { name: 'Reproduce in the lab' });
-    expect(await dialog.innerText()).toMatch(/n2 is beta[^]*It assumes[^]*beta was cut off/);
+    await expect.poll(() => dialog.innerText()).toMatch(/n2 is beta[^]*It assumes[^]*beta was cut off/);
     await dialog.getByLabel('PreVote').check();
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'reproduce-dialog');

@@ -81,13 +81,15 @@ describe('the Timeline of a saved run (desktop)', () => {
    */
   const frameElection = (): Promise<DrawnFrame> =>
     nextRight(page, async () => {
+      const heading = page.getByRole('heading', { name: /term \d/ }).first();
+      // The waits below must not be satisfied by the selection or the frames of an earlier test.
+      await page.keyboard.press('Escape');
+      await heading.waitFor({ state: 'detached' });
       await page.keyboard.press('0');
       await page.keyboard.press('End');
       await page.keyboard.press('Shift+E');
-      await page
-        .getByRole('heading', { name: /term \d/ })
-        .first()
-        .waitFor({ timeout: WAIT_MS });
+      await heading.waitFor({ timeout: WAIT_MS });
+      await waitForFrames(page, 2);
       await page.keyboard.press('Z');
       await page.waitForFunction(
         () => {
