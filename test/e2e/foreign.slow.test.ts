@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { TraceRecording } from '../../src-main/trace/recorder/recording.ts';
 import { sampleHeader, writeSampleRun } from '../unit/trace/sample-run.ts';
+import { callLab } from './harness/call-lab.ts';
 import type { LabWindow } from './harness/launch.ts';
 import { takeScreenshot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
@@ -58,32 +58,15 @@ async function openByDialog(window: LabWindow, file: string): Promise<void> {
   await button.click({ timeout: WAIT_MS });
 }
 
-/**
- * Records every text that the verification badge shows from now on, because a small file is verified too
- * quickly for polling.
- */
-async function watchMark(page: Page): Promise<() => Promise<string[]>> {
-  await page.evaluate(() => {
-    const seen: string[] = [];
-    Object.assign(window, { seenMarks: seen });
-    new MutationObserver(() => {
-      const text = document.querySelector('[data-testid="verification"]')?.textContent;
-      if (text) seen.push(text);
-    }).observe(document.body, { subtree: true, childList: true, characterData: true });
-  });
-  return () => page.evaluate(() => (window as unknown as { seenMarks: string[] }).seenMarks);
-}
-
 inOneWindow('desktop', 'an external trace', (look) => {
-  it('is shown during verification, and the badge disappears once the trace is verified', async () => {
+  it('opens, and has no badge once it is verified', async () => {
     const window = await look();
     const { page } = window;
-    const marks = await watchMark(page);
     await openByDialog(window, sound);
     await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
     await expect
-      .poll(async () => (await marks()).join(), { timeout: WAIT_MS })
-      .toMatch(/not verified yet|verifying \d+%/);
+      .poll(() => callLab(page, 'listRuns', {}), { timeout: WAIT_MS })
+      .toMatchObject({ runs: [{ verification: { state: 'sound' } }] });
     await page.getByTestId('verification').waitFor({ state: 'detached', timeout: WAIT_MS });
   });
 

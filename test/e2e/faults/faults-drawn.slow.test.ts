@@ -4,6 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { expectAccessible } from '../harness/accessible.ts';
+import { waitForMessageInFlight } from '../harness/cluster-view.ts';
 import { inWindow } from '../harness/every-window.ts';
 import { FaultWindow } from '../harness/fault-window.ts';
 import { takeThemeScreenshots } from '../harness/pictures.ts';
@@ -18,7 +19,7 @@ inWindow('desktop', 'faults', (open) => {
     const [a = '', b = '', c = '', d = ''] = await window.followers(leader);
 
     const picture = page.getByTestId('topology');
-    await picture.and(page.locator(':not([data-flights="0"])')).waitFor();
+    await waitForMessageInFlight(page);
     await window.box(leader).focus();
     await page.keyboard.press('Shift+ArrowRight');
     await page.getByTestId('action-menu').waitFor();
@@ -29,6 +30,7 @@ inWindow('desktop', 'faults', (open) => {
     await expectAccessible(page);
     await takeThemeScreenshots(opened, 'faults-node');
     await page.locator('[data-fault-form] button[type=submit]').click();
+    await page.getByTestId('inject-dialog').waitFor({ state: 'detached' });
     await page.getByTestId('node-fault').waitFor();
 
     await page.keyboard.press('Shift+X');

@@ -24,3 +24,10 @@ export async function chooseLoad(page: Page, name: 'Off' | 'Light' | 'Heavy' | '
   await page.getByRole('menuitemradio', { name }).click();
   await page.getByRole('button', { name: `Load: ${name}` }).waitFor();
 }
+
+/** Waits until a message is drawn. Checks every frame, because a locator's polls can all fall between heartbeats. */
+export async function waitForMessageInFlight(page: Page): Promise<void> {
+  await page.waitForFunction(
+    () => Number(document.querySelector('[data-testid="topology"]')?.getAttribute('data-flights')) > 0,
+  );
+}

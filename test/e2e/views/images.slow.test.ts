@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { writeTree } from '../../support/write-tree.ts';
 import { expectAccessible } from '../harness/accessible.ts';
+import { waitForMessageInFlight } from '../harness/cluster-view.ts';
 import { saveDownload } from '../harness/downloads.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
 import { chooseInRunMenu } from '../harness/navigation.ts';
@@ -30,7 +31,7 @@ inAnyWindow('images of a run', (open) => {
 
     // Heartbeats are visible at normal speed.
     await page.keyboard.press('Shift+Space');
-    await page.locator('[data-testid="topology"]:not([data-flights="0"])').waitFor();
+    await waitForMessageInFlight(page);
     await page.keyboard.press('Space');
     await page.keyboard.press('End');
     await page.locator('button[data-status="stopped"]').first().waitFor();
