@@ -37,7 +37,7 @@ export function formatScenarioResult(
     ...bugLines(scenario, result),
     `rules       ${formatRuleCounts(result)}`,
     `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
-    `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
+    `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
     `trace       ${trace.file}: ${groups === undefined ? '' : `range ${groups.selected}, `}${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');
 }
