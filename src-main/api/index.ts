@@ -139,3 +139,4 @@ export {
   formatResultsAsCsv,
   findSubmissionWarnings,
 } from '../exercises/model/result-rows.ts';
+export { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';

@@ -4,8 +4,6 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
-import { ChildProcessReaper } from '../processes/reaper.ts';
 import { toOwnExerciseId } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise-fields.ts';
 import { findExerciseId, gradeTrace } from '../exercises/graded-trace.ts';
@@ -26,7 +24,8 @@ import { readDeclaredFormat } from '../text/file-formats.ts';
 import { formatTimestamp } from '../text/time-format.ts';
 import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 import { print, printJson, printProgress, UsageError } from './output.ts';
-import { withTraceFile } from './traces/trace-file.ts';
+import { withTraceReader } from './traces/trace-file.ts';
+import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 
 export interface GradeOutputOptions {
   /** The CSV output file, or `-` for standard output. */
@@ -39,6 +38,12 @@ interface Found extends GradedRun {
   readonly file: string;
 }
 
+/** A trace whose missing events could change its grade either way. */
+interface Ungraded {
+  readonly file: string;
+  readonly isMissingEvents: true;
+}
+
 /** Grades the given files and folders. Returns exit code 0 if every attempt solved its exercise. */
 export async function gradeFiles(
   given: readonly string[],
@@ -46,6 +51,7 @@ export async function gradeFiles(
   { csv, each, json }: GradeOutputOptions,
 ): Promise<number> {
   const traces: Found[] = [];
+  const ungraded: Ungraded[] = [];
   const submitted: { readonly file: string; readonly student: StudentSubmission }[] = [];
   for (const one of given)
     for (const file of filesIn(one)) {
@@ -56,10 +62,12 @@ export async function gradeFiles(
       // A folder may contain unrelated files, and one bad file should not stop the others from being graded.
       if (typeof found !== 'string') {
         if ('seat' in found) submitted.push({ file, student: found });
+        else if ('isMissingEvents' in found) ungraded.push(found);
         else traces.push(found);
       } else if (file === one) throw new UsageError(found);
       else printProgress(found);
     }
+  for (const { file } of ungraded) printProgress(`${file} was not graded. ${MISSING_EVENTS_NOTE}`);
   const students = withTraces(
     submitted.map(({ student }) => student),
     traces,
@@ -74,7 +82,7 @@ export async function gradeFiles(
     writeFileAtomically(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
   }
-  if (json) printJson({ results });
+  if (json) printJson({ results, ...(ungraded.length > 0 && { ungraded }) });
   else if (csv === undefined) {
     for (const trace of traces) print(formatGrade(trace.file, trace));
     for (const { file, student } of submitted)
@@ -82,7 +90,7 @@ export async function gradeFiles(
         `${file}: seat ${student.seat}${student.name && `, ${student.name}`}: ${formatSolvedCount(student)}`,
       );
   }
-  return results.length > 0 && results.every(({ solved }) => solved) ? 0 : 1;
+  return ungraded.length === 0 && results.length > 0 && results.every(({ solved }) => solved) ? 0 : 1;
 }
 
 /**
@@ -129,16 +137,19 @@ function filesIn(given: string): string[] {
 async function readOne(
   file: string,
   known: readonly Exercise[],
-): Promise<Found | StudentSubmission | string> {
-  if (!/\.json$/i.test(file)) return withTraceFile(file, (traceFile) => gradeFile(file, traceFile, known));
+): Promise<Found | Ungraded | StudentSubmission | string> {
+  if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file);
   return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
     ? parseStudentResults(file, text)
     : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
-function gradeFile(file: string, traceFile: string, known: readonly Exercise[]): Promise<Found | string> {
-  return withTraceReader(traceFile, async (ask) => {
+function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | Ungraded | string> {
+  return withTraceReader(file, async (reader) => {
+    const ask: TraceQueryFunction = (query, params) => reader.query(query, params);
+    const { runId, isMissingEvents } = await ask('info', {});
+    if (isMissingEvents) return { file, isMissingEvents };
     const id = await findExerciseId(ask);
     if (id === undefined) return `${file} is not an exercise attempt: no exercise was started in this run.`;
     // A copy of a built-in exercise from an earlier version differs from today's, and so has an id of its own.
@@ -146,7 +157,6 @@ function gradeFile(file: string, traceFile: string, known: readonly Exercise[]):
       known.find((one) => one.id === id) ?? known.find((one) => one.id === toOwnExerciseId(id));
     if (exercise === undefined)
       return `${file} is an attempt at "${id}", which is not a built-in exercise. Specify its file with --exercise.`;
-    const { runId } = await ask('info', {});
     return { file, runId, ...(await gradeTrace(exercise, ask)) };
   });
 }
@@ -175,19 +185,4 @@ export function formatGrade(
           `  final question: ${understood ? 'understood' : 'not understood'}, attempts: ${quiz.answers.length}`,
         ]),
   ].join('\n');
-}
-
-/** Opens a trace, runs `work` with a function that queries it, and closes the trace. */
-async function withTraceReader<T>(file: string, work: (ask: TraceQueryFunction) => Promise<T>): Promise<T> {
-  const reaper = new ChildProcessReaper();
-  try {
-    const reader = await TraceReaderProcess.open(file, reaper, { foreign: true });
-    try {
-      return await work((query, params) => reader.query(query, params));
-    } finally {
-      await reader.close();
-    }
-  } finally {
-    reaper.close();
-  }
 }

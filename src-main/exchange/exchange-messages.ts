@@ -6,6 +6,7 @@ import type { Reproduction } from '../formats/model/reproduction.ts';
 import type { IncidentSummary } from '../formats/model/incidents.ts';
 import type { ReportFormat, ReportSection } from '../formats/model/report-formats.ts';
 import type { ImportedFile } from '../formats/files/input-files.ts';
+import type { MissingEventsFlag } from '../trace/model/missing-events.ts';
 
 export interface ExportOptions {
   readonly traceFile: string;
@@ -77,7 +78,7 @@ export interface ImportExportProgress {
   readonly total: number;
 }
 
-export interface ExportOutcome {
+export interface ExportOutcome extends MissingEventsFlag {
   readonly bytes: number;
   readonly events: number;
 }

@@ -27,6 +27,7 @@ import { writePerfetto } from './perfetto/perfetto-format.ts';
 import type { ExportOptions, ExportOutcome, ImportExportProgress } from './exchange-messages.ts';
 import { TraceRedactor } from './redaction/redaction.ts';
 import { writeShiViz } from './shiviz/shiviz-format.ts';
+import { pickMissingEventsFlag } from '../trace/model/missing-events.ts';
 
 const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
   ndjson: writeNativeFormat,
@@ -97,7 +98,7 @@ export function exportTrace(
         return output;
       };
       const output = out === '-' ? writeStandardOutput(work) : writeExportAtomically(out, part, force, work);
-      return { bytes: output.bytes, events: from.info.events };
+      return { bytes: output.bytes, events: from.info.events, ...pickMissingEventsFlag(info) };
     })();
   } catch (error) {
     if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;

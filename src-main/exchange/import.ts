@@ -22,6 +22,8 @@ import { removePartialOutput, getImportScratchFolder } from '../formats/files/pa
 import { findInputFiles } from '../formats/files/input-files.ts';
 import type { InputFile } from '../formats/files/input-file.ts';
 import { selectInputs } from './select-inputs.ts';
+import { markMissingEvents } from '../trace/repair.ts';
+import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 
 const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   ndjson: importNativeFormat,
@@ -98,6 +100,10 @@ export async function importTrace(
           })
         : undefined;
     const { run, events, gaps } = combined ?? (await record(READERS[format]));
+    if (run.isMissingEvents) {
+      markMissingEvents(part);
+      notes.push(MISSING_EVENTS_NOTE);
+    }
     rejectExistingFile(out, force);
     renameSync(part, out);
     rmSync(scratchFolder, { recursive: true, force: true });

@@ -10,7 +10,7 @@ import {
   layoutIncidentTable,
   listCauses,
 } from '../explain/summary-layout/incident-table.ts';
-import { getRuleOutcome, readImportSummary, replaceUnprintable } from '../api/index.ts';
+import { getRuleOutcome, readImportSummary, replaceUnprintable, MISSING_EVENTS_NOTE } from '../api/index.ts';
 import {
   describeOmittedFindings,
   groupFindings,
@@ -28,6 +28,7 @@ export function renderMarkdownReport(data: ReportData<string>): string {
   const blocks = [
     `# ${escapeMarkdown(summary.headline)}`,
     escapeMarkdown(summary.outcome),
+    ...(info.isMissingEvents ? [`> **${MISSING_EVENTS_NOTE}**`] : []),
     ...summary.alerts.map((text) => `> **${escapeMarkdown(text)}**`),
     ...(picture.segments.length + picture.incidents.length > 0
       ? [fence(`${renderTextTimeline(picture, info)}\n\n${TEXT_TIMELINE_LEGEND}`)]

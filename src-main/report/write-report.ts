@@ -38,6 +38,7 @@ import { checkReplayPageSize, renderReplayPage } from './replay-page.ts';
 import { gatherReportData } from './report-data.ts';
 import type { ReportCheckResult } from './report-context.ts';
 import { renderTextTimeline } from './text-timeline.ts';
+import { pickMissingEventsFlag } from '../trace/model/missing-events.ts';
 
 type Progress = (at: ImportExportProgress) => void;
 
@@ -89,7 +90,7 @@ async function render(
   request: ReportRequest,
   folder: string,
   progress: Progress,
-): Promise<{ text: string } & Pick<ReportOutcome, 'events' | 'summary' | 'reproduction'>> {
+): Promise<{ text: string } & Omit<ReportOutcome, 'bytes'>> {
   const { format, redact, range, title, foreign = false } = request;
   const copy = async (name: string, options: Partial<ExportOptions>): Promise<string> => {
     const out = path.join(folder, name);
@@ -115,20 +116,19 @@ async function render(
     const info: TraceInfo = redact || title === undefined ? stored : { ...stored, title };
     const ask: TraceQueryFunction = (name, params) =>
       name === 'info' ? Promise.resolve(info as never) : query(name, params);
-    const { events } = info;
     const result = checked.check ?? null;
     const loaded = await loadIncidents(ask);
     const summary = await summarizeIncidents(ask, loaded, result);
-    if (compactTrace)
-      return { text: renderReplayPage({ compactTrace, info, check: result }), events, summary };
+    const outcome = { events: info.events, ...pickMissingEventsFlag(info), summary };
+    if (compactTrace) return { text: renderReplayPage({ compactTrace, info, check: result }), ...outcome };
     if (request.out === null) {
       const incident = sortWorstFirst(summary.incidents, info).find(
         ({ number }) => request.reproduce === 'worst' || request.reproduce === number,
       );
-      if (incident === undefined) return { text: '', events, summary };
+      if (incident === undefined) return { text: '', ...outcome };
       const profiles = listProfiles().map(({ name, title, options }) => ({ name, title, ...options }));
       const reproduction = await reproduceIncident(ask, loaded.run, incident, profiles);
-      return { text: '', events, summary, reproduction };
+      return { text: '', ...outcome, reproduction };
     }
     const context = { ask, summary, checked, madeAt: new Date().toISOString() };
     const options = { sections: new Set(request.sections), redacted: redact };
@@ -141,14 +141,14 @@ async function render(
         },
         options,
       );
-      return { text: renderMarkdownReport(data), events, summary };
+      return { text: renderMarkdownReport(data), ...outcome };
     }
     const palette = createPalette(LIGHT_TOKENS, getVocabulary(info.protocol, info.coverage), info.coverage);
     const data = await gatherReportData(
       { ...context, paint: (view) => renderTimelineImage(ask, palette, view, info) },
       options,
     );
-    return { text: renderReportPage(data), events, summary };
+    return { text: renderReportPage(data), ...outcome };
   });
 }
 

@@ -38,6 +38,11 @@ export function isProcessPossiblyRunning(name: string): boolean {
   return space !== pidNamespace() || start === startOf(Number(pid));
 }
 
+/** Like {@link isProcessPossiblyRunning}, but false for a process in another container, whose exit cannot be seen. */
+export function isProcessRunningHere(name: string): boolean {
+  return name.split('.')[1] === pidNamespace() && isProcessPossiblyRunning(name);
+}
+
 /**
  * Returns the id of this process's Linux pid namespace. Outside containers, the id is the same after every
  * boot.

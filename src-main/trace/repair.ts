@@ -2,9 +2,10 @@
  * Recovers a trace that its recorder never closed, using the run's spools (the files to which each process
  * writes its events).
  */
-import { markCaughtUp } from './catch-up.ts';
+import { markCaughtUp, markRecovering } from './catch-up.ts';
 import { RECORDER_EXITED_REASON } from './reader/status.ts';
 import { TraceRecording } from './recorder/recording.ts';
+import { openDatabase } from './sqlite.ts';
 
 /**
  * Copies the events that are missing from the trace out of the spools (per-process event files), then closes
@@ -20,8 +21,22 @@ export async function recoverFromSpools(
   progress: (backlogBytes: number) => void = () => undefined,
 ): Promise<{ events: number; gaps: number }> {
   const recording = TraceRecording.resume(traceFile, spoolFolder);
-  await recording.drain(progress);
-  await recording.close('truncated', reason);
-  markCaughtUp(traceFile);
+  try {
+    markRecovering(traceFile);
+    await recording.drain(progress);
+    await recording.close('truncated', reason);
+  } finally {
+    markCaughtUp(traceFile);
+  }
   return { events: recording.events, gaps: recording.gaps };
+}
+
+/** Marks a closed copy as an unfinished recording, so that it reports missing events as its original does. */
+export function markMissingEvents(traceFile: string): void {
+  const database = openDatabase(traceFile);
+  try {
+    database.exec("UPDATE run SET status = 'recording', status_reason = NULL");
+  } finally {
+    database.close();
+  }
 }

@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import { pluralize } from '../../src-main/explain/wording/format.ts';
 import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
+import { MISSING_EVENTS_NOTE } from '../../src-main/api/index.ts';
 
 /** The status of the open run, and the number of gaps in its trace. */
 const run = useRunStore();
@@ -14,6 +15,8 @@ const badge = computed(() => {
       ? { text: 'LIVE', title: 'The cluster is running, and the run is saved as it goes', tone: 'text-ok' }
       : { text: 'PAST', title: 'You are viewing the past. The cluster is still running.', tone: 'text-t2' };
   }
+  if (run.info?.isMissingEvents)
+    return { text: 'Events missing', title: MISSING_EVENTS_NOTE, tone: 'text-fault' };
   const status = run.info?.status ?? run.summary?.status;
   if (status === 'truncated') {
     const title = run.info?.statusReason ?? 'The trace ends before the run shut down gracefully';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTimeout } from '@vueuse/core';
 import { computed, onUnmounted, watch } from 'vue';
-import { replaceUnprintable } from '../../src-main/api/index.ts';
+import { replaceUnprintable, MISSING_EVENTS_NOTE } from '../../src-main/api/index.ts';
 import { formatViolationCount } from '../../src-main/explain/findings/describe-findings.ts';
 import CommandButton from '../components/CommandButton.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
@@ -56,6 +56,9 @@ onUnmounted(() => {
             <NamedText :text="store.summary.outcome" />
           </p>
           <VerdictNote v-if="verdict" :verdict="verdict" class="max-w-full" />
+          <p v-if="!run.live && store.info.isMissingEvents" class="font-semibold text-fault">
+            {{ MISSING_EVENTS_NOTE }}
+          </p>
         </header>
         <div
           v-if="alert"

@@ -10,6 +10,7 @@ import type { ViolationExplanation } from './linearizability/explain.ts';
 import type { WitnessReport } from './linearizability/witness.ts';
 import type { StaleReadStatistics } from './staleness.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
+import type { MissingEventsFlag } from '../../trace/model/missing-events.ts';
 
 /** One of the events that prove a violation. */
 export interface EvidenceEvent {
@@ -79,7 +80,7 @@ export interface LinearizabilityVerdict extends Pick<
 }
 
 /** Includes the findings that only the run could make. Print it through `toRunVerdict`. */
-export interface TraceCheckResult {
+export interface TraceCheckResult extends MissingEventsFlag {
   /** The protocol of the run, which determines the terminology of the findings. */
   readonly protocol: string;
   /** The run's system. Absent for the lab's own nodes and for imports. */
@@ -103,6 +104,8 @@ export interface TraceCheckResult {
   readonly events: number;
   /** The time up to which the run was checked. For a live run, this is how far it had been recorded. */
   readonly untilNs: Nanoseconds;
+  /** Set if the run was still being recorded. */
+  readonly isRecording?: true;
   readonly ms: number;
 }
 

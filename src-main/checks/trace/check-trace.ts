@@ -37,6 +37,8 @@ import { readRecordedVerdicts } from './recorded-verdicts.ts';
 import { readRunSystem } from '../../trace/model/coverage/run-system.ts';
 import { readGroupTally } from '../../trace/reader/read-groups.ts';
 import { readRunJsonColumn } from '../../trace/run-row.ts';
+import { MISSING_EVENTS_REASON, pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
+import { readTraceStatus } from '../../trace/reader/status.ts';
 
 interface CheckOptions {
   /** True for an external trace, whose contents are not trusted. */
@@ -86,7 +88,12 @@ export async function checkTrace(
       : await searchHistory(clients, read, asked, limits, tell);
   const combine = (findings: readonly FindingWithEvidence[], scope?: RecheckScope): TraceCheckResult => {
     const ofClients = toLinearizabilityRule({ ...search.verdict, findings });
-    const rules = addRecordedFindings([ofClients, ...read.rules], recorded, scope);
+    const checked = [ofClients, ...read.rules];
+    const rules = addRecordedFindings(
+      read.isMissingEvents ? checked.map(doubtUnlessViolated) : checked,
+      recorded,
+      scope,
+    );
     const [{ explanation = null, evidence = [] } = {}] = findings;
     return {
       ...read,
@@ -114,6 +121,11 @@ export async function checkTrace(
   );
 }
 
+/** The missing events may violate any rule, but they cannot undo a violation. */
+function doubtUnlessViolated({ isBeyondCoverage: _isBeyondCoverage, ...rule }: RuleVerdict): RuleVerdict {
+  return rule.verdict === 'violated' ? rule : { ...rule, verdict: 'unknown', reason: MISSING_EVENTS_REASON };
+}
+
 /** The file is not kept open, so that the slow linearizability search does not keep the recorder from closing it. */
 function withTrace<T>(file: string, foreign: boolean, read: (trace: TraceConnection) => T): T {
   const trace = new TraceConnection(file, { foreign });
@@ -134,12 +146,15 @@ function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => vo
     toRecordedFinding(row, readEvidence(trace, row.events)),
   );
   const groups = readGroupTally(database);
+  const stored = readTraceStatus(trace);
   const common = {
     protocol,
     ...(system && { system }),
     ...(groups && { groups }),
     coverage,
     ...run,
+    ...pickMissingEventsFlag(stored),
+    ...(stored.status === 'recording' && { isRecording: true as const }),
     recorded,
   };
   if (getDiscardedRangeEndNs(database) === 0) {

@@ -33,7 +33,6 @@ import { runScenario } from '../../scenarios/run-scenario.ts';
 import { parseScenario, readScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { readText } from '../../scenarios/text-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
-import { RecordingRegistry } from '../../lab/runs/recording-registry.ts';
 import { withRunFolder } from '../../lab/runs/run-folder.ts';
 import type { AnyProtocolOptionChanges } from '../../consensus/protocols.ts';
 import { parseScheduleActions } from '../../simulation/schedule/read.ts';
@@ -44,7 +43,7 @@ import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '../../lab/runs/run-location.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
-import { withTraceFile } from '../traces/trace-file.ts';
+import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 
 interface ForkFlags {
@@ -112,6 +111,7 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
     checkPaths(path.resolve(file), flags.trace);
     const report = await withTraceFile(file, async (traceFile) => {
       const moment = await momentOf(traceFile, atNs, reaper);
+      warnOfMissingEvents(moment.info);
       const replay = engineOf(flags.engine, moment);
       const asked = { flags, forNs, seed, options, reaper };
       return replay === undefined ? onProcesses(moment, asked) : ofSimulated(moment, replay, asked);
@@ -148,9 +148,6 @@ function checkPaths(traceFile: string, to: string | undefined): void {
 
 /** Opens the original trace and reads the run at the time of the fork. */
 async function momentOf(traceFile: string, atNs: number, reaper: ChildProcessReaper): Promise<ForkPoint> {
-  // If the run ended abruptly, first add the events that are still in its spools (per-process event files) to
-  // the trace.
-  await new RecordingRegistry(openDataRoot().recordings).finish(traceFile, reaper);
   const reader = await TraceReaderProcess.open(traceFile, reaper, { foreign: true });
   try {
     return { traceFile, info: await reader.query('info', {}), atNs };

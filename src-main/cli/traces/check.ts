@@ -35,6 +35,7 @@ import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
 import { print, printJson, formatTextTable, UsageError } from '../output.ts';
 import { withTraceFile } from './trace-file.ts';
+import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
 
 export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
   program
@@ -130,7 +131,12 @@ export function formatCheck(check: TraceCheckResult, verdict: RunVerdict): strin
     ...(verdict.violations > 0 ? [`Found ${formatViolationCount(verdict)}.`] : []),
     ...listCountNotes(verdict),
     ...describeRanges(check),
-    ...doubts,
+    ...(check.isRecording
+      ? [
+          `The run is still being recorded. Events after ${formatRunTime(check, check.untilNs, 3)} were not checked.`,
+        ]
+      : []),
+    ...(check.isMissingEvents ? [MISSING_EVENTS_NOTE] : doubts),
     ...groupFindings(findings).flatMap((group) => formatGroup(group, check)),
   ].join('\n');
 }

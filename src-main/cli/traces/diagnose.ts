@@ -22,6 +22,7 @@ import {
 import { formatDiagnosis } from './format-diagnosis.ts';
 import { addInputOptions, importFiles, type InputFlags } from './import-files.ts';
 import { withTraceReader } from './trace-file.ts';
+import { MISSING_EVENTS_NOTE, pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
 
 interface DiagnoseFlags extends InputFlags, ScenarioFlags {
   redact?: boolean;
@@ -58,8 +59,9 @@ async function diagnose(inputs: readonly string[], flags: DiagnoseFlags): Promis
   const wanted = readScenarioFlags(flags);
   const { summary, info, imported, reproduction } = await summarizeInputs(inputs, flags, wanted?.incident);
   const notes = imported === undefined ? [] : listInputNotes(imported, redact);
+  if (info.isMissingEvents) notes.unshift(MISSING_EVENTS_NOTE);
   const scenario = wanted && writeScenario(wanted, summary, reproduction);
-  if (json) printJson({ redacted: redact, notes, ...summary, scenario });
+  if (json) printJson({ redacted: redact, notes, ...pickMissingEventsFlag(info), ...summary, scenario });
   else
     print(formatDiagnosis(summary, info, notes) + (scenario ? `\n\n${formatScenarioOutcome(scenario)}` : ''));
   return scenario?.file === null ? 1 : 0;

@@ -16,7 +16,7 @@ import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
 import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from '../output.ts';
 import { isUtcTimeFlag, parseTimeFlag, TIME_FLAG_FORMS } from './time-flag.ts';
-import { withTraceFile, withTraceReader } from './trace-file.ts';
+import { withTraceFile, withTraceReader, warnOfMissingEvents } from './trace-file.ts';
 
 interface ReportFlags {
   out?: string;
@@ -78,6 +78,7 @@ async function report(file: string, flags: ReportFlags): Promise<void> {
       return startReport({ ...request, traceFile, out }, reaper, createProgressPrinter());
     }),
   );
+  warnOfMissingEvents(outcome);
   if (json)
     printJson({ file, out, format: out === null ? null : format, redacted: redact, ...outcome, ...summary });
   else if (out !== '-')

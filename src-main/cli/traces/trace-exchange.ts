@@ -10,7 +10,7 @@ import { formatImportSummary } from './format-import-summary.ts';
 import { addInputOptions, createRunId, importFiles, type InputFlags } from './import-files.ts';
 import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
 import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from '../output.ts';
-import { withTraceFile } from './trace-file.ts';
+import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
 
 export function addExportCommand(trace: Command, finish: (code: number) => void): void {
   trace
@@ -89,6 +89,7 @@ async function runExport(file: string, format: ExportFormat, flags: ExportFlags)
       );
     }),
   );
+  warnOfMissingEvents(outcome);
   if (json) printJson({ file, out, format, redacted: redact, ...outcome });
   else
     printProgress(

@@ -9,6 +9,12 @@ import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { printProgress, UsageError } from '../output.ts';
+import { resolveRealPath } from '../../runtime/real-path.ts';
+import {
+  MISSING_EVENTS_NOTE,
+  pickMissingEventsFlag,
+  type MissingEventsFlag,
+} from '../../trace/model/missing-events.ts';
 
 /**
  * Calls `work` with the absolute path of an ordinary trace file. For a compressed trace, that is a temporary
@@ -17,20 +23,29 @@ import { printProgress, UsageError } from '../output.ts';
 export async function withTraceFile<T>(given: string, work: (traceFile: string) => Promise<T>): Promise<T> {
   const file = path.resolve(given);
   await finishRecording(file);
-  if (!isCompressedTrace(file)) return work(file);
-  const { unpackTraceFile } = await import('../../trace-tasks/exchange-process.ts');
-  const scratch = createScratchFolder('unpacked');
-  const out = path.join(scratch.folder, 'run.qlab');
-  const reaper = new ChildProcessReaper();
+  const scratch = isCompressedTrace(file) ? createScratchFolder('unpacked') : undefined;
+  // The write-ahead log is next to the target of a symbolic link.
+  const traceFile = scratch ? path.join(scratch.folder, 'run.qlab') : resolveRealPath(file);
   try {
-    await unpackTraceFile({ file, name: file, out }, reaper).finally(() => reaper.close());
-    return await work(out);
+    if (scratch) {
+      const { unpackTraceFile } = await import('../../trace-tasks/exchange-process.ts');
+      const reaper = new ChildProcessReaper();
+      await unpackTraceFile({ file, name: file, out: traceFile }, reaper).finally(() => reaper.close());
+    }
+    return await work(traceFile);
   } catch (error) {
-    if (error instanceof Error) error.message = error.message.replaceAll(out, () => file);
+    if (error instanceof Error && traceFile !== file)
+      error.message = error.message.replaceAll(traceFile, () => file);
     throw error;
   } finally {
-    scratch.remove();
+    scratch?.remove();
   }
+}
+
+/** Warns on standard error if an answer comes from a trace that lacks events. Returns the field for `--json`. */
+export function warnOfMissingEvents(answer: MissingEventsFlag): MissingEventsFlag {
+  if (answer.isMissingEvents) printProgress(MISSING_EVENTS_NOTE);
+  return pickMissingEventsFlag(answer);
 }
 
 /** Calls `use` with a reader of the trace, and closes the reader afterwards. */
@@ -61,9 +76,9 @@ export async function withTraceReader<T>(
  * recorder is postponing its work.
  */
 async function finishRecording(file: string): Promise<void> {
-  await waitForCatchUp(file, () =>
-    printProgress('Waiting for the trace to catch up with the running cluster.'),
-  );
+  const onWaiting = (): void =>
+    printProgress('Waiting for another process to write the remaining events to the trace.');
+  await waitForCatchUp(file, onWaiting);
   let root: DataRoot;
   try {
     root = openDataRoot();
@@ -74,8 +89,12 @@ async function finishRecording(file: string): Promise<void> {
   const { RecordingRegistry } = await import('../../lab/runs/recording-registry.ts');
   const reaper = new ChildProcessReaper();
   await new RecordingRegistry(root.recordings)
-    .finish(file, reaper, (backlogBytes) =>
-      printProgress(`Recovering unrecorded events: ${Math.ceil(backlogBytes / 2 ** 20)} MiB left.`),
+    .finish(
+      file,
+      reaper,
+      (backlogBytes) =>
+        printProgress(`Recovering unrecorded events: ${Math.ceil(backlogBytes / 2 ** 20)} MiB left.`),
+      onWaiting,
     )
     .finally(() => reaper.close());
 }

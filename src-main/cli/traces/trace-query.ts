@@ -23,7 +23,7 @@ import {
   printProgress,
   UsageError,
 } from '../output.ts';
-import { withTraceFile } from './trace-file.ts';
+import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
 
 interface QueryFlags {
   limit: string;
@@ -71,6 +71,7 @@ async function query(file: string, sql: string, flags: QueryFlags, signal: Abort
   } finally {
     reaper.close();
   }
+  warnOfMissingEvents(result);
   const table = [result.columns, ...result.rows];
   if (flags.json) printJson(toJsonSqlResult(result));
   else if (flags.csv) process.stdout.write(addBomIfNeeded(table.map(toCsvRow).join('')));

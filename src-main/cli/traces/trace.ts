@@ -21,7 +21,7 @@ import { formatImportSummary } from './format-import-summary.ts';
 import { parseTimeFlag, TIME_FLAG_FORMS } from './time-flag.ts';
 import { addExportCommand, addImportCommand } from './trace-exchange.ts';
 import { rejectExistingOutput, writeOutput } from './text-output.ts';
-import { withTraceReader } from './trace-file.ts';
+import { withTraceReader, warnOfMissingEvents } from './trace-file.ts';
 import { addQueryCommand } from './trace-query.ts';
 import {
   escapeToOneLine,
@@ -39,6 +39,7 @@ import {
   isClientHistory,
   OUTDATED_ELECTIONS_NOTE,
 } from '../../trace/model/coverage/coverage.ts';
+import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
 
 /**
  * The subcommands that write a YAML file from a trace. Their code is loaded on demand, because it takes
@@ -72,6 +73,7 @@ export function addTraceCommand(program: Command, finish: (code: number) => void
         if (flags.out !== '-' && flags.force !== true) rejectExistingOutput('--out', flags.out);
         const write = await load();
         await withTraceReader(file, async (reader) => {
+          warnOfMissingEvents(await reader.query('info', {}));
           const text = await write((query, params) => reader.query(query, params));
           if (flags.out === '-') process.stdout.write(text);
           else writeOutput('--out', flags.out, text);
@@ -205,6 +207,7 @@ async function info(
       ...(isLeaderlessProtocol(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),
       ['faults', shown('faults', found.faults)],
       ['schema', `version ${found.schemaVersion}`],
+      ...(found.isMissingEvents ? [['warning', MISSING_EVENTS_NOTE]] : []),
       ...(found.hasOutdatedElections ? [['warning', OUTDATED_ELECTIONS_NOTE]] : []),
       [
         'verified',
@@ -235,9 +238,11 @@ function listRunTimes({ coverage, startedAt, durationNs }: TraceInfo): string[][
 
 async function state(at: string, reader: TraceReaderProcess, json: boolean): Promise<void> {
   const run = await reader.query('info', {});
+  const missing = warnOfMissingEvents(run);
   const found = await reader.query('stateAt', { atNs: parseTimeFlag('--at', at, run) });
   if (json) {
     printJson({
+      ...missing,
       atNs: found.atNs,
       nodes: found.nodes.map((node) => {
         const { id, status, role, term, votedFor, leader } = node;
@@ -287,6 +292,7 @@ async function events(
   { from, to, json = false, sourceLines = false }: EventFlags,
 ): Promise<void> {
   const run = await reader.query('info', {});
+  const missing = warnOfMissingEvents(run);
   const { coverage, startedAt } = run;
   const span = {
     fromNs: parseTimeFlag('--from', from, run),
@@ -305,6 +311,7 @@ async function events(
   }
   if (json) {
     printJson({
+      ...missing,
       total: found.total,
       events: found.events.map(({ id, text, event }) => ({
         id,

@@ -17,6 +17,7 @@ import {
   type AnnotationRow,
 } from '../../formats/importing/import-job.ts';
 import { NATIVE_FORMAT } from '../../formats/model/exchange-formats.ts';
+import { pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
 /**
  * The version of the NDJSON export format. Version 2 adds the `coverage` header field, and the events and
  * fields that were introduced in version 6 of the trace file's SQLite schema. Version 3 adds the overview of
@@ -49,6 +50,7 @@ export const nativeHeaderSchema = z.strictObject({
   }),
   status: z.enum(['complete', 'recording', 'truncated']),
   reason: text.nullable(),
+  isMissingEvents: z.literal(true).exactOptional(),
   events: z.number().int().min(0),
   redacted: z.boolean(),
 });
@@ -63,6 +65,7 @@ export function writeNativeFormat(from: TraceSource, output: ExportOutput): void
     run: { ...run, options: { ...run.options } },
     status,
     reason,
+    ...pickMissingEventsFlag(info),
     events: info.events,
     redacted: redaction !== undefined,
   };

@@ -25,6 +25,7 @@ import { nativeHeaderSchema, NATIVE_FORMAT_VERSION } from './native-format.ts';
 import { NATIVE_FORMAT } from '../../formats/model/exchange-formats.ts';
 import type { NativeHeader } from './native-format.ts';
 import { SpoolReplayError } from '../../formats/importing/replayed-spools.ts';
+import { pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
 
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
 const EXPORT_AGAIN = 'Export the original trace again.';
@@ -96,10 +97,11 @@ function readOverview(file: string, { number }: NumberedLine, { groups }: JsonFi
   }
 }
 
-function closing({ status, reason }: NativeHeader): Pick<ImportedRun, 'status' | 'reason'> {
+function closing(header: NativeHeader): Pick<ImportedRun, 'status' | 'reason' | 'isMissingEvents'> {
+  const { status, reason } = header;
   if (status === 'recording')
     return { status: 'truncated', reason: 'exported while it was still being recorded' };
-  return { status, reason };
+  return { status, reason, ...pickMissingEventsFlag(header) };
 }
 
 function readHeader(file: string, { number }: NumberedLine, fields: JsonFields): NativeHeader {

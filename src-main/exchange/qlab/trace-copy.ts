@@ -14,7 +14,7 @@ import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { queryTraceInfo } from '../../trace/reader/queries/overview.ts';
 import { TraceOpenError } from '../../trace/reader/trace-open-error.ts';
 import { syncFile } from '../../trace/recorder/trace-file.ts';
-import { recoverFromSpools } from '../../trace/repair.ts';
+import { recoverFromSpools, markMissingEvents } from '../../trace/repair.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { ExportOptions, ExportOutcome, ImportExportProgress } from '../exchange-messages.ts';
 import { exportTrace } from '../export.ts';
@@ -27,6 +27,10 @@ import {
   removePartialOutput,
   getImportSpoolFolder,
 } from '../../formats/files/partial-output.ts';
+import { pickMissingEventsFlag, type MissingEventsFlag } from '../../trace/model/missing-events.ts';
+import { readTraceStatus } from '../../trace/reader/status.ts';
+
+type CopiedEvents = Omit<ExportOutcome, 'bytes'>;
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 
@@ -47,14 +51,14 @@ export async function copyTrace(
   rejectExistingFile(out, force);
   rejectSourceAsOutput(out, traceFile);
   try {
-    const events = redact ? await copyRedacted(options, progress) : await copyWhole(options);
+    const copied = redact ? await copyRedacted(options, progress) : await copyWhole(options);
     if (range !== undefined) keepOnlyRange(part, range);
     if (compressed) await compressCopy(part);
     syncFile(part);
     const { size: bytes } = statSync(part);
     rejectExistingFile(out, force);
     renameSync(part, out);
-    return { bytes, events };
+    return { bytes, ...copied };
   } catch (error) {
     removePartialOutput(part);
     if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;
@@ -68,9 +72,11 @@ export async function copyTrace(
  * Copies a consistent snapshot, even during recording. `VACUUM INTO` also drops unused pages, which could
  * contain deleted notes.
  */
-async function copyWhole({ traceFile, foreign = false, title, part }: ExportOptions): Promise<number> {
+async function copyWhole({ traceFile, foreign = false, title, part }: ExportOptions): Promise<CopiedEvents> {
   const trace = new TraceConnection(traceFile, { foreign });
+  let missing: MissingEventsFlag;
   try {
+    missing = pickMissingEventsFlag(readTraceStatus(trace));
     // The source trace stays read-only. Turning `query_only` off only allows `VACUUM INTO` to write the copy.
     trace.database.pragma('query_only = OFF');
     trace.database.prepare('VACUUM INTO ?').run(part);
@@ -79,7 +85,10 @@ async function copyWhole({ traceFile, foreign = false, title, part }: ExportOpti
   }
   if (title !== undefined) change(part, 'UPDATE run SET title = ?', title);
   const { status, events } = storedIn(part);
-  return status === 'recording' ? closeCopy(part) : events;
+  if (status !== 'recording') return { events };
+  const closed = { events: await closeCopy(part), ...missing };
+  if (missing.isMissingEvents) markMissingEvents(part);
+  return closed;
 }
 
 /**
@@ -104,16 +113,20 @@ async function closeCopy(part: string): Promise<number> {
 async function copyRedacted(
   options: ExportOptions,
   progress: (at: ImportExportProgress) => void,
-): Promise<number> {
+): Promise<CopiedEvents> {
   const { traceFile, foreign = false, part, freshId } = options;
   refuseWindows(traceFile, foreign);
   const text = getRedactedEventsPath(part);
-  exportTrace({ ...options, format: 'ndjson', out: text, part: `${text}.part` }, progress, 'server-');
+  const exported = exportTrace(
+    { ...options, format: 'ndjson', out: text, part: `${text}.part` },
+    progress,
+    'server-',
+  );
   const made = { file: text, format: 'ndjson', out: part, part: `${part}.made`, force: false } as const;
   const now = new Date().toISOString();
   const { events } = await importTrace({ ...made, freshId, labVersion: getAppVersion(), now }, progress);
   rmSync(text);
-  return events;
+  return { events, ...pickMissingEventsFlag(exported) };
 }
 
 /** Replaces the copy with its compressed form. */

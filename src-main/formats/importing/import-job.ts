@@ -15,6 +15,7 @@ import type { InputFile } from '../files/input-file.ts';
 import { ExchangeError } from '../files/output-file.ts';
 import { ImportSpoolWriter } from './replayed-spools.ts';
 import { getImportSpoolFolder } from '../files/partial-output.ts';
+import type { MissingEventsFlag } from '../../trace/model/missing-events.ts';
 
 /** The tables whose rows cannot be derived from the events. */
 export const ANNOTATION_TABLES = ['finding', 'bookmark'] as const;
@@ -42,7 +43,7 @@ export interface ImportJob {
   readonly progress: (done: number, total: number) => void;
 }
 
-export interface ImportedRun {
+export interface ImportedRun extends MissingEventsFlag {
   readonly header: RunHeader;
   readonly status: 'complete' | 'truncated';
   readonly reason: string | null;

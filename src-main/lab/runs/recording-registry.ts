@@ -8,6 +8,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import type { RunId } from '../../api/contract.ts';
 import { recoverInterruptedTrace, type RecoveryProgress } from '../../trace-tasks/recover-trace.ts';
@@ -17,9 +18,13 @@ import {
   getUniqueProcessId,
   isRecorderAlive,
   getProcessIdentityToken,
+  isProcessRunningHere,
 } from '../../runtime/liveness.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
+import { resolveRealPath } from '../../runtime/real-path.ts';
+
+const POLL_MS = 50;
 
 const noteSchema = z.object({
   format: z.literal('quorum-lab/recording'),
@@ -115,12 +120,31 @@ export class RecordingRegistry {
   /**
    * Recovers a trace from its raw event files (spools) if the process that recorded it is gone, and then
    * removes those files. If the trace is still being recorded or recovery fails, the trace is left unchanged
-   * and can still be opened.
+   * and can still be opened. If a recovery of the trace is in progress, calls `onWaiting` and waits for it.
    */
-  async finish(traceFile: string, reaper: ChildProcessReaper, progress?: RecoveryProgress): Promise<void> {
-    const absolute = path.resolve(traceFile);
-    for (const dead of this.#dead())
-      if (dead.note.traceFile === absolute) await this.#finish(dead, reaper, progress);
+  async finish(
+    traceFile: string,
+    reaper: ChildProcessReaper,
+    progress?: RecoveryProgress,
+    onWaiting?: () => void,
+  ): Promise<void> {
+    const real = resolveRealPath(traceFile);
+    const isOfTrace = (note: RecordingMarker | undefined): boolean =>
+      note !== undefined && resolveRealPath(note.traceFile) === real;
+    const isClaimed = (): boolean =>
+      this.#claims().some(({ claim, owner }) => isProcessRunningHere(owner) && isOfTrace(this.#read(claim)));
+    for (let hasTried = false; ;) {
+      this.#takeBack();
+      for (const dead of this.#dead().filter(({ note }) => isOfTrace(note)))
+        await whileClaimed(dead, (claimed) => {
+          hasTried = true;
+          return this.#finish(claimed, reaper, progress);
+        });
+      if (hasTried || !isClaimed()) return;
+      onWaiting?.();
+      // The other process may be killed before it finishes, so look for the marker again afterwards.
+      while (isClaimed()) await wait(POLL_MS);
+    }
   }
 
   /**
@@ -135,15 +159,7 @@ export class RecordingRegistry {
     this.#takeBack();
     for (const dead of this.#dead()) {
       if (mayLiveElsewhere(dead.note)) continue;
-      // Take ownership of the marker file by renaming it. Otherwise, two instances of the app that start
-      // together could both restore the replaced trace.
-      const file = `${dead.file}.${getUniqueProcessId()}`;
-      if (!isRenamed(dead.file, file)) continue;
-      try {
-        await this.#settleOne({ file, note: dead.note }, runs, reaper, notify);
-      } finally {
-        isRenamed(file, dead.file);
-      }
+      await whileClaimed(dead, (claimed) => this.#settleOne(claimed, runs, reaper, notify));
     }
   }
 
@@ -180,11 +196,17 @@ export class RecordingRegistry {
    * file's name so that the cleanup is retried.
    */
   #takeBack(): void {
-    for (const name of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {
-      const [, note, owner] = /^(.+\.json)\.([\d.]+)$/.exec(name) ?? [];
-      if (note !== undefined && owner !== undefined && !isProcessPossiblyRunning(owner))
-        isRenamed(path.join(this.#folder, name), path.join(this.#folder, note));
-    }
+    for (const { claim, file, owner } of this.#claims())
+      if (!isProcessPossiblyRunning(owner)) isRenamed(claim, file);
+  }
+
+  /** Lists the marker files that processes have claimed, each with its original path. */
+  #claims(): { claim: string; file: string; owner: string }[] {
+    return (existsSync(this.#folder) ? readdirSync(this.#folder) : []).flatMap((name) => {
+      const claim = path.join(this.#folder, name);
+      const [, file, owner] = /^(.+\.json)\.([\d.]+)$/s.exec(claim) ?? [];
+      return file === undefined || owner === undefined ? [] : { claim, file, owner };
+    });
   }
 
   async #finish(
@@ -232,6 +254,23 @@ export class RecordingRegistry {
     } catch {
       return undefined;
     }
+  }
+}
+
+/**
+ * Claims a marker file by renaming it, so that no two processes restore or recover the same trace. Skips `work` if
+ * another process was first.
+ */
+async function whileClaimed(
+  { file, note }: MarkerFile,
+  work: (claimed: MarkerFile) => Promise<void>,
+): Promise<void> {
+  const claim = `${file}.${getUniqueProcessId()}`;
+  if (!isRenamed(file, claim)) return;
+  try {
+    await work({ file: claim, note });
+  } finally {
+    isRenamed(claim, file);
   }
 }
 

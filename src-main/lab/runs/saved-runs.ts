@@ -23,6 +23,7 @@ import { TraceReaderPool, type TraceOpenMode } from '../traces/trace-readers.ts'
 import { readScenarioVerdict } from './scenario-verdict.ts';
 import { VerificationQueue } from '../traces/verifications.ts';
 import { getTraceFilePath } from './run-folder.ts';
+import { waitForCatchUp } from '../../trace/catch-up.ts';
 
 const EXCESSES_MAX = 2;
 const STILL_RECORDED =
@@ -95,6 +96,7 @@ export class SavedRuns {
    * cannot be opened.
    */
   async checkable(runId: RunId): Promise<CheckableTrace> {
+    await waitForCatchUp(this.fileOf(runId));
     // Run a query first, because that recovers the trace if its recording was interrupted.
     await this.query(runId, 'info', {});
     return { file: this.fileOf(runId), name: this.#nameOf(runId), foreign: this.#isForeign(runId) };
@@ -176,6 +178,7 @@ export class SavedRuns {
    */
   async openFile(file: string): Promise<RunSummary> {
     const absolute = path.resolve(file);
+    await waitForCatchUp(absolute);
     if (this.#isOurs(absolute)) return this.summary(path.basename(path.dirname(absolute)));
     await this.recordings.finish(absolute, this.#reaper);
     const known = this.#catalogue.runFrom(absolute);
@@ -266,7 +269,10 @@ export class SavedRuns {
     // Do not recover a trace that a running instance of the app is recording, because that instance restarts
     // its own recorder.
     if (how === 'fold' && existsSync(spoolFolder) && !this.recordings.isRecorded(runId)) {
+      await this.recordings.finish(file, this.#reaper);
+      // A run folder that was moved or copied has its spools, but is not in the registry.
       await recoverInterruptedTrace(file, spoolFolder, this.#reaper);
+      await waitForCatchUp(file);
     }
     return TraceReaderProcess.open(file, this.#reaper);
   }

@@ -136,8 +136,9 @@ export class ExerciseService {
     const reading = exercise && (await gradeWholeTrace(exercise, ask));
     reading?.answerQuiz([...this.#results.quizAnswersIn(runId), ...newQuizAnswers]);
     // Save the grade only if the attempt belongs to the current student, because the app can also open other
-    // people's runs.
-    if (reading !== undefined && this.#results.has(runId)) this.#results.take(runId, reading.graded);
+    // people's runs. The grade of a trace that lacks events must not replace the one from the live run.
+    if (reading !== undefined && this.#results.has(runId) && !(await ask('info', {})).isMissingEvents)
+      this.#results.take(runId, reading.graded);
     const attempt =
       exercise === undefined || reading === undefined ? null : this.#toAttempt(runId, exercise, reading);
     this.#saved = { runId, attempt };

@@ -19,6 +19,7 @@ import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.t
 import { checkTraceHeader } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { saveUpload } from '../files/upload.ts';
+import { resolveRealPath } from '../../runtime/real-path.ts';
 
 /**
  * The size above which a trace is hard-linked instead of copied, because copying would take too long. This
@@ -61,8 +62,10 @@ export class ExternalTraceStore {
    *
    * @throws Error if the file is not a trace.
    */
-  async take(original: string, progress: CopyProgress = () => undefined): Promise<StagedTrace> {
-    if (!isCompressedTrace(original)) checkTraceHeader(original);
+  async take(given: string, progress: CopyProgress = () => undefined): Promise<StagedTrace> {
+    if (!isCompressedTrace(given)) checkTraceHeader(given);
+    // The write-ahead log is next to the target of a symbolic link.
+    const original = resolveRealPath(given);
     return this.#incoming(async (file) => {
       for (let attempt = 1; ; attempt++) {
         const before = await stateOf(original);

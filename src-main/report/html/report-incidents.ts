@@ -1,6 +1,6 @@
 /** The opening of a report: the result, the picture, and one row per incident. */
 import type { Cause, CauseEvidence, Incident } from '../../api/index.ts';
-import { getVocabulary } from '../../api/index.ts';
+import { getVocabulary, MISSING_EVENTS_NOTE } from '../../api/index.ts';
 import { createPalette } from '../../explain/drawing/palette.ts';
 import { drawLanePicture } from '../../explain/summary-layout/draw-lane-picture.ts';
 import {
@@ -30,6 +30,7 @@ export function renderOpening(data: ReportData): Markup {
       <p class="muted">${info.title}</p>
       <h1>${summary.headline}</h1>
       <p class="lead">${summary.outcome}</p>
+      ${info.isMissingEvents === true && html`<p class="alert">${MISSING_EVENTS_NOTE}</p>`}
       ${summary.alerts.length > 0 && html`<p class="alert">${summary.alerts.join(' ')} ${link}</p>`}
     </header>
     ${renderLanePicture(data.picture, data, PICTURE_PX)}

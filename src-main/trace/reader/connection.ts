@@ -14,6 +14,7 @@ import { checkExternalTrace } from './check-external-trace.ts';
 import { checkTraceHeader, createInUseByOlderVersionError, toTraceOpenError } from './check-trace-file.ts';
 import { checkTraceSchema } from './check-schema.ts';
 import { QueryableTrace } from './queryable-trace.ts';
+import { isCopyOfLaggingTrace } from '../catch-up.ts';
 
 interface ConnectionOptions {
   /**
@@ -78,7 +79,7 @@ export class TraceConnection extends QueryableTrace {
   }
 
   isRecorderAlive(pid: number | null, token: string | null): boolean {
-    return isRecorderAlive(pid, token);
+    return isRecorderAlive(pid, token) && !isCopyOfLaggingTrace(this.file);
   }
 
   close(): void {

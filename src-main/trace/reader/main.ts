@@ -11,6 +11,8 @@ import type { TraceHandle } from './open.ts';
 import { queryHandlers } from './queries/index.ts';
 import { runUserSql } from './user-sql.ts';
 import { verifyTrace } from './verify.ts';
+import { pickMissingEventsFlag } from '../model/missing-events.ts';
+import { readTraceStatus } from './status.ts';
 
 /**
  * The reader process counts as idle after this long without a query. Queries that belong to one burst arrive
@@ -51,7 +53,8 @@ async function answerSql(sql: string, rowsMax: number): Promise<MessageFromReade
   try {
     if (sqlConnection === undefined) throw new Error('the reader has no trace open');
     await limitMemoryGrowth(SQL_LIMITS.memoryMibMax);
-    return { kind: 'rows', result: runUserSql(sqlConnection.database, sql, rowsMax) };
+    const missing = pickMissingEventsFlag(readTraceStatus(sqlConnection));
+    return { kind: 'rows', result: { ...runUserSql(sqlConnection.database, sql, rowsMax), ...missing } };
   } catch (error) {
     return { kind: 'refused', error: getErrorMessage(error) };
   } finally {

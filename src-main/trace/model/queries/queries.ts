@@ -47,6 +47,7 @@ export type {
   TimelineStepKind,
 } from './query-schemas.ts';
 import type { Zones } from '../zones.ts';
+import type { MissingEventsFlag } from '../missing-events.ts';
 
 /**
  * `complete`: the trace was closed cleanly. `recording`: the recorder is still writing it. `truncated`: a
@@ -54,7 +55,7 @@ import type { Zones } from '../zones.ts';
  */
 export type TraceStatus = 'complete' | 'recording' | 'truncated';
 
-export interface TraceInfo {
+export interface TraceInfo extends MissingEventsFlag {
   /** Set if the nodes run a user's program, and no term or role has been inferred from its messages. */
   hasNoRaft?: true;
   /** Set if damage kept a migration from recomputing the elections and leaderless periods. */

@@ -1,4 +1,5 @@
 /** The limits and results of the SQL queries that users write. */
+import type { MissingEventsFlag } from '../missing-events.ts';
 
 export const SQL_LIMITS = {
   /** The length of the query's text. */
@@ -18,7 +19,7 @@ type SqlValue = string | number | null;
 /** A value as SQLite returned it. It is a `bigint` only if a number cannot hold it exactly. */
 export type ExactSqlValue = SqlValue | bigint;
 
-export interface SqlResult<Value = SqlValue> {
+export interface SqlResult<Value = SqlValue> extends MissingEventsFlag {
   columns: string[];
   rows: Value[][];
   /** True if the query has more rows than the limit. */

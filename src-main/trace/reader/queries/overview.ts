@@ -42,7 +42,7 @@ interface RunRow {
 
 export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const row = trace.statement('SELECT * FROM run').get() as RunRow;
-  const { status, reason } = readTraceStatus(trace);
+  const { status, reason, ...missing } = readTraceStatus(trace);
   const versions = JSON.parse(row.versions) as Record<string, string>;
   const system = readRunSystem(versions);
   const groups = readGroupTally(trace.database);
@@ -51,6 +51,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     title: row.title,
     status,
     statusReason: reason,
+    ...missing,
     schemaVersion: SCHEMA_VERSION,
     protocol: row.protocol,
     ...(system && { system }),
