@@ -1,7 +1,7 @@
 /**
- * `npm run campaign -- twins [RUN…] [--simulated N] [--real N] [--imported N] [--first-seed N] [--only TWIN]`:
+ * `npm run campaign -- twins [RUN…] [--simulated N] [--groups N] [--real N] [--imported N] [--first-seed N] [--only TWIN]`:
  * compares every twin on generated runs, and prints each difference with the command that reproduces it. By default
- * there are 100 simulated runs, 10 real runs and 20 imports of logs. Every fifth real run uses etcd, if it is
+ * there are 100 simulated runs, 30 with many groups, 10 real runs and 20 imports of logs. Every fifth real run uses etcd, if it is
  * installed. A RUN, such as `simulation:7`, replaces these. The files of a run with differences are kept. Exits with
  * 1 if there is any difference.
  */
@@ -16,6 +16,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     simulated: { type: 'string', default: '100' },
+    groups: { type: 'string', default: '30' },
     real: { type: 'string', default: '10' },
     imported: { type: 'string', default: '20' },
     'first-seed': { type: 'string', default: String(TEST_SEED) },
@@ -28,7 +29,7 @@ function exitWithUsageError(message: string): never {
   process.exit(2);
 }
 
-function readNumber(flag: 'simulated' | 'real' | 'imported' | 'first-seed'): number {
+function readNumber(flag: 'simulated' | 'groups' | 'real' | 'imported' | 'first-seed'): number {
   if (!/^\d+$/.test(values[flag]))
     exitWithUsageError(`--${flag} must be a whole number, not "${values[flag]}".`);
   return Number(values[flag]);
@@ -54,6 +55,7 @@ async function listRuns(): Promise<RunId[]> {
   return [
     ...list(readNumber('imported'), () => 'logs'),
     ...list(readNumber('simulated'), () => 'simulation'),
+    ...list(readNumber('groups'), () => 'groups'),
     ...list(readNumber('real'), (seed) => (hasEtcd && seed % 5 === 2 ? 'etcd' : 'process')),
   ];
 }

@@ -23,7 +23,8 @@ export function compareTwins(
     async (run) => {
       const compared = [];
       const differences: string[] = [];
-      for (const twin of twins.filter((one) => one.appliesTo?.(run) ?? true)) {
+      const ofKind = twins.filter(({ isForGroups = false }) => isForGroups === (id.kind === 'groups'));
+      for (const twin of ofKind.filter((one) => one.appliesTo?.(run) ?? true)) {
         const comparisons = new Comparisons();
         const startedMs = performance.now();
         try {
@@ -41,6 +42,7 @@ export function compareTwins(
       const description = [
         `${info.protocol}${plan?.bug === undefined ? '' : ` with ${plan.bug}`}`,
         `${info.events} events`,
+        ...(result?.operations.lost ? [`${result.operations.lost} lost writes`] : []),
         `${violations} violations`,
         ...(result?.failure ? [`stopped early (${result.failure})`] : []),
       ].join(', ');

@@ -14,10 +14,15 @@ import { openTrace, type TraceHandle } from '../../src-main/trace/reader/open.ts
 import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
 import { ExchangeFolder } from '../unit/exchange/exchange-helpers.ts';
 import { generateLogs } from './generate-logs.ts';
-import { generateEtcdScenario, generateScenario, pickBugScenario } from './generate-scenario.ts';
+import {
+  generateEtcdScenario,
+  generateGroupScenario,
+  generateScenario,
+  pickBugScenario,
+} from './generate-scenario.ts';
 
-/** The lab's nodes in the simulation or on real processes, real etcd servers, or imported server logs. */
-export const RUN_KINDS = ['simulation', 'process', 'etcd', 'logs'] as const;
+/** The lab's nodes in the simulation (with one Raft group or many) or on real processes, real etcd servers, or imported server logs. */
+export const RUN_KINDS = ['simulation', 'groups', 'process', 'etcd', 'logs'] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
 export interface RunId {
@@ -68,9 +73,15 @@ export async function withGeneratedRun<T>(
   }
 }
 
+const OWN_GENERATORS: Partial<Record<RunKind, (seed: number) => string>> = {
+  etcd: generateEtcdScenario,
+  groups: generateGroupScenario,
+};
+
 async function record({ kind, seed }: RunId, files: ExchangeFolder): Promise<Recording> {
-  const shipped = kind === 'etcd' ? undefined : pickBugScenario(seed);
-  const text = shipped?.text ?? (kind === 'etcd' ? generateEtcdScenario(seed) : generateScenario(seed));
+  const generate = OWN_GENERATORS[kind];
+  const shipped = generate ? undefined : pickBugScenario(seed);
+  const text = shipped?.text ?? (generate ?? generateScenario)(seed);
   const scenario = parseScenario(files.write('yaml', text), text);
   const { system, protocol, profile, options } = resolveClusterSetup(scenario, {
     protocol: shipped?.protocol,
@@ -91,7 +102,7 @@ async function record({ kind, seed }: RunId, files: ExchangeFolder): Promise<Rec
   const plan = { scenario, header, options, bug, folder, traceFile };
   const snapshots: LiveSnapshot[] = [];
   const result =
-    kind === 'simulation'
+    kind === 'simulation' || kind === 'groups'
       ? await runSimulatedScenario(plan)
       : await runScenario({ ...plan, onSnapshot: (snapshot) => snapshots.push(snapshot) });
   return { traceFile, plan, result, snapshots };

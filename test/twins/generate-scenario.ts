@@ -76,6 +76,47 @@ export function generateEtcdScenario(seed: number): string {
   });
 }
 
+/**
+ * Returns the text of a scenario with a few Raft groups. For an odd seed, some or all disks lie and then lose power,
+ * which loses acknowledged writes or leaves them on too few disks.
+ */
+export function generateGroupScenario(seed: number): string {
+  const random = new Random(seed);
+  const node = random.pick(['all', 'followers']);
+  const losePower = [
+    { lyingDisk: node },
+    { after: `${random.integer(300, 1_200)}ms`, powerLoss: { node, kept: 0 } },
+    ...random.pick([
+      [],
+      [
+        { after: '1s', heal: 'all' },
+        { after: '2s', heal: 'all' },
+      ],
+    ]),
+  ];
+  return writeScenario(random, {
+    cluster: {
+      nodes: random.pick([3, 5]),
+      groups: random.integer(2, 4),
+      profile: 'raft-paper',
+      options: { snapshotEveryEntries: random.pick([5, 10_000]), snapshotKeepEntries: random.pick([0, 2]) },
+    },
+    steps: [
+      { duplicate: { on: 'all', share: '20%' }, for: '300ms' },
+      {
+        nemesis: {
+          for: '2s',
+          every: { min: '150ms', max: '600ms' },
+          lasting: { min: '200ms', max: '1200ms' },
+        },
+      },
+      { after: '1s', heal: 'all' },
+      // Without a quorum, the run ends with calls in flight.
+      ...(seed % 2 === 1 ? losePower : random.pick([[], [{ pause: 'followers' }]])),
+    ],
+  });
+}
+
 function generateStaleReads(random: Random): object[] {
   const read = { get: { key: 'colour', read: 'read-index', node: 'n1' } };
   return [

@@ -4,6 +4,8 @@ import type { GeneratedRun } from './generate-run.ts';
 
 export interface Twin {
   readonly name: string;
+  /** Set if the twin is for the runs with many Raft groups, which the other twins do not get. */
+  readonly isForGroups?: true;
   /** True if the twin can compare anything on this run. By default it applies to every run. */
   appliesTo?(run: GeneratedRun): boolean;
   /** Makes the comparisons. It must not change the run's trace. An error counts as a difference. */
