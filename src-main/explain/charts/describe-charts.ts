@@ -16,6 +16,7 @@ import {
   needsLinearAxis,
 } from './curves.ts';
 import type { OperationSeries, TimeSeriesPoint } from './operation-series.ts';
+import { formatFaultList } from './fault-list.ts';
 
 /** The texts that every figure needs. */
 interface FigureCaption {
@@ -40,8 +41,6 @@ interface SampleCurve {
   readonly values: number | null;
 }
 
-/** The note of a figure names the faults if there are no more than this. */
-const NAMED_FAULTS_MAX = 4;
 const HISTOGRAM_BINS = 48;
 /** The width for which the times of day of a figure are chosen. A narrower figure omits some labels. */
 const TIME_AXIS_PX = 700;
@@ -161,8 +160,6 @@ function describeTimeChart(
     to: (row.toNs ?? endNs) / 1e9,
     isInstant: isInstantFault(row),
   }));
-  // The font of a PDF has no arrows.
-  const titles = faults.map((fault) => fault.title.replaceAll('→', 'to').replaceAll('⇄', 'and'));
   return {
     kind: 'lines',
     title,
@@ -172,8 +169,7 @@ function describeTimeChart(
     }),
     yLabel,
     note: toNote(
-      faults.length > 0 &&
-        `Grey: a fault is active${faults.length > NAMED_FAULTS_MAX ? '' : ` (${titles.join('; ')})`}.`,
+      faults.length > 0 && `Grey: a fault is active (${formatFaultList(faults, scale.mode !== 'wall')}).`,
       elections.length > 0 && 'Dotted lines: a leader is elected.',
       caveat,
     ),

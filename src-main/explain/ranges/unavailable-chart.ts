@@ -2,6 +2,7 @@
 import type { GroupOutages, GroupOverview, UnavailableStep } from '../../api/index.ts';
 import type { TimeChartDescription } from '../charts/chart-description.ts';
 import type { DesignTokens } from '../drawing/tokens.ts';
+import { formatFaultList } from '../charts/fault-list.ts';
 
 /** Returns the same steps as `computeGroupOutages`, except those at which the count does not change. */
 export const UNAVAILABLE_SQL = `WITH first_leader AS (
@@ -37,7 +38,7 @@ export function describeUnavailableChart(
     title: 'Unavailable ranges',
     xLabel: 'Time since the start of the run (s)',
     yLabel: 'Unavailable ranges (%)',
-    note: faults.length > 0 ? 'Grey: a node is down or paused.' : '',
+    note: faults.length > 0 ? `Grey: a node is down or paused (${formatFaultList(faults)}).` : '',
     series: [{ name: '', label: 'unavailable', colour: colour.fault, points }],
     end: endNs / 1e9,
     faults,

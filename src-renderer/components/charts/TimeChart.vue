@@ -8,10 +8,11 @@ import { formatRunTime, getDefaultTimeScale } from '../../../src-main/explain/dr
 import { chooseTicks } from '../../../src-main/explain/drawing/ticks.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { drawAnnotations } from './annotations.ts';
+import { drawAnnotations, LABEL_ROW_PX, layOutLabels } from './annotations.ts';
 import { createAxis, ROUND_DIGITS } from './axes.ts';
 import ChartCanvas from './ChartCanvas.vue';
 import { useChartStyle } from './chart-style.ts';
+import type { FaultLabel } from './fault-labels.ts';
 
 /**
  * A time-series chart of a run, with faults and elections in the background and the playback cursor on top.
@@ -28,6 +29,8 @@ const cursor = useCursorStore();
 const look = useChartStyle();
 /** The position of the plot area within the canvas, updated after each layout. */
 const plot = shallowRef({ left: 0, width: 0, top: 0, height: 0, toNs: 1 });
+const faultLabels = shallowRef<readonly FaultLabel[]>([]);
+const labelRows = computed(() => Math.max(1, ...faultLabels.value.map(({ row }) => row + 1)));
 const AXIS_PX = 56;
 let tickLabels = new Map<number, string>();
 
@@ -76,7 +79,7 @@ const options = computed((): ChartOptions<'line'> => {
       cursor.seek((Math.min(Math.max(event.x - left, 0), width) / width) * toNs);
     },
     // The top padding leaves room for the fault labels.
-    layout: { padding: { right: 8 * scale, top: 18 * scale } },
+    layout: { padding: { right: 8 * scale, top: (labelRows.value * LABEL_ROW_PX + 2) * scale } },
     scales: {
       x: createAxis(look.value, {
         type: 'linear',
@@ -105,8 +108,10 @@ const options = computed((): ChartOptions<'line'> => {
   };
 });
 
-function placePlot({ chartArea: { left, top, width, height }, scales }: Chart): void {
-  plot.value = { left, top, width, height, toNs: (scales['x']?.max ?? 0) * 1e9 };
+function placePlot(drawn: Chart): void {
+  const { left, top, width, height } = drawn.chartArea;
+  faultLabels.value = layOutLabels(drawn, props.chart, look.value);
+  plot.value = { left, top, width, height, toNs: (drawn.scales['x']?.max ?? 0) * 1e9 };
 }
 const cursorLine = computed(() => {
   const { left, width, top, height, toNs } = plot.value;
@@ -125,7 +130,7 @@ const cursorLine = computed(() => {
     :label="label"
     :data="data"
     :options="options"
-    :behind="(drawn) => drawAnnotations(drawn, chart, look)"
+    :behind="(drawn) => drawAnnotations(drawn, chart, faultLabels, look)"
     @layout="placePlot"
   >
     <div

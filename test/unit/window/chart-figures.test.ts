@@ -57,7 +57,7 @@ describe('the figure of a chart', () => {
     const fault = { type: 'loss', targets: ['n1>n2'], parameters: {}, fromNs: 1e9, toNs: null };
     const figure = latencyFigure([], { ...NO_MARKS, faults: [fault] });
     expect(figure.shaded).toEqual([{ from: 1, to: 4 }]);
-    expect(figure.note).toMatch(/^Grey: a fault is active \(loss.* n1 to n2\)\.$/);
+    expect(figure.note).toMatch(/^Grey: a fault is active \(loss.* n1 to n2 at 1 s\)\.$/);
     expect(renderFigurePdf(draw(figure))).toMatch(/^%PDF/);
   });
 

@@ -6,6 +6,7 @@ import type {
 } from '../../../../src-main/explain/charts/operation-series.ts';
 import type { DesignTokens } from '../../../../src-main/explain/drawing/tokens.ts';
 import type { Size } from './layout.ts';
+import { placeFaultLabels } from '../../../components/charts/fault-labels.ts';
 
 /** A time range during which a fault was active. */
 export interface FaultTimeRange {
@@ -89,23 +90,11 @@ function drawBands(
   context.font = `${0.75 * rem}px 'Inter Variable', sans-serif`;
   context.textBaseline = 'top';
   context.textAlign = 'left';
-  for (const { label, left } of mergeBandLabels(seen, (text) => context.measureText(text).width + rem))
-    context.fillText(label, left + 0.25 * rem, 0.125 * rem);
-}
-
-/** Merges labels that would overlap into one that counts them all. `bands` must be sorted from left to right. */
-export function mergeBandLabels(
-  bands: readonly { label: string; left: number }[],
-  measure: (text: string) => number,
-): { label: string; left: number }[] {
-  const merged: { first: string; label: string; left: number; others: number }[] = [];
-  for (const { label, left } of bands) {
-    const last = merged.at(-1);
-    if (last && left < last.left + measure(last.label))
-      last.label = `${last.first}, and ${++last.others} more`;
-    else merged.push({ first: label, label, left, others: 0 });
-  }
-  return merged;
+  const labels = placeFaultLabels(
+    seen.map(({ label, left }) => ({ title: label, x: left })),
+    { left: 0, right: width, rows: 1, measure: (text) => context.measureText(text).width + 0.75 * rem },
+  );
+  for (const { text, left } of labels) context.fillText(text, left + 0.25 * rem, 0.125 * rem);
 }
 
 /** Draws a series. A null value means that there was no data, and leaves a gap in the line. */

@@ -6,7 +6,6 @@ import { describeClusterState } from '../../../../src-main/explain/wording/clust
 import { defineCommands, restrictCommands } from '../../../../src-renderer/commands/registry.ts';
 import { listNodeActions } from '../../../../src-renderer/features/cluster/actions/node-actions.ts';
 import { createClusterCommands } from '../../../../src-renderer/features/cluster/cluster-commands.ts';
-import { mergeBandLabels } from '../../../../src-renderer/features/cluster/topology/throughput-chart.ts';
 import { getExerciseRestriction } from '../../../../src-renderer/features/exercises/exercise-controls.ts';
 import { createFaultCommands } from '../../../../src-renderer/features/faults/fault-commands.ts';
 import { useFaultsStore } from '../../../../src-renderer/features/faults/faults-store.ts';
@@ -154,14 +153,6 @@ describe('the proposed partition', () => {
 });
 
 describe('text about faults and values', () => {
-  it('counts every fault whose label is left out of the throughput chart', () => {
-    const kills = [0, 2, 4, 12, 40].map((left, at) => ({ label: `kill n${at + 1}`, left }));
-    expect(mergeBandLabels(kills, (text) => text.length).map(({ label }) => label)).toEqual([
-      'kill n1, and 3 more',
-      'kill n5',
-    ]);
-  });
-
   it('names a fault by its title instead of its id', () => {
     const result = { text: 'Fault f1 is active: hold on n1>n2.' };
     expect(
