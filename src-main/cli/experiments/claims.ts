@@ -20,6 +20,7 @@ import type { ClaimMetric, ClaimReport, RealSystemReport } from '../../experimen
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { pluralizePlain } from '../../text/words.ts';
+import { formatConfidenceInterval } from '../../experiments/model/results.ts';
 import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
@@ -162,7 +163,7 @@ function formatMeasurement({
 }: ClaimMetric): string {
   const of = appendUnit('', unit);
   const number = (some: number): string => String(Number(some.toPrecision(4)));
-  const range = from === null || to === null || from === to ? '' : ` (${number(from)} to ${number(to)})`;
+  const range = from === to ? '' : ` (${formatConfidenceInterval({ from, to }, number)})`;
   const judged =
     wanted === null ? '' : `; expected ${wanted}: ${met === null ? 'unknown' : met ? 'met' : 'not met'}`;
   const unknown = met === null ? 'unknown' : 'timed out';

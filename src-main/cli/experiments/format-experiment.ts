@@ -1,7 +1,12 @@
 /** Formats the results of an experiment for the terminal. */
 import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
 import { formatEffectSize } from '../../experiments/model/effect-size.ts';
-import { formatSystems, PREDICTED_SPLIT_VOTE_RATE_INFO } from '../../experiments/model/results.ts';
+import {
+  formatConfidenceInterval,
+  formatSystems,
+  OPEN_INTERVAL_NOTE,
+  PREDICTED_SPLIT_VOTE_RATE_INFO,
+} from '../../experiments/model/results.ts';
 import type { ConfidenceInterval, MachineNoiseMetrics } from '../../experiments/model/results.ts';
 import type { Experiment } from '../../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../../experiments/trials/summary.ts';
@@ -35,7 +40,7 @@ export function formatExperimentOutcome(
   const parts = [
     `${title} (${engine} engine${on})`,
     ...measures.map((id) => resultsTable(experiment, id, points, byPoint)),
-    `95% confidence intervals of ${first} (${MEASURES_BY_ID.get(first)?.unit ?? 'count'}):\n${intervals(experiment, byPoint)}`,
+    `95% confidence intervals of ${first} (${MEASURES_BY_ID.get(first)?.unit ?? 'count'}):\n${intervals(experiment, points, byPoint)}`,
     ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
     ...[points.flatMap(notes).join('\n')].filter((text) => text !== ''),
   ];
@@ -77,13 +82,19 @@ function resultsTable(
   ].join('\n');
 }
 
-function intervals({ measures, quantiles }: Experiment, byPoint: ByPoint): string {
+function intervals(
+  { measures, quantiles }: Experiment,
+  points: readonly GridPointSummary[],
+  byPoint: ByPoint,
+): string {
   const names = quantiles.map((percent) => `p${percent}`);
-  const inRange = ({ from, to }: ConfidenceInterval): string =>
-    `${formatNumber(from)} to ${formatNumber(to)}`;
-  return byPoint(names, ({ figures: found }) =>
-    names.map((name) => inRange(found[measures[0] ?? '']?.intervals[name] ?? { from: null, to: null })),
+  const listIntervals = ({ figures }: GridPointSummary): ConfidenceInterval[] =>
+    names.map((name) => figures[measures[0] ?? '']?.intervals[name] ?? { from: null, to: null });
+  const table = byPoint(names, (point) =>
+    listIntervals(point).map((one) => formatConfidenceInterval(one, formatNumber)),
   );
+  const isOpen = points.flatMap(listIntervals).some(({ from, to }) => from === null || to === null);
+  return isOpen ? `${table}\n${OPEN_INTERVAL_NOTE}` : table;
 }
 
 /** Formats the statistical comparisons, with a legend for readers who do not know the tests. */

@@ -151,7 +151,8 @@ function ratioOf(one: Estimate, other: Estimate): Estimate {
     value: one.value / other.value,
     least: one.least / other.value,
     low: one.low / other.high,
-    high: one.high / other.low,
+    // No measure is negative, so an open lower end of the divisor stands for 0.
+    high: one.high / Math.max(0, other.low),
   };
 }
 

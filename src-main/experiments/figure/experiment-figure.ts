@@ -90,12 +90,13 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   if (parameter) {
     const xLabel = withUnit(toAxisLabel(parameter.name), parameter.unit);
     const series = buildParameterSeries(samples, parameter.name, measure);
+    const isOpen = series.some((one) => one.points.some(({ y, high }) => y < Infinity && high === Infinity));
     return {
       ...head,
       xLabel,
       yLabel: quantity,
       series,
-      note: note('Medians with 95% confidence intervals. '),
+      note: note(`Medians with 95% confidence intervals. ${isOpen ? 'An end without a cap is open. ' : ''}`),
     };
   }
 
@@ -137,7 +138,7 @@ function buildParameterSeries(
     const median = {
       x: Number.parseFloat(String(x)),
       y: found?.quantiles['p50'] ?? quantile(values, 0.5),
-      low: found?.medianFrom ?? Infinity,
+      low: found?.medianFrom ?? -Infinity,
       high: found?.medianTo ?? Infinity,
     };
     byName.set(name, [...(byName.get(name) ?? []), median]);

@@ -52,7 +52,7 @@ export interface ClaimMetric {
   readonly value: number | null;
   /** The unit, such as `ms`, `messages` or `%`. Empty for a plain number. */
   readonly unit: string;
-  /** The 95% confidence interval. Null if it is unknown. */
+  /** The 95% confidence interval. An end is null if it is open or unknown. */
   readonly from: number | null;
   readonly to: number | null;
   readonly trials: number;

@@ -119,11 +119,22 @@ export interface RunningExperiment {
   readonly stopping: boolean;
 }
 
-/** A 95% confidence interval. A bound is null if it falls outside the range of the observed values. */
+/** A 95% confidence interval. An end is null (open) if too few trials ran, or too many timed out, to bound it. */
 export interface ConfidenceInterval {
   readonly from: number | null;
   readonly to: number | null;
 }
+
+/** Formats an interval, such as `3 to 5`, or `at least 3` if its upper end is open. */
+export function formatConfidenceInterval(
+  { from, to }: ConfidenceInterval,
+  format: (value: number) => string,
+): string {
+  if (from === null) return to === null ? 'unknown' : `at most ${format(to)}`;
+  return to === null ? `at least ${format(from)}` : `${format(from)} to ${format(to)}`;
+}
+
+export const OPEN_INTERVAL_NOTE = 'An interval has an open end if too few trials ran, or too many timed out.';
 
 /**
  * A statistical comparison of the values at one grid point (parameter combination) with those at the

@@ -1,7 +1,7 @@
 /** Empirical distribution functions and two-sample tests. All inputs must be sorted. */
 
 /** The empirical distribution function: returns the fraction of values that are at most `value`. */
-export function empiricalCdf(sorted: ArrayLike<number>, value: number): number {
+function empiricalCdf(sorted: ArrayLike<number>, value: number): number {
   return countUpTo(sorted, value) / sorted.length;
 }
 

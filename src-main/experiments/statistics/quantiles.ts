@@ -2,7 +2,7 @@
  * Confidence intervals of quantiles. A trial that timed out has the value Infinity, so it sorts last.
  * A quantile that equals Infinity is treated as unknown.
  */
-import { getQuantileRank, quantile } from '../../runtime/quantile.ts';
+import { quantile } from '../../runtime/quantile.ts';
 import { computeBinomialUpperTail, type Interval } from './binomial.ts';
 
 /**
@@ -15,10 +15,9 @@ export function getMinSampleSize(share: number): number {
 }
 
 /**
- * Returns the exact percentile bootstrap interval of a quantile. No resampling is needed: a resample's
- * quantile is at most the j-th smallest value if at least `rank` of its draws are among the j smallest
- * values, and the number of such draws is binomial (Efron & Tibshirani, An Introduction to the Bootstrap,
- * 1993, §13.3).
+ * Returns an interval between two order statistics that contains the true quantile with a probability of at least
+ * `confidence`, for any distribution. The j-th smallest value is below the quantile if at least j values are, and
+ * their number is binomial. An end is infinite if the sample is too small to bound the quantile on that side.
  */
 export function computeQuantileInterval(
   sorted: ArrayLike<number>,
@@ -27,18 +26,22 @@ export function computeQuantileInterval(
 ): Interval {
   const count = sorted.length;
   if (count === 0) return { low: Number.NaN, high: Number.NaN };
-  const rank = getQuantileRank(share, count);
-  const reach = (chance: number): number => {
-    let low = 1;
+  const tail = (1 - confidence) / 2;
+  /** Returns the highest rank, counted from one end, that is a bound with enough confidence, or 0 if none is. */
+  const findRank = (shareBeyond: number): number => {
+    let low = 0;
     let high = count;
     while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (computeBinomialUpperTail(count, middle / count, rank) >= chance) high = middle;
-      else low = middle + 1;
+      const middle = (low + high + 1) >>> 1;
+      if (computeBinomialUpperTail(count, shareBeyond, middle) >= 1 - tail) low = middle;
+      else high = middle - 1;
     }
-    return sorted[low - 1] ?? Number.NaN;
+    return low;
   };
-  return { low: reach((1 - confidence) / 2), high: reach((1 + confidence) / 2) };
+  return {
+    low: sorted[findRank(share) - 1] ?? -Infinity,
+    high: sorted[count - findRank(1 - share)] ?? Infinity,
+  };
 }
 
 export function mean(values: ArrayLike<number>): number {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatConfidenceInterval, OPEN_INTERVAL_NOTE } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
@@ -7,12 +8,13 @@ import { formatGridPointName, formatMeasureAmount } from './grid-points.ts';
 
 /** Shows the confidence intervals of the quantiles for the selected experiment configuration. */
 const store = useExperimentResultsStore();
+const intervals = computed(() => Object.entries(store.focus?.figures[store.measure]?.intervals ?? {}));
+const isOpen = computed(() => intervals.value.some(([, { from, to }]) => from === null || to === null));
 const facts = computed(() =>
-  Object.entries(store.focus?.figures[store.measure]?.intervals ?? {}).map(([name, { from, to }]) => {
-    const read = (value: number | null): string =>
-      value === null ? 'unknown' : formatMeasureAmount(value, store.unit);
-    return { name, value: `${read(from)} to ${read(to)}` };
-  }),
+  intervals.value.map(([name, interval]) => ({
+    name,
+    value: formatConfidenceInterval(interval, (value) => formatMeasureAmount(value, store.unit)),
+  })),
 );
 </script>
 
@@ -22,5 +24,6 @@ const facts = computed(() =>
       <span class="mono text-t2">{{ formatGridPointName(store.focus) }}</span>
     </template>
     <FactList :facts="facts" />
+    <p v-if="isOpen" class="mt-1 text-small text-t2">{{ OPEN_INTERVAL_NOTE }}</p>
   </InspectorSection>
 </template>

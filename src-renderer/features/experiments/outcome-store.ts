@@ -186,12 +186,15 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
    */
   function show({ points: all, measures }: ExperimentResults): void {
     const [first] = measures;
-    const known = all.filter(({ figures }) => (figures[first?.id ?? '']?.medianFrom ?? null) !== null);
+    const medianOf = ({ figures }: GridPointResults): number | null => {
+      const found = figures[first?.id ?? ''];
+      return found?.medianFrom ?? found?.quantiles['p50'] ?? null;
+    };
+    const known = all.filter((point) => medianOf(point) !== null);
     const some = (known.length > 0 ? known : all).slice(0, VISIBLE_CURVES_MAX);
     shown.value = some.map(({ point }) => point);
     // Select the most typical configuration: the middle one when they are sorted by their medians.
-    const medianOf = ({ figures }: GridPointResults): number => figures[first?.id ?? '']?.medianFrom ?? 0;
-    const rising = [...some].sort((one, other) => medianOf(one) - medianOf(other));
+    const rising = [...some].sort((one, other) => (medianOf(one) ?? 0) - (medianOf(other) ?? 0));
     focused.value = rising[rising.length >> 1]?.point ?? null;
   }
 

@@ -73,12 +73,14 @@ describe('the figure of an experiment', () => {
   });
 
   it('has medians and intervals in the order of the parameter, and leaves unknown values empty', () => {
-    const figure = figureOf('parameter', ROWS);
+    const figure = figureOf('parameter', [...ROWS, [{ nodes: 7, protocol: 'raft' }, [1, 2, 3, 4, 5, 6]]]);
+    expect(figure.series[0]?.points[0]).toMatchObject({ low: -Infinity, high: Infinity });
     expect(renderFigureCsv(figure).split('\r\n')).toEqual([
       'Series,Nodes,Election (ms),95% lower bound,95% upper bound',
-      'raft,3,4,4,4',
-      'raft,5,30,10,50',
-      'paxos,3,,7,',
+      'raft,3,4,,',
+      'raft,5,30,,',
+      'raft,7,3,1,6',
+      'paxos,3,,,',
       '',
     ]);
     expect(figure.note).toContain('Timed out: 4 at 3 · paxos.');

@@ -6,17 +6,14 @@ import {
   logGamma,
 } from '../../../../src-main/experiments/statistics/binomial.ts';
 import { sortAscending, quantile } from '../../../../src-main/runtime/quantile.ts';
-import { computeBootstrapInterval } from './bootstrap.ts';
 import {
   computeDistanceToQuantiles,
   runKolmogorovSmirnovTest,
   computeKolmogorovTailProbability,
   runMannWhitneyTest,
-  empiricalCdf,
 } from '../../../../src-main/experiments/statistics/distributions.ts';
 import {
   computeOutlierThreshold,
-  mean,
   computeQuantileInterval,
   getMinSampleSize,
 } from '../../../../src-main/experiments/statistics/quantiles.ts';
@@ -47,44 +44,36 @@ describe('a quantile', () => {
     expect([0.1, 0.5, 0.9, 0.99, 0.999].map(getMinSampleSize)).toEqual([10, 2, 10, 100, 1_000]);
   });
 
-  it('has an exact interval close to the bootstrap interval', () => {
-    const values = drawn(1, 201);
-    const exact = computeQuantileInterval(values, 0.5);
-    const sampled = computeBootstrapInterval(
-      values,
-      (some) => quantile(sortAscending(some), 0.5),
-      createSeededRandom(5),
-    );
-    const rank = (value: number) => empiricalCdf(values, value) * values.length;
-    expect(Math.abs(rank(exact.low) - rank(sampled.low))).toBeLessThanOrEqual(2);
-    expect(Math.abs(rank(exact.high) - rank(sampled.high))).toBeLessThanOrEqual(2);
+  it.each([
+    [0.5, 5, -Infinity, Infinity],
+    [0.5, 6, 1, 6],
+    [0.5, 100, 40, 61],
+    [0.1, 35, -Infinity, 8],
+    [0.9, 36, 29, 36],
+    [0.99, 367, 359, Infinity],
+    [0.99, 368, 360, 368],
+  ])('at %d of %d values has the interval from rank %d to %d', (share, count, low, high) => {
+    expect(computeQuantileInterval(upTo(count), share)).toEqual({ low, high });
   });
 
-  it('is within its 95% interval in about 95% of samples', () => {
-    const truth = Math.log(2);
-    const samples = 400;
-    const held = upTo(samples).filter((seed) => {
-      const { low, high } = computeQuantileInterval(drawn(seed, 100), 0.5);
+  it.each([
+    [0.5, 3],
+    [0.5, 100],
+    [0.1, 10],
+    [0.9, 30],
+    [0.99, 100],
+    [0.99, 400],
+  ])('at %d of %d exponential values is within its interval in 95 of 100 samples or more', (share, count) => {
+    const truth = -Math.log(1 - share);
+    const held = upTo(1_000).filter((seed) => {
+      const { low, high } = computeQuantileInterval(drawn(seed, count), share);
       return low <= truth && truth <= high;
-    }).length;
-    const { low, high } = computeClopperPearsonInterval(held, samples, 0.999);
-    expect(low).toBeLessThan(0.95);
-    expect(high).toBeGreaterThan(0.93);
+    });
+    expect(held.length).toBeGreaterThanOrEqual(950);
   });
 
   it('sets the outlier threshold from the interquartile range', () => {
     expect(computeOutlierThreshold(upTo(100))).toBe(75 + 3 * 50);
-  });
-});
-
-describe('a bootstrap interval', () => {
-  it('is the same for the same seed, and as wide as the standard error predicts', () => {
-    const values = drawn(3, 400);
-    const interval = () => computeBootstrapInterval(values, mean, createSeededRandom(9));
-    expect(interval()).toEqual(interval());
-    const deviation = Math.sqrt(mean(values.map((value) => (value - mean(values)) ** 2)));
-    const { low, high } = interval();
-    expect((high - low) / ((2 * 1.96 * deviation) / Math.sqrt(400))).toBeCloseTo(1, 1);
   });
 });
 

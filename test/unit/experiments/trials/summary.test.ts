@@ -24,12 +24,12 @@ describe('the metrics of a configuration', () => {
   it('give a confidence interval for each quantile, with no bound that falls on timed-out trials', () => {
     const { figures } = summarizeGridPoint(asked, point, trialsOf(upTo(100)), null);
     const { p50, p90 } = figures['election']?.intervals ?? {};
-    expect([p50?.from, p50?.to]).toEqual([40, 60]);
-    expect([p90?.from, p90?.to]).toEqual([83, 95]);
+    expect([p50?.from, p50?.to]).toEqual([40, 61]);
+    expect([p90?.from, p90?.to]).toEqual([84, 96]);
     const given = trialsOf([...upTo(92), ...upTo(8).map(() => ({ atLeast: 200 }))]);
     expect(summarizeGridPoint(asked, point, given, null).figures['election']).toMatchObject({
       quantiles: { p90: 90 },
-      intervals: { p90: { from: 83, to: null } },
+      intervals: { p90: { from: 84, to: null } },
       comparison: null,
     });
   });
