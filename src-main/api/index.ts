@@ -80,6 +80,7 @@ export {
 } from '../checks/model/rule-book.ts';
 export type { RuleDescription } from '../checks/model/rule-book.ts';
 export { describeStaleness } from '../checks/model/staleness.ts';
+export * from '../experiments/model/caveats.ts';
 export { formatEffectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
 export { keepPlanScrapeLines } from '../experiments/model/scrape-lines.ts';

@@ -196,7 +196,7 @@ export const layers: readonly Layer[] = [
   { path: main('runtime/error-message.ts'), mayImport: [], packages: [] },
   { path: main('runtime/quantile.ts'), mayImport: [], packages: [] },
   { path: main('experiments/statistics'), mayImport: [main('runtime/quantile.ts')], packages: [] },
-  { path: main('experiments/model'), mayImport: [], packages: [] },
+  { path: main('experiments/model'), mayImport: [main('text')], packages: [] },
   {
     path: main('experiments/figure'),
     mayImport: [

@@ -3,6 +3,7 @@ import type { Term } from '../../consensus/replica.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
+import { IS_ANSWERED_WRITE } from '../../trace/reader/queries/costs/cost-sql.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import type { AckTimesAndElectionTerms, WriteTimes } from './audit-messages.ts';
 
@@ -39,7 +40,7 @@ function acknowledgedNs(trace: SqliteDatabase): Nanoseconds[] {
 function readWrites(trace: SqliteDatabase): WriteTimes[] {
   const writes = trace.prepare(
     `SELECT invoked_ns AS fromNs, coalesce(completed_ns, invoked_ns) AS toNs,
-       outcome = 'ok' OR (outcome = 'fail' AND call = 'cas' AND log_index IS NOT NULL) AS answered
+       ${IS_ANSWERED_WRITE} AS answered
      FROM operation WHERE call IN ('put', 'delete', 'cas') AND invoked_ns IS NOT NULL`,
   );
   const rows = writes.all() as { fromNs: Nanoseconds; toNs: Nanoseconds; answered: number }[];

@@ -20,6 +20,7 @@ import type { ClaimMetric, ClaimReport, RealSystemReport } from '../../experimen
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { pluralizePlain } from '../../text/words.ts';
+import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
 import { formatConfidenceInterval } from '../../experiments/model/results.ts';
 import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
@@ -160,6 +161,7 @@ function formatMeasurement({
   met,
   noise,
   warning,
+  unansweredShare,
 }: ClaimMetric): string {
   const of = appendUnit('', unit);
   const number = (some: number): string => String(Number(some.toPrecision(4)));
@@ -169,6 +171,7 @@ function formatMeasurement({
   const unknown = met === null ? 'unknown' : 'timed out';
   return [
     `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
+    unansweredShare ? `; ${formatUnansweredShare(unansweredShare)} of the writes got no answer` : '',
     ` [${pluralizePlain(trials, 'trial')}, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
     warning === null ? '' : ` ${warning}`,
   ].join('');

@@ -1,5 +1,6 @@
 /** Formats the results of an experiment for the terminal. */
 import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
+import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
 import { formatEffectSize } from '../../experiments/model/effect-size.ts';
 import {
   formatConfidenceInterval,
@@ -56,7 +57,7 @@ function resultsTable(
   points: readonly GridPointSummary[],
   byPoint: ByPoint,
 ): string {
-  const { title = id, unit = 'count', rate } = MEASURES_BY_ID.get(id) ?? {};
+  const { title = id, unit = 'count', rate, isWriteLatency } = MEASURES_BY_ID.get(id) ?? {};
   const predicted = PREDICTED_SPLIT_VOTE_RATE_INFO.rate;
   const hasPrediction = id === (measures.includes('splitVotes') ? 'splitVotes' : measures[0]);
   const rates = Object.keys(points[0]?.rates ?? {}).filter(
@@ -64,6 +65,7 @@ function resultsTable(
   );
   const isNoisy = id === measures[0] && points.some(({ noise }) => noise !== null);
   const heading = ['trials', ...quantiles.map((percent) => `p${percent}`), 'max', 'mean', ...rates];
+  if (isWriteLatency) heading.push('unanswered writes');
   const rows = byPoint([...heading, ...(isNoisy ? ['timer lag', 'CPU steal'] : [])], (point) => {
     const found = point.figures[id];
     return [
@@ -72,6 +74,7 @@ function resultsTable(
       formatNumber(found?.max),
       formatNumber(found?.mean),
       ...rates.map((name) => formatPercentage(point.rates[name])),
+      ...(isWriteLatency ? [formatUnansweredShare(found?.unansweredShare)] : []),
       ...(isNoisy ? [lateness(point.noise), formatPercentage(point.noise?.stolen)] : []),
     ];
   });

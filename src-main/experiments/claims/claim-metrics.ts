@@ -8,7 +8,11 @@ import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import type { ExperimentGridPoint } from '../trials/grid-points.ts';
 import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { getSortedValuesIncludingTimeouts, getSortedMeasureValues } from '../trials/values.ts';
+import {
+  getSortedValuesIncludingTimeouts,
+  getSortedMeasureValues,
+  summarizeUnanswered,
+} from '../trials/values.ts';
 import {
   getRequiredMetricRange,
   matchesParameterLabels,
@@ -92,6 +96,7 @@ function figureOf(
     from: known(taken.low),
     to: known(taken.high),
     trials: getSortedMeasureValues(trials, form.measure).length,
+    ...summarizeUnanswered(trials, form.measure),
     engine,
     wanted: demanded === null ? null : describeBounds(demanded, getMetricUnit(form)),
     met: demanded === null ? null : isMet(taken, demanded),

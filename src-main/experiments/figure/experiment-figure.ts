@@ -1,6 +1,12 @@
 /** Selects the data and the default labels of an experiment's figure. */
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
-import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
+import { describeUnansweredWrites } from '../model/caveats.ts';
+import type {
+  ExperimentResults,
+  GridPointResults,
+  GridPointTrials,
+  MeasureStatistics,
+} from '../model/results.ts';
 import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
 import { withUnit } from './figure.ts';
@@ -80,7 +86,11 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   });
   const { title = measure, unit = '' } = results.measures.find(({ id }) => id === measure) ?? {};
   const quantity = withUnit(title, unit);
-  const note = (marks: string): string => `${marks}${describeSamples(samples, results)}`;
+  const facts = [
+    describeSamples(samples, results),
+    describeUnansweredWrites(points, measure, formatGridPointTitle),
+  ];
+  const note = (marks: string): string => `${marks}${facts.filter(Boolean).join(' ')}`;
 
   const parameter = kind === 'parameter' ? findNumericParameter(points) : undefined;
   const isUndivided = points.every(({ labels }) =>
@@ -106,7 +116,9 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   const series = samples.map(({ point, values, cutOff, reached }) => ({
     ...(kind === 'boxes' && cutOff !== undefined && { cutOff, reached }),
     name: formatGridPointTitle(point),
-    points: kind === 'boxes' ? buildBox(values) : buildCdf(values, hasBands),
+    points: (kind === 'boxes' ? buildBox(values) : buildCdf(values, hasBands)).map((one) =>
+      addUnansweredShare(one, point.figures[measure]),
+    ),
     published: ((withPublished && point.published?.quantiles) || [])
       .filter(({ share }) => kind !== 'boxes' || BOX_SHARES.slice(1, -1).includes(share))
       .map(({ value, share }) => ({ x: value, y: share })),
@@ -141,12 +153,17 @@ function buildParameterSeries(
       low: found?.medianFrom ?? -Infinity,
       high: found?.medianTo ?? Infinity,
     };
-    byName.set(name, [...(byName.get(name) ?? []), median]);
+    byName.set(name, [...(byName.get(name) ?? []), addUnansweredShare(median, found)]);
   }
   return [...byName].map(([name, points]) => ({
     name,
     points: points.sort((one, other) => one.x - other.x),
   }));
+}
+
+function addUnansweredShare(point: FigurePoint, statistics: MeasureStatistics | undefined): FigurePoint {
+  const unansweredShare = statistics?.unansweredShare;
+  return unansweredShare === undefined ? point : { ...point, unansweredShare };
 }
 
 function buildBox(values: Float64Array): FigurePoint[] {

@@ -19,6 +19,8 @@ export interface FigurePoint {
   /** The 95% confidence interval of `y`. */
   readonly low?: number;
   readonly high?: number;
+  /** For a write latency: the fraction of the writes that it leaves out. Only the CSV shows it. */
+  readonly unansweredShare?: number | null;
 }
 
 export interface FigureSeries {
@@ -69,13 +71,15 @@ export function withUnit(label: string, unit: string): string {
 /** Returns the plotted values, one row per point. An unknown value is left empty, and a single unnamed series has no name column. */
 export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] }: Figure): string {
   const hasBounds = series.some(({ points }) => points.some(({ low }) => low !== undefined));
+  const hasShares = series.some(({ points }) => points.some((point) => 'unansweredShare' in point));
   const toCell = (value = NaN): number | null => (Number.isFinite(value) ? value : null);
   const rowsOf = (name: string, points: readonly FigurePoint[]) =>
-    points.map(({ x, y, low, high }) => [
+    points.map(({ x, y, low, high, unansweredShare = null }) => [
       name,
       kind === 'stacks' ? (categories[x] ?? null) : toCell(x),
       kind === 'bars' ? (categories[y] ?? null) : toCell(y),
       ...(hasBounds ? [toCell(low), toCell(high)] : []),
+      ...(hasShares ? [unansweredShare] : []),
     ]);
   const rows = series.flatMap(({ name, points, published = [] }) => [
     ...rowsOf(name, points),
@@ -83,6 +87,7 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
   ]);
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
   const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds];
+  if (hasShares) header.push('Share of unanswered writes');
   const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
   return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));
 }

@@ -22,7 +22,8 @@ const ONE_GROUP_DEFINITIONS = {
     'the number of elections after the first, including a transfer and the re-election of the same node in a higher term. 0 is a result, but a trial with a failed step has none. `leaderChangeRate` is the fraction of trials with at least one',
   commitLatency: 'the median time from when a write was due until its reply, within one trial',
   commitLatencyP99: 'the 99th percentile of the time from when a write was due until its reply',
-  throughput: 'acknowledged writes per second',
+  throughput:
+    'acknowledged writes per second of the measured window, including any time in which no write succeeded',
   lostWrites:
     "the number of acknowledged writes that are in neither the last leader's log nor its snapshot. Basic Paxos has no leader, so the server with the highest commit index is checked instead",
   messagesPerCommand: 'the number of messages between servers, including replies',

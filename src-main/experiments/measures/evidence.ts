@@ -8,6 +8,7 @@ import {
   type MeasureCoverageRequirements,
 } from '../../trace/model/coverage/certainty.ts';
 import { formatAspectList, type Coverage } from '../../trace/model/coverage/coverage.ts';
+import type { UNANSWERED_SHARE } from '../model/results.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
@@ -15,7 +16,7 @@ const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, late
   MEASURE_COVERAGE_REQUIREMENTS;
 const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_COVERAGE_REQUIREMENTS;
 
-const EVIDENCE: Readonly<Record<OneGroupMeasureId, MeasureCoverageRequirements>> = {
+const EVIDENCE: Readonly<Record<OneGroupMeasureId | typeof UNANSWERED_SHARE, MeasureCoverageRequirements>> = {
   leaderless,
   election: detection,
   detection,
@@ -28,6 +29,7 @@ const EVIDENCE: Readonly<Record<OneGroupMeasureId, MeasureCoverageRequirements>>
   leaderChanges: MEASURE_COVERAGE_REQUIREMENTS.elections,
   commitLatency: latency,
   commitLatencyP99: latency,
+  unansweredShare: latency,
   throughput: { ...latency, exact: ['clients'] },
   lostWrites: { all: ['clients', 'logs', 'commits'] },
   messagesPerCommand: { all: ['messages', 'clients'] },

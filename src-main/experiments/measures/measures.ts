@@ -10,6 +10,7 @@ import { readQuorums, type QuorumSizes } from '../../trace/model/elections/quoru
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
+import { UNANSWERED_SHARE } from '../model/results.ts';
 import { FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
@@ -42,6 +43,8 @@ interface MeasureDefinition {
   readonly needsLeader?: true;
   /** Set if a trial with a failed step has no value, because a count of 0 would claim that the steps did no harm. */
   readonly needsAllSteps?: true;
+  /** Set for a latency of acknowledged writes, which is reported with the share of unanswered writes. */
+  readonly isWriteLatency?: true;
   /**
    * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded
    * and the measure is computed from its trace with SQL.
@@ -51,6 +54,7 @@ interface MeasureDefinition {
 
 const LEADER_CHANGE = { missing: checkScenarioDisruptsLeader, needsLeader: true } as const;
 const ELECTIONS = { gauge: FailoverMetricsCollector, ...LEADER_CHANGE };
+const WRITE_LATENCY = { unit: 'ms', missing: checkScenarioHasWrites, isWriteLatency: true } as const;
 
 const needsCommands = (scenario: Scenario): string | undefined =>
   checkScenarioHasMultipleNodes(scenario) ?? checkScenarioHasOperations(scenario);
@@ -85,13 +89,8 @@ const ALL: readonly MeasureDefinition[] = [
     missing: () => undefined,
     needsAllSteps: true,
   },
-  { id: 'commitLatency', title: 'Write latency, median', unit: 'ms', missing: checkScenarioHasWrites },
-  {
-    id: 'commitLatencyP99',
-    title: 'Write latency, 99th percentile',
-    unit: 'ms',
-    missing: checkScenarioHasWrites,
-  },
+  { id: 'commitLatency', title: 'Write latency, median', ...WRITE_LATENCY },
+  { id: 'commitLatencyP99', title: 'Write latency, 99th percentile', ...WRITE_LATENCY },
   { id: 'throughput', title: 'Write throughput', unit: 'per second', missing: checkScenarioHasWrites },
   { id: 'lostWrites', title: 'Acknowledged writes lost', unit: 'count', missing: checkScenarioHasWrites },
   { id: 'messagesPerCommand', title: 'Messages per command', unit: 'count', missing: needsCommands },
@@ -212,7 +211,7 @@ const ALL: readonly MeasureDefinition[] = [
 ];
 
 const OF_GROUPS = { needsGroups: true, missing: () => undefined } as const;
-const OF_GROUP_WRITES = { ...OF_GROUPS, unit: 'ms', missing: checkScenarioHasWrites } as const;
+const OF_GROUP_WRITES = { ...OF_GROUPS, ...WRITE_LATENCY } as const;
 
 const GROUP_MEASURES: readonly MeasureDefinition[] = [
   { id: 'unavailableShare', title: 'Ranges unavailable at once', unit: '%', ...OF_GROUPS },
@@ -243,6 +242,11 @@ export function requiresTrace(ids: readonly string[]): boolean {
   return ids.some((id) => MEASURES_BY_ID.get(id)?.gauge === undefined);
 }
 
+/** Returns the names of the values that a trial stores for these measures. */
+export function listStoredValues(ids: readonly string[]): readonly string[] {
+  return ids.some((id) => MEASURES_BY_ID.get(id)?.isWriteLatency) ? [...ids, UNANSWERED_SHARE] : ids;
+}
+
 /** Collects the requested measures for one trial. */
 export class MeasureCollector {
   readonly #ids: readonly string[];
@@ -252,7 +256,7 @@ export class MeasureCollector {
 
   /** @param options The protocol options of the trial. */
   constructor(ids: readonly string[], options: object) {
-    this.#ids = ids;
+    this.#ids = listStoredValues(ids);
     const kinds = new Set(
       ids.map((id) => MEASURES_BY_ID.get(id)?.gauge).filter((kind) => kind !== undefined),
     );

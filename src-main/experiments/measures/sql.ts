@@ -3,6 +3,7 @@ import {
   CATCH_UP_TYPES,
   CHAIN_START_KINDS,
   IS_ACKNOWLEDGED_WRITE,
+  IS_ANSWERED_WRITE,
   IS_LOG_CHANGE_OR_WRITE,
   IS_MESSAGE_OF_ELECTION,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
@@ -81,17 +82,24 @@ won AS MATERIALIZED ( -- while there is no winner, all terms since the last lead
 SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.split_ns <= won.elected_ns) AS splitVotes
 FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term AND c.first_ns <= won.elected_ns
 GROUP BY won.term`,
-  `WITH written AS (
-  SELECT o.completed_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
-  FROM operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
-  WHERE o.call <> 'get' AND o.outcome = 'ok' AND o.invoked_ns >= (SELECT calm_ns FROM trial_time)
+  `WITH measured AS MATERIALIZED (
+  SELECT calm_ns, end_ns, max(calm_ns, (SELECT min(invoked_ns) FROM operation WHERE call <> 'get')) AS from_ns FROM trial_time
 ),
-ranked AS (
-  SELECT (completed_ns - due_ns) / 1e6 AS ms, due_ns, completed_ns, cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
-  FROM written, trial_time WHERE due_ns >= calm_ns AND completed_ns <= end_ns
+written AS MATERIALIZED (
+  SELECT o.outcome, ${IS_ANSWERED_WRITE} AS is_answered,
+    o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
+  FROM measured, operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
+  WHERE o.call <> 'get' AND o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns
+),
+ranked AS MATERIALIZED (
+  SELECT completed_ns - due_ns AS ns, cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
+  FROM written WHERE outcome = 'ok' AND completed_ns <= end_ns
 )
-SELECT min(ms) FILTER (WHERE share >= 0.5) AS commitLatency, min(ms) FILTER (WHERE share >= 0.99) AS commitLatencyP99,
-  count(*) * 1e9 / (max(completed_ns) - min(due_ns)) AS throughput
+SELECT min(ns) FILTER (WHERE share >= 0.5) / 1e6 AS commitLatency, min(ns) FILTER (WHERE share >= 0.99) / 1e6 AS commitLatencyP99,
+  count(*) * 1e9 / (SELECT end_ns - from_ns FROM measured WHERE end_ns > from_ns) AS throughput,
+  ( -- an answer during the shutdown is too late if the write had already waited longer than every measured one
+    SELECT avg(NOT is_answered OR (completed_ns > end_ns AND end_ns - due_ns > (SELECT coalesce(max(ns), 0) FROM ranked))) FROM written
+  ) AS unansweredShare
 FROM ranked`,
   `WITH holder AS MATERIALIZED (
   SELECT leader, (

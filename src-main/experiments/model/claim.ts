@@ -56,6 +56,8 @@ export interface ClaimMetric {
   readonly from: number | null;
   readonly to: number | null;
   readonly trials: number;
+  /** Only for a write latency: the mean fraction of a trial's writes that got no answer. Null if it is unknown. */
+  readonly unansweredShare?: number | null;
   readonly engine: 'process' | 'simulation';
   /** The requirement, such as `at most 1500 ms`. Null if the metric is only reported. */
   readonly wanted: string | null;

@@ -11,6 +11,12 @@ export const TRIALS_MAX = 1_000_000;
 /** The number of trials per range in a comparison of election timeouts. */
 export const TIMEOUT_COMPARISON_TRIALS = 200;
 
+/**
+ * A trial that measures a write latency also stores a value of this name: the fraction of its writes that got no
+ * answer, which the latency leaves out.
+ */
+export const UNANSWERED_SHARE = 'unansweredShare';
+
 export type TrialEngine = 'simulation' | 'process';
 export type ParameterValue = string | number | boolean;
 
@@ -174,6 +180,8 @@ export interface MeasureStatistics {
   readonly intervals: Readonly<Record<string, ConfidenceInterval>>;
   readonly max: number | null;
   readonly mean: number | null;
+  /** Only for a write latency: the mean fraction of a trial's writes that got no answer. Null if it is unknown. */
+  readonly unansweredShare?: number | null;
   /** The 95% confidence interval of the median. */
   readonly medianFrom: number | null;
   readonly medianTo: number | null;

@@ -12,7 +12,8 @@ import type { TraceEvent } from '../../trace/model/events.ts';
 import { TraceRecording } from '../../trace/recorder/recording.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { computeGroupMeasures } from '../measures/group-measures.ts';
-import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
+import { listStoredValues, requiresTrace, MeasureCollector } from '../measures/measures.ts';
+import { UNANSWERED_SHARE } from '../model/results.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
 import { recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
@@ -100,8 +101,13 @@ function hasGroups(experiment: Experiment, key: TrialKey): boolean {
 }
 
 function readGroupMeasures(ids: readonly string[], groups: MultiGroupSimulation): TrialResult['readings'] {
-  const all = computeGroupMeasures(groups.getOverview(0), summarizeGroups(groups));
-  return Object.fromEntries(Object.entries(all).filter(([id]) => ids.includes(id)));
+  const writes = groups.groups.flatMap(({ observer }) => observer.calls).filter(({ isWrite }) => isWrite);
+  const unanswered = writes.filter(({ isAnswered }) => !isAnswered);
+  const all = {
+    ...computeGroupMeasures(groups.getOverview(0), summarizeGroups(groups)),
+    [UNANSWERED_SHARE]: writes.length === 0 ? null : unanswered.length / writes.length,
+  };
+  return Object.fromEntries(Object.entries(all).filter(([id]) => listStoredValues(ids).includes(id)));
 }
 
 function readingsOf(experiment: Experiment, key: TrialKey): MeasureCollector {

@@ -15,7 +15,7 @@ import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
 import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
-import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
+import { findEarliestTrialTimeout, getSortedMeasureValues, summarizeUnanswered } from './values.ts';
 
 export interface GridPointSummary {
   readonly labels: Readonly<Record<string, ParameterLabel>>;
@@ -90,7 +90,8 @@ export function summarizeGridPoint(
   const without = trials.filter(({ readings }) => (readings[first] ?? null) === null);
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
-    return [id, { ...computeStatistics(getSortedMeasureValues(trials, id), quantiles), comparison }] as const;
+    const statistics = computeStatistics(getSortedMeasureValues(trials, id), quantiles);
+    return [id, { ...statistics, ...summarizeUnanswered(trials, id), comparison }] as const;
   });
   const rates = measures.flatMap((id) => {
     const name = MEASURES_BY_ID.get(id)?.rate;

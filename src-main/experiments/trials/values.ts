@@ -1,4 +1,7 @@
 import { sortAscending } from '../../runtime/quantile.ts';
+import { MEASURES_BY_ID } from '../measures/measures.ts';
+import { UNANSWERED_SHARE, type MeasureStatistics } from '../model/results.ts';
+import { mean } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
@@ -29,6 +32,16 @@ export function findEarliestTrialTimeout(trials: readonly TrialResult[], measure
     const reading = readings[measure] ?? null;
     return typeof reading === 'object' && reading !== null ? Math.min(least, reading.atLeast) : least;
   }, Infinity);
+}
+
+/** Returns the share of unanswered writes that belongs next to a measure, or no field if it is not a write latency. */
+export function summarizeUnanswered(
+  trials: readonly TrialResult[],
+  measure: string,
+): Pick<MeasureStatistics, 'unansweredShare'> {
+  if (MEASURES_BY_ID.get(measure)?.isWriteLatency !== true) return {};
+  const shares = getSortedValuesIncludingTimeouts(trials, UNANSWERED_SHARE);
+  return { unansweredShare: shares.length === 0 ? null : mean(shares) };
 }
 
 function readingsOf(

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatPercent } from '../../../src-main/api/index.ts';
+import { formatPercent, formatUnansweredShare } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
@@ -11,6 +11,7 @@ const store = useExperimentResultsStore();
 const colourOf = useGridPointColours();
 const last = computed(() => store.outcome?.quantiles.filter((percent) => percent > 50).at(-1));
 const hasPublished = computed(() => store.points.some(({ ksDistance }) => ksDistance !== null));
+const isLatency = computed(() => store.points[0]?.figures[store.measure]?.unansweredShare !== undefined);
 /** The measured rate to show: that of the selected measure, or else the first. */
 const rate = computed(() => {
   const rates = Object.keys(store.points[0]?.rates ?? {}).filter((name) => name.endsWith('Rate'));
@@ -30,6 +31,7 @@ const rows = computed(() =>
       median: read(quantiles?.['p50']),
       high: read(quantiles?.[`p${last.value}`]),
       share: share === undefined ? '' : formatPercent(share, share < 0.1 ? 1 : 0),
+      unanswered: formatUnansweredShare(point.figures[store.measure]?.unansweredShare),
       distance: point.ksDistance === null ? '–' : point.ksDistance.toFixed(2),
       warning: point.noise?.warning ?? null,
     };
@@ -46,6 +48,7 @@ const rows = computed(() =>
           <th scope="col">{{ Object.keys(store.points[0]?.labels ?? {}).join(' · ') }}</th>
           <th scope="col" class="text-right">p50</th>
           <th v-if="last" scope="col" class="text-right">p{{ last }}</th>
+          <th v-if="isLatency" scope="col" class="text-right">unanswered</th>
           <th v-if="rate" scope="col" class="text-right">{{ rateToHeading(rate) }}</th>
           <th
             v-if="hasPublished"
@@ -91,6 +94,7 @@ const rows = computed(() =>
           </td>
           <td class="mono text-right">{{ row.median }}</td>
           <td v-if="last" class="mono text-right">{{ row.high }}</td>
+          <td v-if="isLatency" class="mono text-right">{{ row.unanswered }}</td>
           <td v-if="rate" class="mono text-right">{{ row.share }}</td>
           <td v-if="hasPublished" class="mono text-right">{{ row.distance }}</td>
         </tr>

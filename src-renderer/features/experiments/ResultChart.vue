@@ -10,6 +10,7 @@ import {
   formatPercent,
   formatPValue,
   formatSystems,
+  formatUnansweredShare,
   withUnit,
 } from '../../../src-main/api/index.ts';
 import type { ExperimentFigureKind, Figure } from '../../../src-main/api/index.ts';
@@ -177,6 +178,7 @@ const table = computed<ChartTable>(() => {
   const names = Object.keys(store.points[0]?.rates ?? {});
   const reference = store.points.find(({ point }) => point === store.reference);
   const hasSystems = store.outcome?.systems !== undefined;
+  const isLatency = store.points[0]?.figures[store.measure]?.unansweredShare !== undefined;
   const than = reference === undefined ? '' : formatGridPointName(reference);
   return {
     columns: [
@@ -202,6 +204,7 @@ const table = computed<ChartTable>(() => {
       { name: 'timed out', read: formatCount },
       { name: 'timer delay (ms)' },
       ...(hasSystems ? [{ name: 'ran on' }] : []),
+      ...(isLatency ? [{ name: 'unanswered writes', read: formatUnansweredShare }] : []),
     ],
     rows: store.points.map((point) => {
       const found = point.figures[store.measure];
@@ -222,6 +225,7 @@ const table = computed<ChartTable>(() => {
           point.censored,
           point.noise?.timerLateMsP50 ?? null,
           ...(hasSystems ? [formatSystems([point.system])] : []),
+          ...(isLatency ? [found?.unansweredShare ?? null] : []),
         ],
         go: () => store.choose(point.point),
       };

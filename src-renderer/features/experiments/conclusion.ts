@@ -1,5 +1,5 @@
 /** Sums up the results of an experiment in a few sentences. */
-import { formatPValue } from '../../../src-main/api/index.ts';
+import { describeUnansweredWrites, formatPValue } from '../../../src-main/api/index.ts';
 import type { GridPointResults } from '../../../src-main/api/index.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { describeGridPoint, formatMeasureAmount, formatMedianDifference } from './grid-points.ts';
@@ -15,7 +15,8 @@ export function describeExperimentConclusion(
   measure: string,
   unit: string,
 ): string {
-  return describeComparison(points, measure, unit) ?? describeMedians(points, measure, unit);
+  const medians = describeComparison(points, measure, unit) ?? describeMedians(points, measure, unit);
+  return [medians, describeUnansweredWrites(points, measure, describeGridPoint)].filter(Boolean).join(' ');
 }
 
 function describeMedians(points: readonly GridPointResults[], measure: string, unit: string): string {

@@ -1,4 +1,4 @@
-import { formatSystems, type ExperimentResults } from '../../../src-main/api/index.ts';
+import { formatSystems, UNANSWERED_SHARE, type ExperimentResults } from '../../../src-main/api/index.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
@@ -15,7 +15,11 @@ export async function buildTrialsTable(
   outcome: ExperimentResults | null,
 ): Promise<ChartTable> {
   const parameters = Object.keys(outcome?.points[0]?.labels ?? {});
-  const measures = outcome?.measures ?? [];
+  const hasLatency = Object.values(outcome?.points[0]?.figures ?? {}).some((one) => UNANSWERED_SHARE in one);
+  const measures = [
+    ...(outcome?.measures ?? []),
+    ...(hasLatency ? [{ id: UNANSWERED_SHARE, unit: 'count' }] : []),
+  ];
   const hasSystems = outcome?.systems !== undefined;
   const rows = new Map<string, { cells: (string | number | null)[] }>();
   for (let from = 0; from < measures.length; from += MEASURES_MAX) {

@@ -113,6 +113,7 @@ describe('an experiment with many groups', () => {
       lastRecovery: groups?.lastRecoveryMs,
       unavailableShare: 100 * (groups?.unavailableShareMax ?? 0),
       writeLatency: groups?.writeLatencyMs?.p50,
+      unansweredShare: 0,
     });
   });
 

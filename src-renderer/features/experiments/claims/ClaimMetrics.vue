@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ClaimMetric } from '../../../../src-main/api/index.ts';
-import { formatMilliseconds, formatPercent } from '../../../../src-main/api/index.ts';
+import { formatMilliseconds, formatPercent, formatUnansweredShare } from '../../../../src-main/api/index.ts';
 import InspectorSection from '../../../components/InspectorSection.vue';
 import { formatExpectedMetricRange, formatMetricWithUnit } from '../../../wording/claims.ts';
 import { pluralize } from '../../../../src-main/explain/wording/format.ts';
@@ -103,6 +103,9 @@ const share = (value: number | null, most: number): string =>
               }"
             ></div>
           </div>
+          <p v-if="figure.unansweredShare" class="mt-1 text-small text-t2">
+            {{ formatUnansweredShare(figure.unansweredShare) }} of the writes got no answer.
+          </p>
           <p v-if="figure.warning" class="mt-1 text-small text-leader">{{ figure.warning }}</p>
         </li>
       </ul>

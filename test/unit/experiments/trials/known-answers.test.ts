@@ -147,9 +147,30 @@ it('measures the latency of a write from when it was due, which can be long befo
   expect(await measure(300, 'commitLatency', 'commitLatencyP99', 'throughput')).toEqual({
     commitLatency: 10,
     commitLatencyP99: 60,
-    throughput: 20,
+    throughput: 10,
+    unansweredShare: 0,
   });
 });
+
+it.each([
+  ['that timed out', 150, 200, 'unknown', 0.5],
+  ['that was stuck until the shutdown', 150, 305, 'ok', 0.5],
+  ['that was just in flight at the end', 295, 305, 'ok', 0],
+] as const)(
+  'gives the share of unanswered writes with a write %s',
+  async (_, fromMs, toMs, outcome, share) => {
+    const call = { kind: 'invoke', client: 'c1', call: 'put', key: 'k', value: 'v' } as const;
+    run.at(100).record('load', { ...call, operation: 'c1/1' });
+    run.at(110).record('load', { kind: 'complete', operation: 'c1/1', outcome: 'ok', attempts: 1 });
+    run.at(fromMs).record('load', { ...call, operation: 'c1/2' });
+    run.at(toMs).record('load', { kind: 'complete', operation: 'c1/2', outcome, attempts: 1 });
+    expect(await measure(300, 'commitLatency', 'throughput')).toEqual({
+      commitLatency: 10,
+      throughput: 5,
+      unansweredShare: share,
+    });
+  },
+);
 
 describe('catching up', () => {
   /** Isolates n3 from 30 to 50 ms, so that it misses entry 2. */
