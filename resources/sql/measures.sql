@@ -75,17 +75,24 @@ FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term AND
 GROUP BY won.term;
 
 -- commitLatency, commitLatencyP99, throughput
-WITH written AS (
-  SELECT o.completed_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
-  FROM operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
-  WHERE o.call <> 'get' AND o.outcome = 'ok' AND o.invoked_ns >= (SELECT calm_ns FROM trial_time)
+WITH measured AS MATERIALIZED (
+  SELECT calm_ns, end_ns, max(calm_ns, (SELECT min(invoked_ns) FROM operation WHERE call <> 'get')) AS from_ns FROM trial_time
 ),
-ranked AS (
-  SELECT (completed_ns - due_ns) / 1e6 AS ms, due_ns, completed_ns, cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
-  FROM written, trial_time WHERE due_ns >= calm_ns AND completed_ns <= end_ns
+written AS MATERIALIZED (
+  SELECT o.outcome, (outcome = 'ok' OR (outcome = 'fail' AND call = 'cas' AND log_index IS NOT NULL)) AS is_answered,
+    o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
+  FROM measured, operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
+  WHERE o.call <> 'get' AND o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns
+),
+ranked AS MATERIALIZED (
+  SELECT completed_ns - due_ns AS ns, cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
+  FROM written WHERE outcome = 'ok' AND completed_ns <= end_ns
 )
-SELECT min(ms) FILTER (WHERE share >= 0.5) AS commitLatency, min(ms) FILTER (WHERE share >= 0.99) AS commitLatencyP99,
-  count(*) * 1e9 / (max(completed_ns) - min(due_ns)) AS throughput
+SELECT min(ns) FILTER (WHERE share >= 0.5) / 1e6 AS commitLatency, min(ns) FILTER (WHERE share >= 0.99) / 1e6 AS commitLatencyP99,
+  count(*) * 1e9 / (SELECT end_ns - from_ns FROM measured WHERE end_ns > from_ns) AS throughput,
+  ( -- an answer during the shutdown is too late if the write had already waited longer than every measured one
+    SELECT avg(NOT is_answered OR (completed_ns > end_ns AND end_ns - due_ns > (SELECT coalesce(max(ns), 0) FROM ranked))) FROM written
+  ) AS unansweredShare
 FROM ranked;
 
 -- lostWrites

@@ -52,6 +52,8 @@ export interface ScenarioResult {
   interrupted: boolean;
   /** The scenario's expectations, followed by any unmet expectation that every scenario has implicitly. */
   expectations: ExpectationResult[];
+  /** The verdict on `noFinding` and `acknowledgedWritesLost`. Absent if the scenario expects neither. */
+  safety?: SafetyVerdict;
   /**
    * Set for a run with many Raft groups. `elections`, `leaderless`, `downUnasked`, `longestDowntime` and `trace`
    * then describe only the selected group, and all other fields the whole cluster.
@@ -116,6 +118,8 @@ export interface ScenarioResult {
   memory: readonly ProcessMemory[];
   trace: { file: string; events: number; messages: number; complete: boolean; gaps: number };
 }
+
+export type SafetyVerdict = 'holds' | 'violated' | 'unknown';
 
 export type ScenarioEngine = 'process' | 'simulation';
 export const ENGINES: readonly ScenarioEngine[] = ['process', 'simulation'];
@@ -246,23 +250,44 @@ function hasFailedPermanently(
   return !met && (noFinding ?? acknowledgedWritesLost ?? gaps ?? memoryUnder) !== undefined;
 }
 
+function listUnexpectedFindings(
+  { bug }: Scenario,
+  expect: readonly Expectation[],
+  { findings }: RunVerdict,
+): RunVerdict['findings'] {
+  const expected: string[] = expect.flatMap(({ finding }) => finding ?? []);
+  // One violation often causes others. A scenario with a planted bug therefore requires only its expected
+  // findings, and tolerates additional ones.
+  const isPlanted = bug !== undefined && expected.length > 0;
+  return isPlanted ? [] : findings.filter(({ rule }) => !expected.includes(rule));
+}
+
+function judgeSafety(
+  expect: readonly Expectation[],
+  outcome: FinishedRunObservations,
+  unexpected: RunVerdict['findings'],
+): SafetyVerdict | undefined {
+  const { verdict, losses } = outcome;
+  const asked = expect.filter((one) => (one.noFinding ?? one.acknowledgedWritesLost) !== undefined);
+  if (asked.length === 0) return undefined;
+  const unmet = asked.filter((one) => !evaluateExpectation(one, outcome).met);
+  const isProven = ({ noFinding }: Expectation): boolean =>
+    noFinding ? verdict.violations > 0 : losses.lost !== null;
+  if (unexpected.length > 0 || unmet.some(isProven)) return 'violated';
+  return unmet.length > 0 ? 'unknown' : 'holds';
+}
+
 /**
  * Evaluates what every scenario expects without saying so: a complete trace, and no findings other than the
  * expected ones. Returns only the unmet expectations that the scenario's own do not already show.
  */
 function listImplicitFailures(
-  { bug }: Scenario,
   expect: readonly Expectation[],
   { status, statusReason, gaps }: TraceInfo,
-  { findings }: RunVerdict,
+  unexpected: RunVerdict['findings'],
 ): ExpectationResult[] {
   const failures: ExpectationResult[] = [];
-  const expected: string[] = expect.flatMap(({ finding }) => finding ?? []);
-  const unexpected = findings.filter(({ rule }) => !expected.includes(rule));
-  // One violation often causes others. A scenario with a planted bug therefore requires only its expected
-  // findings, and tolerates additional ones.
-  const isPlanted = bug !== undefined && expected.length > 0;
-  if (unexpected[0] !== undefined && !isPlanted && expect.every(({ noFinding }) => noFinding === undefined)) {
+  if (unexpected[0] !== undefined && expect.every(({ noFinding }) => noFinding === undefined)) {
     const measured = [...new Set(unexpected.map(({ rule }) => rule))].join(', ');
     failures.push({ text: 'no unexpected findings', met: false, measured, atMs: unexpected[0].atNs / 1e6 });
   }
@@ -298,6 +323,8 @@ function result(
   const { elections, leaderless, losses, verdict, memory } = outcome;
   const { scenario, failure, engine, interrupted } = run;
   const expect = scenario.expect.filter((expectation) => appliesToRun(expectation, info));
+  const unexpected = listUnexpectedFindings(scenario, expect, verdict);
+  const safety = judgeSafety(expect, outcome, unexpected);
   const expectations = [
     ...run.met,
     ...expect.filter(isWholeRunExpectation).map((expectation) => {
@@ -307,7 +334,7 @@ function result(
       if (interrupted && !hasFailedPermanently(expectation, met)) return createUnevaluatedResult(met.text);
       return met.met || run.overMs === undefined ? met : { ...met, atMs: run.overMs };
     }),
-    ...listImplicitFailures(scenario, expect, info, verdict),
+    ...listImplicitFailures(expect, info, unexpected),
   ];
   const unasked = downUnasked(faults);
   return {
@@ -322,6 +349,7 @@ function result(
     ...(run.blame !== undefined && { blame: run.blame }),
     interrupted,
     expectations,
+    ...(safety && { safety: interrupted && safety === 'holds' ? 'unknown' : safety }),
     ...(outcome.groups && { groups: outcome.groups }),
     elections: elections.map((election) => {
       const { term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = election;

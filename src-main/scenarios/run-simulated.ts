@@ -11,6 +11,7 @@ import type { ScheduleVersion } from '../simulation/schedule/schedule.ts';
 import type { MultiGroupSimulation } from '../simulation/groups/multi-group-simulation.ts';
 import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
 import { storeGroupOverview } from '../trace/group-rows.ts';
+import type { TraceEvent } from '../trace/model/events.ts';
 import type { GroupOverview } from '../trace/model/groups.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
@@ -53,6 +54,8 @@ export type SimulatedRunOptions = Pick<
   readonly group?: number | undefined;
   /** Called with the virtual time whenever the simulation yields to the event loop, which can be very often. */
   readonly onSimulated?: (atNs: number) => void;
+  /** Receives every recorded event. A run with many groups may be simulated twice, and reports both passes. */
+  readonly onEvent?: ((event: TraceEvent) => void) | undefined;
   readonly onProgress?: (progress: TraceFinalizationProgress) => void;
 };
 
@@ -127,6 +130,7 @@ async function simulate(
   const staged = new VirtualTimeScenarioRun(plan, (event) => {
     events++;
     spools.take(event);
+    run.onEvent?.(event);
   });
   const outcome = await staged.perform().finally(() => spools.close());
   return { ...outcome, cluster: staged.cluster, folder, events };

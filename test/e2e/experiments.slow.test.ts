@@ -125,6 +125,7 @@ title: My own study
 scenario:
   cluster: { nodes: <nodes>, profile: raft-paper }
   steps:
+    - expect: [{ noLeader: 1ms }]
     - kill: leader
     - wait: leader elected
     - end: run
@@ -153,7 +154,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await drop(page, 'My study.yaml', OWN.replace('kill: leader', 'kil: leader'));
     await page
       .getByRole('alert')
-      .filter({ hasText: /^My study\.yaml:7:\d+: unknown field "kil"/ })
+      .filter({ hasText: /^My study\.yaml:8:\d+: unknown field "kil"/ })
       .waitFor();
 
     await page
@@ -168,6 +169,8 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('checkbox', { name: '7', exact: true }).uncheck();
     await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await page.getByText('The trials were not checked for safety.').waitFor();
+    await page.getByText('5: 6 of 6 trials did not meet "no node is leader').waitFor();
     await page.getByRole('button', { name: 'Statistics' }).click();
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.last().innerText(), { timeout: WAIT_MS }).toMatch(/^\s*5\s+\d+/);

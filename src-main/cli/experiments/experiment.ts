@@ -226,7 +226,7 @@ function report(
   if (figure) writeFigure(figure, results.file);
   if (flags.json) printJson(inJson(title, asked, outcome, results.file));
   else print(`${formatExperimentOutcome(asked, outcome)}\nresults  ${results.file}`);
-  return points.every(({ trials }) => trials > 0) ? 0 : 1;
+  return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
 }
 
 function readFrom(

@@ -1,6 +1,10 @@
 /** Formats the results of an experiment for the terminal. */
 import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
-import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
+import {
+  describeSafety,
+  describeUnmetExpectations,
+  formatUnansweredShare,
+} from '../../experiments/model/caveats.ts';
 import { formatEffectSize } from '../../experiments/model/effect-size.ts';
 import {
   formatConfidenceInterval,
@@ -43,7 +47,7 @@ export function formatExperimentOutcome(
     ...measures.map((id) => resultsTable(experiment, id, points, byPoint)),
     `95% confidence intervals of ${first} (${MEASURES_BY_ID.get(first)?.unit ?? 'count'}):\n${intervals(experiment, points, byPoint)}`,
     ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
-    ...[points.flatMap(notes).join('\n')].filter((text) => text !== ''),
+    [...points.flatMap(notes), describeSafety(points)].join('\n'),
   ];
   return `${parts.join('\n\n')}\n`;
 }
@@ -149,6 +153,7 @@ function notes(point: GridPointSummary): string[] {
       : [
           `${where}: ${failed} of the trials gave no result: ${failure ?? 'the steps finished, but the measured event did not occur'}`,
         ]),
+    ...describeUnmetExpectations(point).map((line) => `${where}: ${line}`),
     ...(medianNotWithin === null
       ? []
       : [

@@ -1,6 +1,6 @@
 /** Selects the data and the default labels of an experiment's figure. */
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
-import { describeUnansweredWrites } from '../model/caveats.ts';
+import { describeSafety, describeUnansweredWrites } from '../model/caveats.ts';
 import type {
   ExperimentResults,
   GridPointResults,
@@ -89,6 +89,7 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   const facts = [
     describeSamples(samples, results),
     describeUnansweredWrites(points, measure, formatGridPointTitle),
+    points.some(({ violated }) => violated > 0) && describeSafety(points),
   ];
   const note = (marks: string): string => `${marks}${facts.filter(Boolean).join(' ')}`;
 

@@ -1,6 +1,30 @@
 /** Describes what the statistics of an experiment do not show. The terminal, the window and figures share these texts. */
 import { formatPercent } from '../../text/amounts.ts';
-import type { GridPointResults } from './results.ts';
+import { pluralizePlain } from '../../text/words.ts';
+import type { GridPointResults, TrialChecks } from './results.ts';
+
+type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
+
+/** Says how many trials were checked for safety violations, and how many had one. */
+export function describeSafety(points: readonly CountedTrials[]): string {
+  const sum = (field: Exclude<keyof CountedTrials, 'unmet'>): number =>
+    points.reduce((total, point) => total + point[field], 0);
+  const [checked, violated] = [sum('checked'), sum('violated')];
+  if (checked === 0) return 'The trials were not checked for safety.';
+  const trials = pluralizePlain(checked, 'checked trial');
+  const verdict =
+    violated > 0 ? `Safety was violated in ${violated} of ${trials}.` : `No safety violation in ${trials}.`;
+  const others = sum('trials') + sum('failed') - checked;
+  return others === 0 ? verdict : `${verdict} Not checked: ${pluralizePlain(others, 'trial')}.`;
+}
+
+/** Returns one line for each expectation that trials of a grid point did not meet. */
+export function describeUnmetExpectations({ unmet, trials, failed }: CountedTrials): string[] {
+  const all = pluralizePlain(trials + failed, 'trial');
+  return unmet.map(
+    (one) => `${one.trials} of ${all} did not meet "${one.text}" (trial ${one.firstTrial}: ${one.measured})`,
+  );
+}
 
 /** Formats a share of unanswered writes, and never rounds it to zero. */
 export function formatUnansweredShare(share: number | null | undefined): string {

@@ -226,8 +226,23 @@ interface QuantileCurve {
   readonly max: number;
 }
 
+/** How the trials of one grid point compare with the expectations of their scenario. */
+export interface TrialChecks {
+  /** The number of trials with a verdict on safety. It is 0 unless the scenario expects no finding or no lost write. */
+  readonly checked: number;
+  /** The number of checked trials with an unexpected finding or a lost write. */
+  readonly violated: number;
+  /** Each unmet expectation, with the number of trials that missed it, and what the first of them measured. */
+  readonly unmet: readonly {
+    readonly text: string;
+    readonly trials: number;
+    readonly firstTrial: number;
+    readonly measured: string;
+  }[];
+}
+
 /** The results of the trials at one grid point (parameter combination). */
-export interface GridPointResults {
+export interface GridPointResults extends TrialChecks {
   /** The index of the grid point, starting at 0. */
   readonly point: number;
   readonly labels: Readonly<Record<string, ParameterValue>>;

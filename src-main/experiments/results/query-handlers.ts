@@ -28,7 +28,7 @@ import {
 import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
 import { ExperimentResultsDatabase } from './saved-results.ts';
 import { previewSelection } from './selection.ts';
-import { loadExperimentForReplay } from './stored-experiment.ts';
+import { adaptToStoredTrial, loadExperimentForReplay } from './stored-experiment.ts';
 
 type QueryHandlers = {
   [Q in ResultsQueryName]: (
@@ -164,8 +164,8 @@ async function traceOfTrial(
     );
   const recording =
     recorded.get(file) ??
-    recordAgain(withResults(root, id, loadExperimentForReplay), key, file).finally(() =>
-      recorded.delete(file),
+    recordAgain(adaptToStoredTrial(withResults(root, id, loadExperimentForReplay), kept), key, file).finally(
+      () => recorded.delete(file),
     );
   recorded.set(file, recording);
   await recording;

@@ -6,6 +6,7 @@ import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
 import { describeChangedProfiles, hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
 import { getGridPointSetup, type ExperimentGridPoint } from '../trials/grid-points.ts';
 import { expandGrid } from '../trials/parameters.ts';
+import type { TrialResult } from '../trials/trial.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import { findPublishedCurveSet } from './outcome.ts';
@@ -59,6 +60,16 @@ export function loadExperimentForReplay(saved: ExperimentResultsDatabase): Exper
   throw new Error(
     `This trial cannot be replayed, because ${describeChangedProfiles(changed)} since it ran. Run the experiment again.`,
   );
+}
+
+/** Removes the planted bug if the trial is from older results, so that a replay shows the run that was measured. */
+export function adaptToStoredTrial(experiment: Experiment, { safety }: TrialResult): Experiment {
+  if (safety !== undefined) return experiment;
+  const points = experiment.points.map((point) => ({
+    ...point,
+    scenario: { ...point.scenario, bug: undefined },
+  }));
+  return { ...experiment, points };
 }
 
 /** Returns the grid point as it was before the profiles set the behaviour of their systems. */

@@ -13,6 +13,7 @@ import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
+import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
 import { buildGridPoints, type ExperimentGridPoint } from './grid-points.ts';
 
@@ -143,15 +144,21 @@ export function switchExperimentEngine(experiment: Experiment, engine: ScenarioE
 }
 
 /**
- * Checks that the experiment's trials can run on this operating system.
+ * Checks that the experiment's trials can run on its engine and this operating system.
  *
  * @throws FileError if a selected grid point would run on real processes and needs a feature that this
- *   operating system lacks.
+ *   operating system lacks, or would be simulated without its planted bug.
  */
 export function assertPlatformSupportsTrials(experiment: Experiment): void {
-  if (experiment.engine !== 'process') return;
-  for (const at of experiment.chosen)
-    assertPlatformSupportsScenario({ ...pointAt(experiment, at).scenario, title: experiment.title });
+  const { title, engine, chosen } = experiment;
+  for (const at of chosen) {
+    const { scenario } = pointAt(experiment, at);
+    if (engine === 'process') assertPlatformSupportsScenario({ ...scenario, title });
+    else if (scenario.bug !== undefined && !SIMULATED_BUGS.some((known) => known === scenario.bug))
+      throw new FileError(
+        `"${title}" cannot be simulated: the bug ${scenario.bug} needs real disks. Set "engine: process".`,
+      );
+  }
 }
 
 function chooseFor(engine: ScenarioEngine, experiment: Experiment): Experiment {

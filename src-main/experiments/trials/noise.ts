@@ -31,6 +31,12 @@ export class MachineNoiseMeter {
   /** The duration of each node's current timer. */
   readonly #armedMs = new Map<string, number>();
   readonly #begun = readCpuTimes();
+  #ended: CpuTimes | undefined;
+
+  /** Ends the measurement of CPU time, so that checking the trial afterwards does not count as noise. */
+  stop(): void {
+    this.#ended = readCpuTimes();
+  }
 
   feed(event: TraceEvent): void {
     if (event.kind === 'timer-armed') this.#armedMs.set(event.source, event.timeoutMs);
@@ -48,7 +54,7 @@ export class MachineNoiseMeter {
     const at = (share: number): number | null => (late.length === 0 ? null : quantile(late, share));
     const share = late.length === 0 ? null : quantile(sortAscending(this.#lateShares), 0.5);
     const [sync, timeout] = [median(this.#syncMs), median(this.#timeoutsMs)];
-    const used = sharesSince(this.#begun, readCpuTimes());
+    const used = sharesSince(this.#begun, this.#ended ?? readCpuTimes());
     return {
       timerLateMsP50: at(0.5),
       timerLateMsP99: at(0.99),

@@ -8,7 +8,7 @@ const FAR_OUT_MAX = 2;
 
 /**
  * Returns the numbers of the trials whose traces should be kept: the median trial, the slowest trials if they
- * are extreme outliers, and the first failed trial.
+ * are extreme outliers, the first failed trial, and the first trial with a violation.
  */
 export function selectTracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
   const values = getSortedMeasureValues(trials, measure);
@@ -26,6 +26,9 @@ export function selectTracesToKeep(trials: readonly TrialResult[], measure: stri
   const failed = trials.find(
     ({ readings, unmet }) => (readings[measure] ?? null) === null || unmet.length > 0,
   );
-  const kept = [typical, ...slowest, failed].flatMap((trial) => (trial === undefined ? [] : [trial.number]));
+  const violated = trials.find(({ safety }) => safety === 'violated');
+  const kept = [typical, ...slowest, failed, violated].flatMap((trial) =>
+    trial === undefined ? [] : [trial.number],
+  );
   return [...new Set(kept)];
 }

@@ -6,14 +6,16 @@ import { removeTrace } from '../../trace/side-files.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import { MeasureCollector } from '../measures/measures.ts';
-import { recordScenario } from '../../scenarios/run-scenario.ts';
+import { recordScenario, runScenario } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { NOISE_EVENT_KINDS, MachineNoiseMeter } from './noise.ts';
 import {
   createTrialHeader,
   getTrialGridPoint,
-  getTrialSeed,
   getTrialTracePath,
+  needsEvaluation,
+  planTrial,
+  toTrialResult,
   type TrialKey,
   type TrialResult,
 } from './trial.ts';
@@ -28,7 +30,7 @@ export async function runProcessTrial(
   folder: string,
   signal: AbortSignal | undefined,
 ): Promise<TrialResult> {
-  const { scenario, options } = getTrialGridPoint(experiment, key);
+  const point = getTrialGridPoint(experiment, key);
   const trace = getTrialTracePath(key);
   const traceFile = path.join(folder, trace);
   mkdirSync(path.dirname(traceFile), { recursive: true });
@@ -36,25 +38,26 @@ export async function runProcessTrial(
   const disks = createScratchFolder('disks', experiment.disks === 'memory' ? memoryFolder(folder) : folder);
   const noise = new MachineNoiseMeter();
   try {
-    const header = createTrialHeader(experiment, key);
-    const { failure, met } = await recordScenario({
-      scenario,
-      header,
-      options,
+    const run = {
+      ...planTrial(experiment, key),
+      header: createTrialHeader(experiment, key),
       folder: disks.folder,
       traceFile,
+      onStopping: () => noise.stop(),
       ...(signal === undefined ? {} : { signal }),
-    });
-    const readings = measure(traceFile, new MeasureCollector(experiment.measures, options), noise, failure);
-    return {
-      ...key,
-      seed: getTrialSeed(experiment.seed, key),
-      readings,
-      failure,
-      trace,
-      unmet: met.flatMap((one) => (one.met ? [] : [`${one.text}: ${one.measured}`])),
-      noise: noise.read(),
     };
+    const outcome = await (needsEvaluation(point) ? runScenario(run) : recordScenario(run));
+    if ('trace' in outcome && !outcome.trace.complete)
+      throw new Error(
+        `Trial ${key.number} cannot be measured, because its trace is incomplete. ${outcome.failure ?? ''}`,
+      );
+    const readings = measure(
+      traceFile,
+      new MeasureCollector(experiment.measures, run.options),
+      noise,
+      outcome.failure,
+    );
+    return { ...toTrialResult(experiment, key, outcome, readings), trace, noise: noise.read() };
   } finally {
     disks.remove();
   }

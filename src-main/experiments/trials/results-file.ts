@@ -119,7 +119,7 @@ export class ResultsFile {
 
   /** Adds trial results in a single transaction. */
   add(results: readonly TrialResult[]): void {
-    const trial = this.#database.prepare('INSERT INTO trial VALUES (?, ?, ?, ?, ?, ?, ?)');
+    const trial = this.#database.prepare('INSERT INTO trial VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
     let addOrigin: SqliteStatement | undefined;
     this.#database.transaction(() => {
@@ -132,6 +132,7 @@ export class ResultsFile {
         unmet,
         noise,
         trace,
+        safety = null,
         origin = this.#origin,
       } of results) {
         if (origin !== undefined) {
@@ -139,7 +140,7 @@ export class ResultsFile {
           addOrigin.run(point, number, origin.shard, origin.machine);
         }
         const noiseText = noise === null ? null : JSON.stringify(noise);
-        trial.run(point, number, seed, failure, JSON.stringify(unmet), noiseText, trace);
+        trial.run(point, number, seed, failure, JSON.stringify(unmet), noiseText, trace, safety);
         for (const [measure, reading] of Object.entries(readings)) {
           const isOpen = typeof reading === 'object' && reading !== null;
           value.run(point, number, measure, isOpen ? reading.atLeast : reading, isOpen ? 1 : 0);
@@ -311,9 +312,25 @@ function isOfExperiment(
   { fingerprint }: ExperimentRow,
   experiment: Experiment,
 ): boolean {
+  if (hasOutdatedTrials(database, experiment)) return false;
   if (fingerprint === hashExperimentInputs(experiment)) return true;
   const texts = readScenarioTexts(database);
   return fingerprint === hashExperimentInputs(experiment, texts) && hasEquivalentScenarios(experiment, texts);
+}
+
+/**
+ * True if stored trials would have other values today. A trial without `safety` ran without its planted bug, and
+ * its throughput left out outages.
+ */
+function hasOutdatedTrials(database: SqliteDatabase, { measures, points }: Experiment): boolean {
+  if (!measures.includes('throughput') && points.every(({ scenario }) => scenario.bug === undefined))
+    return false;
+  const filter = hasColumn(database, 'trial', 'safety') ? 'WHERE safety IS NULL' : '';
+  return database.prepare(`SELECT 1 FROM trial ${filter}`).get() !== undefined;
+}
+
+function hasColumn(database: SqliteDatabase, table: string, column: string): boolean {
+  return (database.pragma(`table_info(${table})`) as { name: string }[]).some(({ name }) => name === column);
 }
 
 function readScenarioTexts(database: SqliteDatabase): string[] {
@@ -409,10 +426,10 @@ function openResultsDatabase(file: string): SqliteDatabase {
     const isNew = isEmptyDatabase(database);
     if (!isNew) assertResultsDatabase(database);
     database.pragma('journal_mode = WAL');
-    // Older files lack the `asked` column.
-    const columns = database.pragma('table_info(experiment)') as { name: string }[];
-    if (!isNew && !columns.some(({ name }) => name === 'asked'))
-      database.exec('ALTER TABLE experiment ADD COLUMN asked TEXT');
+    // Older files lack these columns.
+    for (const [table, column] of Object.entries({ experiment: 'asked', trial: 'safety' }))
+      if (!isNew && !hasColumn(database, table, column))
+        database.exec(`ALTER TABLE ${table} ADD COLUMN ${column} TEXT`);
     return database;
   } catch (error) {
     database?.close();

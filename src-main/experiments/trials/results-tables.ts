@@ -40,6 +40,7 @@ export const RESULTS_TABLES = [
     unmet TEXT NOT NULL,
     noise TEXT,
     trace TEXT,
+    safety TEXT,
     PRIMARY KEY (point, trial)
   ) WITHOUT ROWID`,
   `CREATE TABLE value (
@@ -79,12 +80,13 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
   const rows = database
     .prepare('SELECT * FROM trial WHERE point = ? AND trial <= ? ORDER BY trial')
     .all(point, count) as TrialRow[];
-  return rows.map(({ trial, seed, failure, unmet, noise, trace }) => ({
+  return rows.map(({ trial, seed, failure, unmet, noise, trace, safety }) => ({
     point,
     number: trial,
     seed,
     failure,
     trace,
+    ...(safety && { safety }),
     readings: readings.get(trial) ?? {},
     unmet: JSON.parse(unmet) as string[],
     noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),
@@ -107,4 +109,6 @@ interface TrialRow {
   unmet: string;
   noise: string | null;
   trace: string | null;
+  /** Older files lack this column. */
+  safety?: TrialResult['safety'] | null;
 }

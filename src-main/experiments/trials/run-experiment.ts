@@ -12,7 +12,7 @@ import { runProcessTrial } from './process-trial.ts';
 import type { TrialBatch } from './worker-messages.ts';
 import { isTrialInShard, type Shard } from './shard.ts';
 import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
-import { getTrialTracePath, type TrialKey, type TrialResult } from './trial.ts';
+import { getTrialTracePath, needsEvaluation, type TrialKey, type TrialResult } from './trial.ts';
 
 export interface ExperimentRunOptions {
   readonly experiment: Experiment;
@@ -143,7 +143,7 @@ async function runTrials(
     progress?.({ done: all - missing.length + done, wanted: all, secondsLeft });
   };
   if (experiment.engine === 'simulation') {
-    const batches = toBatches(missing, experiment.traces === 'all');
+    const batches = toBatches(experiment, missing, experiment.traces === 'all');
     const take = (some: readonly TrialResult[]): void => {
       results.add(some);
       reportProgress(some.length);
@@ -173,10 +173,12 @@ const ORDER_TRIALS = 10;
 /**
  * Groups trials into small batches. All trials in a batch use the same grid point (parameter combination).
  */
-function toBatches(keys: readonly TrialKey[], record: boolean): TrialBatch[] {
+function toBatches({ points }: Experiment, keys: readonly TrialKey[], record: boolean): TrialBatch[] {
+  // An evaluated trial can take seconds, so a batch of them would leave threads idle.
+  const size = points.some(needsEvaluation) ? 1 : ORDER_TRIALS;
   const batches = new Map<string, { point: number; numbers: number[]; record: boolean }>();
   for (const { point, number } of keys) {
-    const group = `${Math.floor(number / ORDER_TRIALS)} ${point}`;
+    const group = `${Math.floor(number / size)} ${point}`;
     const order = batches.get(group);
     if (order === undefined) batches.set(group, { point, numbers: [number], record });
     else order.numbers.push(number);
@@ -208,7 +210,7 @@ export async function keepTraces(run: ExperimentRunOptions, wanted: readonly num
   if (experiment.engine !== 'simulation') return;
   await runTrialPool(
     { experiment, folder },
-    toBatches(keys, true),
+    toBatches(experiment, keys, true),
     threads,
     (recorded) => {
       for (const result of recorded) results.setTrace(result, result.trace);

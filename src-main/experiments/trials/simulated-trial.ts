@@ -7,22 +7,21 @@ import path from 'node:path';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
-import { SimulatedEventSpoolWriter } from '../../simulation/spools.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
-import { TraceRecording } from '../../trace/recorder/recording.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { computeGroupMeasures } from '../measures/group-measures.ts';
 import { listStoredValues, requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
-import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
-import { recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
+import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
 import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
 import {
   createTrialHeader,
   getTrialGridPoint,
-  getTrialSeed,
+  needsEvaluation,
+  planTrial,
+  toTrialResult,
   type TrialKey,
   type TrialResult,
 } from './trial.ts';
@@ -39,8 +38,9 @@ export async function runSimulatedTrial(
   key: TrialKey,
   scratch?: string,
 ): Promise<TrialResult> {
-  if (hasGroups(experiment, key) || !requiresTrace(experiment.measures))
-    return performTrial(experiment, key, readingsOf(experiment, key));
+  const point = getTrialGridPoint(experiment, key);
+  const measuresTrace = point.scenario.cluster.groups === undefined && requiresTrace(experiment.measures);
+  if (!measuresTrace && !needsEvaluation(point)) return performTrial(experiment, key);
   const { folder, remove } = createScratchFolder('trial', scratch);
   try {
     return await recordSimulatedTrial(experiment, key, path.join(folder, 'trial.qlab'), folder);
@@ -49,55 +49,38 @@ export async function runSimulatedTrial(
   }
 }
 
-/** Runs a simulated trial and writes its trace. Recording does not change the trial's result. */
+/** Runs a simulated trial and writes the trace that `quorum-lab run` would write. Recording does not change the result. */
 export async function recordSimulatedTrial(
   experiment: Experiment,
   key: TrialKey,
   file: string,
   scratch?: string,
 ): Promise<TrialResult> {
-  const { folder: spoolFolder, remove } = createScratchFolder('trial', scratch);
+  const point = getTrialGridPoint(experiment, key);
+  const collector = new MeasureCollector(experiment.measures, point.options);
+  const { folder, remove } = createScratchFolder('trial', scratch);
   try {
-    if (hasGroups(experiment, key)) return await recordTrialWithGroups(experiment, key, file, spoolFolder);
-    const spools = new SimulatedEventSpoolWriter(spoolFolder);
-    const readings = readingsOf(experiment, key);
-    const result = await performTrial(experiment, key, readings, (event) => spools.take(event));
-    spools.close();
     mkdirSync(path.dirname(file), { recursive: true });
-    const recording = TraceRecording.make(file, spoolFolder, createTrialHeader(experiment, key));
-    await recording.close('complete', result.failure ?? 'the scenario finished');
+    const recorded = await recordSimulatedScenario({
+      ...planTrial(experiment, key),
+      header: createTrialHeader(experiment, key),
+      folder,
+      traceFile: file,
+      onEvent: point.scenario.cluster.groups === undefined ? createFeed(collector) : undefined,
+    });
+    const outcome = needsEvaluation(point) ? await evaluateSimulatedRun(recorded) : recorded.performed;
+    const { groups } = recorded.cluster;
+    if (groups)
+      return toTrialResult(experiment, key, outcome, readGroupMeasures(experiment.measures, groups));
     const trace = openDatabase(file, { readonly: true });
     try {
-      return { ...result, readings: readings.read(trace, result.failure) };
+      return toTrialResult(experiment, key, outcome, collector.read(trace, outcome.failure));
     } finally {
       trace.close();
     }
   } finally {
     remove();
   }
-}
-
-/** Writes the trace that `quorum-lab run` would write with the trial's seed. */
-async function recordTrialWithGroups(
-  experiment: Experiment,
-  key: TrialKey,
-  traceFile: string,
-  folder: string,
-): Promise<TrialResult> {
-  const { scenario, options } = getTrialGridPoint(experiment, key);
-  mkdirSync(path.dirname(traceFile), { recursive: true });
-  const { performed, cluster } = await recordSimulatedScenario({
-    scenario,
-    options,
-    header: createTrialHeader(experiment, key),
-    folder,
-    traceFile,
-  });
-  return toTrialResult(experiment, key, performed, cluster.groups, readingsOf(experiment, key));
-}
-
-function hasGroups(experiment: Experiment, key: TrialKey): boolean {
-  return getTrialGridPoint(experiment, key).scenario.cluster.groups !== undefined;
 }
 
 function readGroupMeasures(ids: readonly string[], groups: MultiGroupSimulation): TrialResult['readings'] {
@@ -110,46 +93,23 @@ function readGroupMeasures(ids: readonly string[], groups: MultiGroupSimulation)
   return Object.fromEntries(Object.entries(all).filter(([id]) => listStoredValues(ids).includes(id)));
 }
 
-function readingsOf(experiment: Experiment, key: TrialKey): MeasureCollector {
-  return new MeasureCollector(experiment.measures, getTrialGridPoint(experiment, key).options);
-}
-
-async function performTrial(
-  experiment: Experiment,
-  key: TrialKey,
-  readings: MeasureCollector,
-  keep?: (event: TraceEvent) => void,
-): Promise<TrialResult> {
-  const point = getTrialGridPoint(experiment, key);
-  const seed = getTrialSeed(experiment.seed, key);
-  const nodes = createInitialNodeIds(point.scenario.cluster.nodes);
-  const { kinds } = readings;
-  const staged = new VirtualTimeScenarioRun({ ...point, nodes, seed }, (event) => {
-    keep?.(event);
-    if (kinds.has(event.kind)) readings.feed(event);
-  });
-  const { performed } = await staged.perform();
-  return toTrialResult(experiment, key, performed, staged.cluster.groups, readings);
-}
-
-function toTrialResult(
-  experiment: Experiment,
-  key: TrialKey,
-  performed: StepsOutcome,
-  groups: MultiGroupSimulation | undefined,
-  readings: MeasureCollector,
-): TrialResult {
-  const unmet = performed.met.flatMap(({ met, text, measured }) => (met ? [] : [`${text}: ${measured}`]));
-  return {
-    ...key,
-    seed: getTrialSeed(experiment.seed, key),
-    readings:
-      groups === undefined
-        ? readings.read(undefined, performed.failure)
-        : readGroupMeasures(experiment.measures, groups),
-    failure: performed.failure,
-    unmet,
-    noise: null,
-    trace: null,
+function createFeed(collector: MeasureCollector): (event: TraceEvent) => void {
+  const { kinds } = collector;
+  return (event) => {
+    if (kinds.has(event.kind)) collector.feed(event);
   };
+}
+
+/** Runs a trial in memory. */
+async function performTrial(experiment: Experiment, key: TrialKey): Promise<TrialResult> {
+  const plan = planTrial(experiment, key);
+  const collector = new MeasureCollector(experiment.measures, plan.options);
+  const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
+  const staged = new VirtualTimeScenarioRun({ ...plan, nodes }, createFeed(collector));
+  const { performed } = await staged.perform();
+  const { groups } = staged.cluster;
+  const readings = groups
+    ? readGroupMeasures(experiment.measures, groups)
+    : collector.read(undefined, performed.failure);
+  return toTrialResult(experiment, key, performed, readings);
 }

@@ -2,7 +2,7 @@
 import { quantile } from '../../runtime/quantile.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts';
-import type { ConfidenceInterval, MeasureStatistics } from '../model/results.ts';
+import type { ConfidenceInterval, MeasureStatistics, TrialChecks } from '../model/results.ts';
 import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
 import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
@@ -17,7 +17,7 @@ import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
 import { findEarliestTrialTimeout, getSortedMeasureValues, summarizeUnanswered } from './values.ts';
 
-export interface GridPointSummary {
+export interface GridPointSummary extends TrialChecks {
   readonly labels: Readonly<Record<string, ParameterLabel>>;
   /** The number of trials that produced a value for the primary measure. */
   readonly trials: number;
@@ -111,12 +111,31 @@ export function summarizeGridPoint(
     censoredAt: known(allSeenTo),
     failed: without.length,
     failure: without[0]?.failure ?? without[0]?.unmet[0] ?? null,
+    ...countChecks(trials),
     figures: Object.fromEntries(figures),
     rates: Object.fromEntries(rates) as Record<string, number>,
     medianNotWithin: isLoose ? rule.medianWithin : null,
     ksDistance: published === undefined ? null : distanceTo(published, values, allSeenTo),
     noise: summarizeNoise(trials),
     traces: trials.flatMap(({ trace }) => trace ?? []),
+  };
+}
+
+function countChecks(trials: readonly TrialResult[]): TrialChecks {
+  const count = (verdict: TrialResult['safety']): number =>
+    trials.filter(({ safety }) => safety === verdict).length;
+  const misses = new Map<string, { firstTrial: number; measured: string; numbers: Set<number> }>();
+  for (const { number, unmet } of trials)
+    for (const stored of unmet) {
+      const [text = '', ...rest] = stored.split(': ');
+      const miss = misses.get(text) ?? { firstTrial: number, measured: rest.join(': '), numbers: new Set() };
+      miss.numbers.add(number);
+      misses.set(text, miss);
+    }
+  return {
+    checked: count('holds') + count('violated'),
+    violated: count('violated'),
+    unmet: [...misses].map(([text, { numbers, ...first }]) => ({ text, trials: numbers.size, ...first })),
   };
 }
 

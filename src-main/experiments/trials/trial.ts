@@ -1,5 +1,9 @@
 import type { MeasuredValue } from '../measures/metric-collector.ts';
+import type { SafetyVerdict, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
+import { appliesToRun, isWholeRunExpectation } from '../../scenarios/language/expectation.ts';
+import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
+import type { ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
@@ -18,8 +22,10 @@ export interface TrialResult extends TrialKey {
   readonly readings: Readonly<Record<string, MeasuredValue>>;
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
-  /** The scenario expectations that were not met. */
+  /** The scenario expectations that were not met, each as `expected: measured`. */
   readonly unmet: readonly string[];
+  /** Absent in older results, whose trials ran without their planted bug and were never checked. */
+  readonly safety?: SafetyVerdict | 'unchecked';
   /** Machine noise during the trial. Null in virtual time. */
   readonly noise: MachineTimingNoise | null;
   /** The path of the trace, relative to the results folder. Null if none was kept. */
@@ -29,7 +35,7 @@ export interface TrialResult extends TrialKey {
 }
 
 /** Returns a trial's seed. It depends on the trial number, but not on the parameter values. */
-export function getTrialSeed(experimentSeed: number, { number }: TrialKey): number {
+function getTrialSeed(experimentSeed: number, { number }: TrialKey): number {
   return experimentSeed + number - 1;
 }
 
@@ -52,18 +58,53 @@ export function getTrialGridPoint({ points, title }: Experiment, { point }: Tria
   return found;
 }
 
+/** True if the scenario has an expectation about the whole run, which needs each trial's trace and disks. */
+export function needsEvaluation(point: ExperimentGridPoint): boolean {
+  return point.scenario.expect.some((one) => isWholeRunExpectation(one) && appliesToRun(one, point));
+}
+
+/** Returns what a trial runs, on either engine and with or without a trace. */
+export function planTrial(
+  experiment: Experiment,
+  key: TrialKey,
+): Pick<ScenarioRunOptions, 'scenario' | 'options' | 'bug'> &
+  Pick<ExperimentGridPoint, 'protocol'> & { seed: number } {
+  const { scenario, options, protocol } = getTrialGridPoint(experiment, key);
+  const { bug } = scenario;
+  return { scenario, options, protocol, seed: getTrialSeed(experiment.seed, key), ...(bug && { bug }) };
+}
+
+/** Converts the outcome of a run, evaluated or not, to the result of a trial without noise or a kept trace. */
+export function toTrialResult(
+  experiment: Experiment,
+  key: TrialKey,
+  outcome: StepsOutcome | ScenarioResult,
+  readings: TrialResult['readings'],
+): TrialResult {
+  const { expectations, safety } =
+    'met' in outcome ? { expectations: outcome.met, safety: undefined } : outcome;
+  return {
+    ...key,
+    seed: getTrialSeed(experiment.seed, key),
+    readings,
+    failure: outcome.failure,
+    unmet: expectations.flatMap(({ met, text, measured }) => (met ? [] : [`${text}: ${measured}`])),
+    safety: safety ?? 'unchecked',
+    noise: null,
+    trace: null,
+  };
+}
+
 /** Builds the run header for a trial's trace. */
 export function createTrialHeader(experiment: Experiment, key: TrialKey): ReturnType<typeof createRunHeader> {
-  const { scenario, text, system, protocol, profile, options, labels } = getTrialGridPoint(experiment, key);
+  const { scenario, text, system, profile, labels } = getTrialGridPoint(experiment, key);
   const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
   return createRunHeader({
+    ...planTrial(experiment, key),
     title: [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120),
-    protocol,
     system,
     profile,
-    options,
     nodes: scenario.cluster.nodes,
-    seed: getTrialSeed(experiment.seed, key),
     scenario: text,
   });
 }

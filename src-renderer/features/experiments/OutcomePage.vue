@@ -4,6 +4,7 @@ import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { usePanel } from '../../stores/panels.ts';
 import { describeExperimentConclusion } from './conclusion.ts';
+import ExpectationsNote from './ExpectationsNote.vue';
 import FailureNote from './FailureNote.vue';
 import { describeGridPoint, formatMeasureAmount } from './grid-points.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
@@ -53,9 +54,10 @@ async function showTrial(point: number, value: number): Promise<void> {
   </p>
   <template v-else-if="store.outcome">
     <p class="min-h-12 max-w-4xl text-[0.9375rem] leading-6" data-testid="conclusion">{{ conclusion }}</p>
+    <ExpectationsNote />
     <FailureNote />
     <p v-if="noise" class="mt-2 border-l-2 border-fault pl-3" role="status">Warning: {{ noise }}.</p>
-    <ResultChart class="mt-2 h-[clamp(20rem,100vh-21.5rem,36rem)]" :as-table="asTable" @choose="showTrial" />
+    <ResultChart class="mt-2 h-[clamp(20rem,100vh-22.5rem,36rem)]" :as-table="asTable" @choose="showTrial" />
     <div class="mb-2 flex flex-wrap items-center gap-x-3">
       <p v-if="slowest" data-testid="slowest-trial">{{ slowest.text }}</p>
       <button

@@ -25,7 +25,7 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   disks:
     'With `memory`, real nodes keep their logs in memory, which suits experiments that inject their own delays. This needs `/dev/shm`, which only Linux has. On other systems the logs stay on the real disk, whose latency affects the results.',
   traces:
-    'The traces to keep: `all`, `none`, or `outliers`. For each configuration, `outliers` keeps the median trial, the two slowest if they are extreme outliers, and one failed trial.',
+    'The traces to keep: `all`, `none`, or `outliers`. For each configuration, `outliers` keeps the median trial, the two slowest if they are extreme outliers, one failed trial, and the first trial with a violation.',
   onlySimulated:
     'Parameter values that apply only to the simulation. Configurations with one of them are skipped on real processes.',
   published:

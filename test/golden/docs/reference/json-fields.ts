@@ -22,6 +22,8 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   elections: 'a list of the elections, each with its phases, `leaderlessMs` and `downtimeMs`',
   leaderless:
     'every period in which no leader could commit, with or without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
+  safety:
+    '`holds`, `violated` or `unknown`; absent unless the scenario expects `noFinding` or `acknowledgedWritesLost`',
   downUnasked: 'nodes that exited unexpectedly: `node`, `atMs`, `how`, `error`; absent if there were none',
   ballots:
     'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',

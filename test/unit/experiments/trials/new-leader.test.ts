@@ -13,7 +13,7 @@ const experiment = parseExperiment(
 version: 1
 title: A node that lags stands
 scenario: lagging-node
-with: { cluster: { protocol: <protocol> } }
+with: { cluster: { protocol: <protocol> }, expect: [{ logsIdentical: true }] }
 grid: { protocol: [raft, paxos] }
 trials: 2
 quantiles: [50]

@@ -1,0 +1,144 @@
+/** Tests that trials run and evaluate their scenario as `run` does, and that the results say what happened. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
+import { runProcessTrial } from '../../../../src-main/experiments/trials/process-trial.ts';
+import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
+import { adaptToStoredTrial } from '../../../../src-main/experiments/results/stored-experiment.ts';
+import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
+import { callCli } from '../../../support/call-cli.ts';
+
+const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-expectations-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const HEAD =
+  'format: quorum-lab/experiment\nversion: 1\ntitle: Study\ntrials: 2\nquantiles: [50]\ntraces: none\n';
+const FIRST = { point: 0, number: 1 };
+const parse = (body: string) => parseExperiment('study.yaml', HEAD + body, null);
+const inFolder = (name: string): string => path.join(folder, name);
+
+function runStudy(body: string, out: string, ...flags: string[]) {
+  writeFileSync(inFolder('study.yaml'), HEAD + body);
+  return callCli('experiment', inFolder('study.yaml'), '--workers', '1', '--out', inFolder(out), ...flags);
+}
+
+function convertToOlderResults(out: string): void {
+  const database = openDatabase(inFolder(`${out}/results.db`));
+  database.exec('ALTER TABLE trial DROP COLUMN safety');
+  database.close();
+}
+
+const UNSAFE = `measures: [leaderChanges]
+scenario:
+  cluster: { nodes: 3, profile: raft-paper }
+  workload: { clients: 2, perSecond: 10 }
+  steps: [{ lyingDisk: all }, { after: 500ms, powerLoss: { node: all, kept: 0 } }, { after: 100ms, heal: all }, { after: 1s, end: run }]
+  expect: [{ acknowledgedWritesLost: 0 }, { noFinding: true }]`;
+
+it('exits with 1 for a violation after a merge and after resuming, and reports older trials as not checked', async () => {
+  for (const index of [1, 2]) await runStudy(UNSAFE, `shard-${index}`, '--shard', `${index}/2`);
+  const merged = await callCli(
+    'experiment',
+    'merge',
+    inFolder('shard-1'),
+    inFolder('shard-2'),
+    '--out',
+    inFolder('unsafe'),
+    '--json',
+  );
+  expect(merged.code).toBe(1);
+  const unmet = ['no acknowledged writes lost', 'no findings'].map((text) => ({
+    text,
+    trials: 2,
+    firstTrial: 1,
+  }));
+  expect(JSON.parse(merged.stdout)).toMatchObject({
+    points: [{ failed: 0, checked: 2, violated: 2, unmet }],
+  });
+
+  convertToOlderResults('unsafe');
+  const resumed = await runStudy(UNSAFE, 'unsafe', '--trials', '3');
+  expect(resumed.code).toBe(1);
+  expect(resumed.stdout).toContain('Safety was violated in 1 of 1 checked trial. Not checked: 2 trials.');
+});
+
+it('counts the other unmet expectations, which do not change the exit code', async () => {
+  const { code, stdout } = await runStudy(
+    `measures: [leaderChanges]
+scenario:
+  cluster: { nodes: 3, profile: raft-paper }
+  steps: [{ put: { key: x, value: a } }, { expect: [{ noLeader: 10ms }] }, { end: run }]
+  expect: [{ leaderChanges: { atLeast: 5 } }, { noFinding: true }]`,
+    'unmet',
+  );
+  expect(code).toBe(0);
+  expect(stdout).toContain('2 of 2 trials did not meet "no node is leader');
+  expect(stdout).toContain('2 of 2 trials did not meet "at least 5 leader changes" (trial 1: 0)');
+  expect(stdout).toContain('No safety violation in 2 checked trials.');
+});
+
+it('plants the bug of the scenario, except in the replay of an older trial', async () => {
+  const experiment = parse(
+    'measures: [leaderChanges]\nscenario: incidents/stale-reads-2014\nwith: { expect: [{ noFinding: true }] }',
+  );
+  const { safety, ...older } = await runSimulatedTrial(experiment, FIRST);
+  expect(safety).toBe('violated');
+  expect((await runSimulatedTrial(adaptToStoredTrial(experiment, older), FIRST)).safety).toBe('holds');
+});
+
+it('runs a bug that needs real disks only on real processes, and checks that trial', async () => {
+  const body = `measures: [leaderChanges]
+scenario:
+  cluster: { nodes: 1, profile: raft-paper }
+  bug: applied-not-atomic
+  steps: [{ put: { key: x, value: a } }, { end: run }]
+  expect: [{ acknowledgedWritesLost: 0 }]`;
+  expect(await runStudy(body, 'refused')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('needs real disks'),
+  });
+  const { safety, trace } = await runProcessTrial(parse(body), FIRST, folder, undefined);
+  const database = openDatabase(inFolder(trace ?? ''), { readonly: true });
+  const bug = database.prepare("SELECT options ->> 'bug' FROM run").pluck().get();
+  database.close();
+  expect([safety, bug]).toEqual(['holds', 'applied-not-atomic']);
+});
+
+it('checks a trial with many groups, and counts its unanswered writes', async () => {
+  const trial = await runSimulatedTrial(
+    parse(`measures: [writeLatency]
+scenario:
+  cluster: { nodes: 3, groups: 3, profile: raft-paper }
+  workload: { clients: 8, perSecond: 10 }
+  patience: 200ms
+  steps: [{ after: 1s, kill: n1 }, { kill: n2 }, { after: 1s, end: run }]
+  expect: [{ noFinding: true }, { unavailableShare: { atMost: 0% } }]`),
+    FIRST,
+  );
+  expect(trial).toMatchObject({ safety: 'holds', unmet: [expect.stringContaining('ranges unavailable')] });
+  expect(trial.readings['unansweredShare']).toBeCloseTo(0.5, 1);
+});
+
+it('shows an outage in the throughput and beside a latency, and adds no trials to older throughputs', async () => {
+  const body = `measures: [commitLatencyP99, throughput]
+scenario:
+  cluster: { nodes: 3, profile: etcd }
+  workload: { clients: 40, perSecond: 10 }
+  patience: 1s
+  steps: [{ after: 1s, pause: followers, for: 10s }, { at: 22s, end: run }]`;
+  const { stdout } = await runStudy(body, 'outage', '--figure', inFolder('outage.svg'));
+  // About 110 of 210 writes succeed in 21 s.
+  expect(stdout).toMatch(/throughput.*\n.*\n +2 +5\.[0-2] /);
+  expect(stdout).toMatch(/unanswered writes\n.* 4[7-9]\.\d%/);
+  expect(stdout).toContain('The trials were not checked for safety.');
+  expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes\r\n.*,0\.4[7-9]/);
+  expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
+
+  convertToOlderResults('outage');
+  expect(await runStudy(body, 'outage')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('an earlier version'),
+  });
+});
