@@ -29,26 +29,33 @@ function checkGroup({ group, observer: { checker, calls } }: ObservedGroup): Gro
     ),
   );
   const disks = [...group.replicas.values()].map(readSimulatedDisk);
-  const audit = { isWhole: true, lost: listWritesWithoutQuorum(calls, disks) };
+  const trustsSnapshots = rules.some(
+    ({ id, verdict }) => id === 'state-machine-safety' && verdict === 'holds',
+  );
+  const audit = { isWhole: true, lost: listWritesWithoutQuorum(calls, disks, trustsSnapshots) };
   const info = { ...WHOLE_RUN, durationNs: group.journal.recordedNs };
   const verdict = addDiskFindings(combineRuleVerdicts(rules, info), audit, info);
   return { verdict, losses: countWriteLosses(audit, verdict, info) };
 }
 
 /**
- * Lists the acknowledged writes that no majority of the disks holds. Unlike the audit of a trace, this trusts a
- * disk that has compacted the write. The rule on state machine safety has compared what that node applied.
+ * Lists the acknowledged writes that no majority of the disks holds. Without a trace, a compacted write is known
+ * to be in a snapshot only if all nodes applied the same entries.
  */
 function listWritesWithoutQuorum(
   calls: readonly ObservedCall[],
   disks: readonly AuditedDisk[],
+  trustsSnapshots: boolean,
 ): NonNullable<RunAudit['lost']> {
   return calls.flatMap(({ id, isWrite, outcome, index }) => {
     if (!isWrite || outcome !== 'ok') return [];
     const holders = disks.filter(
-      (disk) => index !== null && (index <= disk.compacted || disk.operationAt(index) === id),
+      (disk) =>
+        index !== null && (index <= disk.compacted ? trustsSnapshots : disk.operationAt(index) === id),
     ).length;
-    return holders > disks.length / 2 ? [] : { operation: id, index, holders };
+    if (holders > disks.length / 2) return [];
+    const isUncertain = !trustsSnapshots && disks.some(({ compacted }) => (index ?? Infinity) <= compacted);
+    return { operation: id, index, holders, ...(isUncertain && { isUncertain }) };
   });
 }
 

@@ -10,6 +10,7 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 4, is: /^paxos, .* 0 violations$/ },
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
   { kind: 'groups', seed: 3, is: / \d+ lost writes/ },
+  { kind: 'groups', seed: 21, is: / \d+ lost writes/ },
   { kind: 'process', seed: 6, is: /^raft, .* 0 violations/ },
   { kind: 'etcd', seed: 2, is: /^raft, .* 0 violations/ },
   { kind: 'logs', seed: 1, is: /^raft, / },
