@@ -21,6 +21,10 @@ CREATE TEMP VIEW caused AS SELECT source, incarnation, seq, at_ns, kind,
   CAST(substr(cause, length(rtrim(cause, '0123456789')) + 1) AS INTEGER) AS by_seq
 FROM event;
 
+-- unavailable
+SELECT (SELECT total(min(coalesce(to_ns, end_ns), end_ns) - from_ns) / 1e6 FROM outage WHERE from_ns < end_ns) AS unavailable FROM trial_time
+WHERE EXISTS (SELECT 1 FROM election WHERE elected_ns <= end_ns) OR EXISTS (SELECT 1 FROM operation WHERE completed_ns <= end_ns AND outcome = 'ok');
+
 -- leaderless
 SELECT (to_ns - lost_ns) / 1e6 AS leaderless, (end_ns - lost_ns) / 1e6 AS leaderlessAtLeast FROM decisive, trial_time;
 

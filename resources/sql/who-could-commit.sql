@@ -153,6 +153,48 @@ UPDATE loss SET since_ns = coalesce((
   SELECT min(f.at_ns) FROM change f WHERE f.kind = 'fault-started' AND f.at_ns BETWEEN w.from_ns AND w.from_ns + w.heartbeat_ns
 ), w.from_ns) FROM waiting w WHERE w.pos = loss.pos AND w.at_ns - w.from_ns > w.heartbeat_ns;
 
+-- If such a leader had not heard from a quorum for 1.4 heartbeat intervals, it was lost at its last contact at the latest,
+-- or with a fault that began within one interval of it. The loss of a leader that slept dates from the last fault on that
+-- leader or on its links to half of the nodes.
+WITH deposed AS MATERIALIZED (
+  SELECT l.*, o.elected_ns, o.term, (SELECT options ->> '$.heartbeatMs' FROM run) * 1e6 AS heartbeat_ns,
+    (SELECT value FROM known WHERE what = 'configuration' AND subject = l.leader AND pos <= l.pos ORDER BY pos DESC LIMIT 1) AS configuration
+  FROM loss l JOIN change c ON c.pos = l.pos
+  JOIN office o ON o.pos = (SELECT pos FROM office WHERE leader = l.leader AND elected_ns <= l.at_ns ORDER BY elected_ns DESC, pos DESC LIMIT 1)
+  WHERE c.kind IN ('role', 'term')
+),
+seen AS MATERIALIZED ( -- the latest reply of each follower, and the leader's latest event of each other kind
+  SELECT d.pos, e.kind, iif(e.kind = 'deliver', e.body ->> '$.from', NULL) AS follower, max(e.at_ns) AS at_ns
+  FROM deposed d CROSS JOIN event e INDEXED BY event_by_kind
+  WHERE e.kind IN ('deliver', 'commit', 'transfer', 'sleep', 'wake') AND e.at_ns BETWEEN d.elected_ns AND d.at_ns AND e.source = d.leader
+    AND (SELECT (e.at_ns, e.source, e.seq) < (x.at_ns, x.source, x.seq) FROM change x WHERE x.pos = d.pos)
+    AND (e.kind <> 'deliver' OR (e.body ->> '$.term' = d.term AND e.body ->> '$.type' IN ('AppendEntriesReply', 'Accepted', 'HeartbeatReply')))
+    AND (e.kind <> 'transfer' OR e.body ->> '$.stage' = 'timeout-now')
+  GROUP BY 1, 2, 3
+),
+contact AS MATERIALIZED (
+  SELECT d.pos, d.at_ns, heartbeat_ns,
+    (SELECT iif(kind = 'sleep', 9e15, at_ns) FROM seen s WHERE s.pos = d.pos AND kind IN ('sleep', 'wake') ORDER BY at_ns DESC LIMIT 1) AS woke_ns,
+    max(able_ns, (SELECT coalesce(max(at_ns), 0) FROM seen s WHERE s.pos = d.pos AND kind IN ('commit', 'transfer')), (
+      SELECT max(r.at_ns) FROM seen r WHERE r.pos = d.pos AND r.kind = 'deliver' AND NOT EXISTS (
+        SELECT 1 FROM (SELECT coalesce(configuration ->> '$.voters', (SELECT nodes FROM run)) AS half UNION ALL SELECT configuration ->> '$.outgoing')
+        WHERE json_array_length(half) > 0 AND coalesce(nullif((SELECT options ->> '$.quorums.accept' FROM run), 0), json_array_length(half) / 2 + 1) > (
+          SELECT count(*) FROM json_each(half) AS v
+          WHERE v.value = d.leader OR EXISTS (SELECT 1 FROM seen s WHERE s.pos = d.pos AND s.follower = v.value AND s.at_ns >= r.at_ns)
+        )
+      )
+    )) AS from_ns
+  FROM deposed d
+)
+UPDATE loss SET since_ns = min(since_ns, (
+  SELECT iif(c.woke_ns > c.from_ns, coalesce(max(f.at_ns), c.at_ns), coalesce(min(f.at_ns) FILTER (WHERE f.at_ns <= c.from_ns + c.heartbeat_ns), c.from_ns))
+  FROM change f WHERE f.kind = 'fault-started' AND f.at_ns BETWEEN c.from_ns AND c.at_ns AND (coalesce(c.woke_ns, 0) <= c.from_ns OR (
+    SELECT max(t.value = loss.leader) OR 2 * count(DISTINCT n.value) >= (SELECT json_array_length(nodes) FROM run)
+    FROM json_each(f.body, '$.targets') t LEFT JOIN json_each((SELECT nodes FROM run)) n
+      ON t.value IN (loss.leader || '>' || n.value, n.value || '>' || loss.leader)
+  ))
+)) FROM contact c WHERE c.pos = loss.pos AND c.at_ns - c.from_ns > 1.4 * c.heartbeat_ns;
+
 -- Commits after a loss, caused by replies already in flight. They count until a node resumes, a fault ends or
 -- a message is released.
 CREATE TEMP TABLE late AS

@@ -101,8 +101,8 @@ function renderIncident(incident: Incident, { info, closeUps, worst }: ReportDat
     sourceLines.map((source) => `${source.file}:${source.line}: ${source.text}`),
   );
   const blocks = [
-    ...listCauses(incident).flatMap((one, at) => [
-      ...labelled(at === 0 ? 'Cause' : 'Another cause', formatCause(one)),
+    ...listCauses(incident).flatMap((one) => [
+      ...labelled(one.label, formatCause(one)),
       ...timed(one.evidence.map(({ time, nodes, text }) => `${[time, ...nodes].join(', ')}: ${text}`)),
       ...labelled('What to check', one.check),
     ]),

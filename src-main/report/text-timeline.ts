@@ -38,7 +38,7 @@ export function renderTextTimeline(picture: LanePicture, info: TraceInfo): strin
   const rows = [
     ...optional('incident', numbers),
     ...optional(
-      'no leader',
+      'outage',
       draw(picture.outages, () => '!'),
     ),
     ...picture.nodes.flatMap((node): [string, string][] => [

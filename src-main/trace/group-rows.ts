@@ -28,13 +28,20 @@ function insertGroupOverview(database: SqliteDatabase, overview: GroupOverview):
   );
   for (const { id, startKey, members, violations } of overview.groups)
     addGroup.run(id, startKey, JSON.stringify(members), violations);
-  const addChange = database.prepare(
-    'INSERT INTO group_change (group_id, at_ns, leader, asleep) VALUES (?, ?, ?, ?)',
-  );
-  for (const { group, atNs, leader, isAsleep } of overview.changes)
-    addChange.run(group, atNs, leader, Number(isAsleep));
+  replaceGroupChanges(database, overview.changes);
+  if (overview.countsStalls)
+    database.exec("INSERT INTO coverage (aspect, extent) VALUES ('rangeStalls', 'full')");
   const addNodeChange = database.prepare(
     'INSERT INTO group_node_change (node, at_ns, status) VALUES (?, ?, ?)',
   );
   for (const { node, atNs, status } of overview.nodeChanges) addNodeChange.run(node, atNs, status);
+}
+
+export function replaceGroupChanges(database: SqliteDatabase, changes: GroupOverview['changes']): void {
+  database.exec('DELETE FROM group_change');
+  const addChange = database.prepare(
+    'INSERT INTO group_change (group_id, at_ns, leader, asleep) VALUES (?, ?, ?, ?)',
+  );
+  for (const { group, atNs, leader, isAsleep } of changes)
+    addChange.run(group, atNs, leader, Number(isAsleep));
 }

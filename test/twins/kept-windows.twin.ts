@@ -64,7 +64,7 @@ export const keptWindows: Twin = {
       'the whole trace and its windows',
       run.traceFile,
       file,
-      ['election', 'leaderless', 'lane', 'fault'],
+      ['election', 'leaderless', 'outage', 'lane', 'fault'],
       comparisons,
     );
     comparisons.equal('verdicts', await readVerdicts(run.traceFile), await readVerdicts(file));

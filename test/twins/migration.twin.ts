@@ -25,7 +25,8 @@ function writeEarlierVersion(traceFile: string, file: string, version: number, p
     const listColumns = (schema: string, table: string): string[] =>
       database.prepare('SELECT name FROM pragma_table_info(?, ?)').pluck().all(table, schema) as string[];
     const computed = [
-      ...(version < 7 ? ['election', 'leaderless'] : []),
+      'election',
+      'leaderless',
       ...(version === 1 ? ['density'] : []),
       ...(version === 4 && protocol === 'paxos' ? ['entry'] : []),
     ];

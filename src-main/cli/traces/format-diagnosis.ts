@@ -4,11 +4,12 @@ import {
   formatCause,
   formatCell,
   sortWorstFirst,
+  getColumnHeadings,
+  listCauses,
 } from '../../explain/summary-layout/incident-table.ts';
 import { describeOtherRangeProblems } from '../../explain/ranges/describe-ranges.ts';
 import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
 import { pluralize } from '../../text/words.ts';
-import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { escapeToOneLine } from '../output.ts';
 import { wrapLines } from '../wrap-lines.ts';
@@ -19,7 +20,7 @@ const TABLE_LINES_MAX = 15;
 /** No real headline or outcome is this long. */
 const OPENING_LINES_MAX = 8;
 const PARAGRAPH_LINES_MAX = 3;
-const CELL_LINES_MAX = 3;
+const CELL_LINES_MAX = 4;
 const WHY_COLUMNS_MAX = 32;
 const MEMBERS_COLUMNS_MAX = 24;
 const GAP = '  ';
@@ -44,10 +45,10 @@ export function formatDiagnosis(summary: IncidentSummary, info: TraceInfo, notes
     // Incidents with the same cause have much the same evidence.
     const explained = new Set<string>();
     for (const incident of shown) {
-      const title = incident.causes[0]?.title ?? '';
+      const { title } = incident.why;
       const details = formatDetails(incident);
       const used = [...blocks, details, closing].reduce((sum, { length }) => sum + length + 1, -1);
-      if (explained.has(title) || used > LINES) continue;
+      if (explained.has(title) || used > LINES || details.length === 0) continue;
       explained.add(title);
       blocks.push(details);
     }
@@ -71,13 +72,14 @@ function formatTable(
 ): { lines: string[]; shown: Incident[] } {
   for (let length = Math.min(worstFirst.length, TABLE_LINES_MAX); ; length--) {
     const shown = worstFirst.slice(0, length);
-    const hasOutage = shown.some(({ row }) => row.noLeader !== '');
-    const when = hasServerClocks(info.coverage) ? 'When (UTC)' : 'When';
+    const { when, outage, what, why } = getColumnHeadings(shown, info);
+    const hasOutage = shown.some((incident) => incident.outage !== null);
+    const hasWhy = shown.some((incident) => !incident.why.isRepetition);
     const rows = shown
       .toSorted((a, b) => a.number - b.number)
-      .map((one) => [`${one.number}`, one.row.when, one.row.noLeader, one.row.what, formatCell(one, 'why')]);
+      .map((one) => [`${one.number}`, one.row.when, one.row.outage, one.row.what, formatCell(one, 'why')]);
     const lines = formatColumns(
-      [['#', when, hasOutage ? 'No leader' : '', 'What happened', 'Why'], ...rows],
+      [['#', when, hasOutage ? outage : '', what, hasWhy ? why : ''], ...rows],
       [6, 20, 20, Infinity, WHY_COLUMNS_MAX],
     );
     if (count > length)
@@ -86,25 +88,26 @@ function formatTable(
   }
 }
 
-function formatDetails({ number, causes: [first, ...others] }: Incident): string[] {
-  if (first === undefined) return [];
-  const evidence = first.evidence.map(({ time, nodes, text }) => [
-    ' ',
-    dropTimeZone(time),
-    nodes.join(', '),
-    text,
-  ]);
+/** Returns nothing for an injected fault whose row already says everything. */
+function formatDetails(incident: Incident): string[] {
+  const { number, why } = incident;
+  const causes = listCauses(incident);
+  if (why.isRepetition && causes.every(({ injected }) => injected.length > 0)) return [];
   const indent = (text: string): string[] =>
     wrapLines(text, COLUMNS - 3, PARAGRAPH_LINES_MAX).map((line) => ` ${GAP}${line}`);
+  const evidence = causes
+    .filter(({ role }) => role !== 'alternative')
+    .flatMap((cause, index) => (index === 0 ? cause.evidence : cause.evidence.slice(0, 1)))
+    .sort((a, b) => a.atNs - b.atNs)
+    .map(({ time, nodes, text }) => [' ', dropTimeZone(time), nodes.join(', '), text]);
+  const roles = causes.map((cause) => `${cause.label}: ${formatCause(cause)}.`);
+  const advised = incident.causes.find(({ injected }) => injected.length === 0);
+  const isUnknown = why.certainty === 'unknown' && causes[0]?.node === null;
   return [
-    ...wrapLines(
-      `Incident ${number}: ${formatCause(first).replace(/^Unknown/, 'cause unknown')}`,
-      COLUMNS,
-      1,
-    ),
+    ...wrapLines(`Incident ${number}: ${isUnknown ? 'cause unknown' : formatCause(why)}`, COLUMNS, 1),
     ...formatColumns(evidence, [1, 24, MEMBERS_COLUMNS_MAX, Infinity]),
-    ...(others.length > 0 ? indent(`Other causes: ${others.map(formatCause).join('; ')}.`) : []),
-    ...indent(`What to check: ${first.check}`),
+    ...(causes.some(({ role }) => role !== 'began') ? indent(roles.join(' ')) : []),
+    ...(advised ? indent(`What to check: ${advised.check}`) : []),
   ];
 }
 

@@ -3,6 +3,8 @@
  * manual.
  */
 const ONE_GROUP_DEFINITIONS = {
+  unavailable:
+    'the total time in [outages](outages.md) from the first election until the end of the trial. 0 is a result. With many groups, it is the time in which any range had an outage',
   leaderless: 'the time from when a leader could last commit until the next commit by any node',
   election:
     'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`',
@@ -73,7 +75,7 @@ const ONE_GROUP_DEFINITIONS = {
 
 /** The measures of a cluster with many Raft groups. */
 const GROUP_DEFINITIONS = {
-  unavailableShare: 'the largest share of the ranges that had no leader that could commit at the same time',
+  unavailableShare: 'the largest share of the ranges that had an outage at the same time',
   affectedRanges: 'the number of ranges with at least one outage',
   medianRecovery: 'the median length of the outages of the ranges. A trial without an outage has no value',
   lastRecovery:

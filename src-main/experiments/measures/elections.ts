@@ -12,6 +12,7 @@ import {
 } from '../../trace/model/elections/elections.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { QuorumSizes } from '../../trace/model/elections/quorums.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 
@@ -51,9 +52,15 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     else candidates.nodes.add(source);
   }
 
-  read(endNs: Nanoseconds): Record<keyof typeof NOTHING | 'leaderChanges', MeasuredValue> {
+  read(endNs: Nanoseconds): Record<keyof typeof NOTHING | 'leaderChanges' | 'unavailable', MeasuredValue> {
     const elections = this.#detector.elections().length;
-    return { ...this.#readFailover(endNs), leaderChanges: elections === 0 ? null : elections - 1 };
+    return {
+      ...this.#readFailover(endNs),
+      leaderChanges: elections === 0 ? null : elections - 1,
+      unavailable: this.#detector.hasStarted
+        ? sumDurationsNs(this.#detector.outages(endNs), endNs) / 1e6
+        : null,
+    };
   }
 
   /**

@@ -17,6 +17,7 @@ const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, late
 const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_COVERAGE_REQUIREMENTS;
 
 const EVIDENCE: Readonly<Record<OneGroupMeasureId | typeof UNANSWERED_SHARE, MeasureCoverageRequirements>> = {
+  unavailable: { all: ['clients', 'faults'], timed: true },
   leaderless,
   election: detection,
   detection,

@@ -3,14 +3,15 @@ import { quantile } from '../../runtime/quantile.ts';
 import type { GroupMeasures } from '../../simulation/groups/summarize-groups.ts';
 import { computeGroupOutages } from '../../trace/model/group-outages.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { GroupMeasureId } from './definitions.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 
 export function computeGroupMeasures(
   overview: GroupOverview,
   { messages, writeLatencyMs }: Pick<GroupMeasures, 'messages' | 'writeLatencyMs'>,
-): Record<GroupMeasureId, MeasuredValue> {
-  const { outages, unavailableShareMax, affected } = computeGroupOutages(overview);
+): Record<GroupMeasureId | 'unavailable', MeasuredValue> {
+  const { outages, steps, unavailableShareMax, affected } = computeGroupOutages(overview);
   const shortest = Float64Array.from(outages, ({ durationNs }) => durationNs / 1e6).sort();
   const longest = Float64Array.from(outages, ({ toNs, durationNs }) =>
     toNs === null ? Infinity : durationNs / 1e6,
@@ -21,7 +22,11 @@ export function computeGroupMeasures(
     const atLeast = quantile(shortest, share);
     return atLeast === quantile(longest, share) ? atLeast : { atLeast };
   };
+  const withOutage = steps.flatMap(({ atNs, count }, index) =>
+    count > 0 ? { fromNs: atNs, toNs: steps[index + 1]?.atNs ?? null } : [],
+  );
   return {
+    unavailable: sumDurationsNs(withOutage, overview.endNs) / 1e6,
     unavailableShare: 100 * unavailableShareMax,
     affectedRanges: affected,
     medianRecovery: recovery(0.5),

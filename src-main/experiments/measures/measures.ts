@@ -39,6 +39,8 @@ interface MeasureDefinition {
   readonly missing: (scenario: Scenario) => string | undefined;
   /** Set if the measure describes a cluster with many Raft groups. The other measures describe one group. */
   readonly needsGroups?: true;
+  /** Set if a measure of one group is also defined for many. */
+  readonly allowsGroups?: true;
   /** Set if the measure requires a protocol that elects a leader. */
   readonly needsLeader?: true;
   /** Set if a trial with a failed step has no value, because a count of 0 would claim that the steps did no harm. */
@@ -60,6 +62,15 @@ const needsCommands = (scenario: Scenario): string | undefined =>
   checkScenarioHasMultipleNodes(scenario) ?? checkScenarioHasOperations(scenario);
 
 const ALL: readonly MeasureDefinition[] = [
+  {
+    id: 'unavailable',
+    title: 'Total time in outages',
+    unit: 'ms',
+    gauge: FailoverMetricsCollector,
+    missing: () => undefined,
+    needsAllSteps: true,
+    allowsGroups: true,
+  },
   { id: 'leaderless', title: 'Leaderless time', unit: 'ms', ...ELECTIONS },
   { id: 'election', title: 'Time to elect a new leader', unit: 'ms', ...ELECTIONS },
   { id: 'detection', title: 'Time to detect the lost leader', unit: 'ms', ...ELECTIONS },
@@ -231,7 +242,8 @@ export const MEASURES_BY_ID: ReadonlyMap<string, MeasureDefinition> = new Map(
 export function explainMissingMeasure(id: string, scenario: Scenario): string | undefined {
   const measure = MEASURES_BY_ID.get(id);
   const hasGroups = scenario.cluster.groups !== undefined;
-  if (hasGroups === (measure?.needsGroups === true)) return measure?.missing(scenario);
+  if (measure?.allowsGroups || hasGroups === (measure?.needsGroups === true))
+    return measure?.missing(scenario);
   return hasGroups
     ? `it would describe only one of the groups; use ${GROUP_MEASURES.map((one) => one.id).join(', ')}`
     : 'it needs many Raft groups; add "groups: 100" to the cluster';

@@ -41,6 +41,8 @@ FROM event;`;
  * each row.
  */
 export const MEASURE_QUERIES: readonly string[] = [
+  `SELECT (SELECT total(min(coalesce(to_ns, end_ns), end_ns) - from_ns) / 1e6 FROM outage WHERE from_ns < end_ns) AS unavailable FROM trial_time
+WHERE EXISTS (SELECT 1 FROM election WHERE elected_ns <= end_ns) OR EXISTS (SELECT 1 FROM operation WHERE completed_ns <= end_ns AND outcome = 'ok')`,
   `SELECT (to_ns - lost_ns) / 1e6 AS leaderless, (end_ns - lost_ns) / 1e6 AS leaderlessAtLeast FROM decisive, trial_time`,
   `SELECT nullif(count(*), 0) - 1 AS leaderChanges FROM election, trial_time WHERE elected_ns <= end_ns`,
   `SELECT detection_ms + campaign_ms AS election, detection_ms AS detection, campaign_ms AS campaign,

@@ -71,7 +71,12 @@ export async function recordSimulatedTrial(
     const outcome = needsEvaluation(point) ? await evaluateSimulatedRun(recorded) : recorded.performed;
     const { groups } = recorded.cluster;
     if (groups)
-      return toTrialResult(experiment, key, outcome, readGroupMeasures(experiment.measures, groups));
+      return toTrialResult(
+        experiment,
+        key,
+        outcome,
+        readGroupMeasures(experiment.measures, groups, outcome.failure),
+      );
     const trace = openDatabase(file, { readonly: true });
     try {
       return toTrialResult(experiment, key, outcome, collector.read(trace, outcome.failure));
@@ -83,11 +88,17 @@ export async function recordSimulatedTrial(
   }
 }
 
-function readGroupMeasures(ids: readonly string[], groups: MultiGroupSimulation): TrialResult['readings'] {
+function readGroupMeasures(
+  ids: readonly string[],
+  groups: MultiGroupSimulation,
+  failure: string | null,
+): TrialResult['readings'] {
   const writes = groups.groups.flatMap(({ observer }) => observer.calls).filter(({ isWrite }) => isWrite);
   const unanswered = writes.filter(({ isAnswered }) => !isAnswered);
   const all = {
     ...computeGroupMeasures(groups.getOverview(0), summarizeGroups(groups)),
+    // A total of 0 would claim that steps which never ran did no harm.
+    ...(failure !== null && { unavailable: null }),
     [UNANSWERED_SHARE]: writes.length === 0 ? null : unanswered.length / writes.length,
   };
   return Object.fromEntries(Object.entries(all).filter(([id]) => listStoredValues(ids).includes(id)));
@@ -109,7 +120,7 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
   const { performed } = await staged.perform();
   const { groups } = staged.cluster;
   const readings = groups
-    ? readGroupMeasures(experiment.measures, groups)
+    ? readGroupMeasures(experiment.measures, groups, performed.failure)
     : collector.read(undefined, performed.failure);
   return toTrialResult(experiment, key, performed, readings);
 }

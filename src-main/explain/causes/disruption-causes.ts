@@ -1,81 +1,124 @@
 /** Finds in server logs a member that raised its term while it was away, and deposed a healthy leader. */
-import type { NodeId } from '../../api/index.ts';
+import type { NodeId, TraceEvent } from '../../api/index.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LeaderLoss } from './leader-loss.ts';
 import { selectLinkWarnings } from './link-causes.ts';
-import { SECOND, type LogEvidence, type Warning } from './log-evidence.ts';
-import { observe, type Suspect } from './suspect.ts';
+import type { LogEvidence, Warning, EventOf } from './log-evidence.ts';
+import { observe, type Suspect, type Observation } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 
-const AWAY_NS_MAX = 60 * SECOND;
-/** A leader that was replaced hears from its successor within this time of the first message that it receives. */
-const HEARS_WITHIN_NS = SECOND / 4;
+/** A higher term that deposed the leader, with the elections that raised it. */
+interface Deposition {
+  /** The member that sent the term, if the logs show it. */
+  readonly node: NodeId | null;
+  readonly atNs: number;
+  /** The member can have been away since this time. */
+  readonly sinceNs: number;
+  readonly message: Warning | undefined;
+  readonly candidacies: readonly EventOf<'role'>[];
+}
 
 /**
  * Returns the member as the first cause, and then the reason for its absence. A leader that was replaced receives
  * a higher term too, so the logs must show that this term had no leader.
  */
 export function explainDisruption(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
-  const { leader, lastNs, electedNs, stepDown, next } = loss;
-  const [message] = logs.warnings(['higher-term'], lastNs - SECOND, lastNs + SECOND, leader);
+  const deposition = findDeposition(logs, loss);
+  if (!deposition || hasSuccessor(logs, loss, deposition) || hasLostOthers(logs, loss, deposition)) return [];
+  const { node, sinceNs, atNs, candidacies } = deposition;
+  const absence = findAbsence(logs, loss.leader, node, sinceNs, atNs);
+  if (candidacies.length + absence.length === 0 && !isTermUnled(logs, loss, deposition)) return [];
+  const observations = [
+    ...describeCandidacies(candidacies, loss.leader),
+    ...describeWarnings(absence),
+    ...describeStepDown(loss, deposition),
+  ];
+  return [
+    { kind: 'disruptive-member', node, certainty: 'likely', observations },
+    ...explainAbsence(logs, deposition, absence),
+  ];
+}
+
+function findDeposition(logs: LogEvidence, loss: LeaderLoss): Deposition | undefined {
+  const { leader, lastNs, electedNs, stepDown } = loss;
+  const [message] = logs.warnings(
+    ['higher-term'],
+    lastNs - WINDOW_NS.clockError,
+    lastNs + WINDOW_NS.clockError,
+    leader,
+  );
   const atNs = stepDown?.atNs ?? message?.fromNs;
-  // A leader that is deposed at once won a stale term. That is the end of an outage, not a disruption.
-  if (atNs === undefined || loss.hasLostQuorum || atNs - electedNs < SECOND / 4) return [];
-  const sinceNs = Math.max(electedNs, atNs - AWAY_NS_MAX);
+  if (atNs === undefined || loss.hasLostQuorum || atNs - electedNs < WINDOW_NS.staleWin) return undefined;
+  const sinceNs = Math.max(electedNs, atNs - WINDOW_NS.loaded);
   const candidacies = logs.events('role', sinceNs, atNs).filter(({ to }) => to === 'candidate');
   const [first] = candidacies;
   // Without the message, the step-down must be into a later term than that of the member's first attempt.
-  if (message === undefined && (first === undefined || (stepDown?.term ?? 0) <= first.term)) return [];
-  const node = message?.peer ?? first?.source ?? null;
-  const hasSuccessor =
-    (next !== undefined && next.electedNs <= atNs + SECOND / 10) ||
-    logs.events('leader', atNs, atNs + HEARS_WITHIN_NS, leader).some((one) => one.leader !== null);
-  const wasAlone = logs
-    .warnings(['peer-silent'], atNs - SECOND, atNs, leader)
-    .some(({ peer = node, worstNs }) => peer !== node && worstNs !== undefined);
-  if (hasSuccessor || wasAlone || candidacies.some(({ source }) => source !== node)) return [];
+  if (message === undefined && (first === undefined || (stepDown?.term ?? 0) <= first.term)) return undefined;
+  return { node: message?.peer ?? first?.source ?? null, atNs, sinceNs, message, candidacies };
+}
 
-  const absence = findAbsence(logs, leader, node, sinceNs, atNs);
-  const isElectedLater = next !== undefined && next.firstCandidacyNs >= atNs - SECOND / 10;
-  const hasSkippedTerms =
+function hasSuccessor(logs: LogEvidence, { leader, next }: LeaderLoss, { atNs }: Deposition): boolean {
+  return (
+    (next !== undefined && next.electedNs <= atNs + WINDOW_NS.reaction) ||
     logs
-      .events('term', atNs - HEARS_WITHIN_NS, atNs, leader)
-      .some(({ from, to }) => from > 0 && to > from + 1) &&
-    logs.hasLogged(leader, atNs + HEARS_WITHIN_NS, Infinity);
-  if (first === undefined && absence.length === 0 && !isElectedLater && !hasSkippedTerms) return [];
+      .events('leader', atNs, atNs + WINDOW_NS.hearsSuccessor, leader)
+      .some((event) => event.leader !== null)
+  );
+}
 
-  const elections = candidacies.length > 1 ? `${candidacies.length} elections` : 'an election';
-  const observations = [
-    ...(first
-      ? [
-          {
-            ...observe(first, `It started ${elections} while ${leader} was still the leader.`),
-            events: candidacies,
-          },
-        ]
-      : []),
-    ...describeWarnings(absence),
-    ...(message
-      ? describeWarnings([message])
-      : stepDown
-        ? [observe(stepDown, `It stepped down into term ${stepDown.term}.`)]
-        : []),
-  ];
-  // The member raised its term, and the leader kept its quorum, so both were running.
+/** True if the leader had lost contact with another follower too, so that it was not healthy. */
+function hasLostOthers(
+  logs: LogEvidence,
+  { leader }: LeaderLoss,
+  { node, atNs, candidacies }: Deposition,
+): boolean {
+  return (
+    candidacies.some(({ source }) => source !== node) ||
+    logs
+      .warnings(['peer-silent'], atNs - WINDOW_NS.clockError, atNs, leader)
+      .some(({ peer = node, worstNs }) => peer !== node && worstNs !== undefined)
+  );
+}
+
+/** True if the next election began only afterwards, or the leader skipped terms and heard of no successor. */
+function isTermUnled(logs: LogEvidence, { leader, next }: LeaderLoss, { atNs }: Deposition): boolean {
+  if (next !== undefined && next.firstCandidacyNs >= atNs - WINDOW_NS.reaction) return true;
+  return (
+    logs
+      .events('term', atNs - WINDOW_NS.hearsSuccessor, atNs, leader)
+      .some(({ from, to }) => from > 0 && to > from + 1) &&
+    logs.hasLogged(leader, atNs + WINDOW_NS.hearsSuccessor, Infinity)
+  );
+}
+
+/** Describes the elections that a member started while there was a leader. */
+export function describeCandidacies(events: readonly TraceEvent[], leader: NodeId): Observation[] {
+  const text = `It started ${events.length > 1 ? `${events.length} elections` : 'an election'} while ${leader} was still the leader.`;
+  return events[0] ? [{ ...observe(events[0], text), events }] : [];
+}
+
+function describeStepDown({ stepDown }: LeaderLoss, { message }: Deposition): Observation[] {
+  if (message) return describeWarnings([message]);
+  return stepDown ? [observe(stepDown, `It stepped down into term ${stepDown.term}.`)] : [];
+}
+
+/** The member raised its term, and the leader kept its quorum, so both were running. */
+function explainAbsence(logs: LogEvidence, deposition: Deposition, absence: readonly Warning[]): Suspect[] {
+  const { node, sinceNs, atNs } = deposition;
+  const [first] = deposition.candidacies;
   const timeouts = logs.warnings(['peer-timeout'], first?.atNs ?? sinceNs, atNs);
   const cut = new Set([
     ...(node === null ? [] : selectLinkWarnings(timeouts, node)),
     ...absence.filter(({ about }) => about === 'peer-timeout'),
   ]);
-  const syncs = first ? logs.warnings(['slow-disk'], first.atNs - SECOND, first.atNs, first.source) : [];
+  const syncs = first
+    ? logs.warnings(['slow-disk'], first.atNs - WINDOW_NS.clockError, first.atNs, first.source)
+    : [];
   const blame = (kind: Suspect['kind'], warnings: Warning[]): Suspect[] =>
     warnings.length === 0
       ? []
       : [{ kind, node, certainty: 'likely', observations: describeWarnings(warnings) }];
-  return [
-    { kind: 'disruptive-member', node, certainty: 'likely', observations },
-    ...blame('network', [...cut]),
-    ...blame('slow-disk', syncs),
-  ];
+  return [...blame('network', [...cut]), ...blame('slow-disk', syncs)];
 }
 
 /**
@@ -89,9 +132,9 @@ function findAbsence(
   sinceNs: number,
   atNs: number,
 ): Warning[] {
-  const links = logs.events('link', sinceNs, atNs - 2 * SECOND, leader);
+  const links = logs.events('link', sinceNs, atNs - WINDOW_NS.electionTimeout, leader);
   const upNs = links.findLast(({ peer, state }) => peer === node && state === 'up')?.atNs ?? sinceNs;
   return logs
     .warnings(['peer-silent', 'peer-timeout'], upNs, atNs, leader)
-    .filter(({ peer = node, toNs, forNs }) => peer === node && toNs - forNs < atNs - SECOND);
+    .filter(({ peer = node, toNs, forNs }) => peer === node && toNs - forNs < atNs - WINDOW_NS.clockError);
 }

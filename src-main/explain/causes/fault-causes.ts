@@ -1,281 +1,226 @@
-/** Finds the causes of a lost leader among the faults and commands that a run recorded. */
-import { blocksMessages, formatLinkName, formsQuorum, readQuorums } from '../../api/index.ts';
-import type {
-  ClusterState,
-  Configuration,
-  EventKind,
-  NodeId,
-  TraceEvent,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import { blameFault, getFaultEffect, getFaultKind, type RecordedFault } from './fault-kinds.ts';
+/** Finds the causes of an outage among the faults and commands that a run recorded. */
+import { hasServerClocks, isInferredFault, selectClaims } from '../../api/index.ts';
+import type { ClaimedIncident, EventKind, FaultRow, TraceQueryFunction } from '../../api/index.ts';
+import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
+import {
+  blameUnstartedVoters,
+  explainByCommand,
+  explainPendingTransfer,
+  explainPlainExit,
+  explainStalledDisk,
+  explainMembershipChange,
+} from './command-causes.ts';
+import { describeCandidacies } from './disruption-causes.ts';
+import { blameFault, getFaultKind, type RecordedFault } from './fault-kinds.ts';
+import type { Impairment } from './impairments.ts';
 import type { LossClaim } from './leader-loss.ts';
-import { loadEventsAround, SECOND, type DiagnosedRun } from './log-evidence.ts';
-import { observe, type Suspect } from './suspect.ts';
+import { loadEventsAround, type DiagnosedRun } from './log-evidence.ts';
+import { findLostMajority } from './lost-majority.ts';
+import {
+  AFTERMATH_TIMEOUTS,
+  findOnset,
+  findProlongations,
+  isTooLong,
+  type Onset,
+  type PhaseContext,
+  type Prolongation,
+} from './obstacles.ts';
+import { getVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
+import { QuorumModel } from './quorum-model.ts';
+import { getSystemFamily } from './remedies.ts';
+import { readRunTimers, loadOptionsAt, type RunTimers } from './run-timers.ts';
+import { findSmallestSet, type Obstacle } from './smallest-set.ts';
+import type { Explanation, Suspect } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
+import { createUnknown } from './unknown-cause.ts';
 
-const KINDS: EventKind[] = ['role', 'transfer', 'process-exited', 'operator'];
-/** A real fault takes effect, and the supervisor sees an exit, within this time. */
-const APPLIED_WITHIN_NS = SECOND / 10;
-const AROUND_NS = 60 * SECOND;
+const KINDS: EventKind[] = ['role', 'transfer', 'process-exited', 'operator', 'configuration'];
+const NO_EXPLANATION: Explanation = { suspects: [], lostMajority: null };
 
-/** A lost leader with what the run recorded at that time. */
-interface RecordedLoss {
-  readonly leader: NodeId;
-  readonly how: LossClaim['how'];
-  readonly atNs: number;
-  /** Trouble from this time on can have caused the loss. */
-  readonly sinceNs: number;
-  readonly timeoutNs: number;
-  /** The events since the leader was elected. */
-  readonly events: readonly TraceEvent[];
-  /** The faults that were active since the leader was elected, the latest first. */
-  readonly faults: readonly RecordedFault[];
-  readonly state: ClusterState;
-  readonly voters: Pick<Configuration, 'voters' | 'outgoing'>;
-  /** True if the leader has no quorum without the followers that satisfy the test. */
-  breaksQuorum(isLost: (follower: NodeId) => boolean): boolean;
+/** What began an outage. */
+interface Start {
+  /** The causes that are not faults. */
+  readonly suspects: readonly Suspect[];
+  readonly onset?: Onset | undefined;
 }
 
-/** Returns the causes, most likely first, or an empty list if no fault or command explains the loss. */
-export async function explainRecordedLoss(
+/** Returns what began the outage, latest first, and then what prolonged it. Both can be missing. */
+export async function explainRecordedOutage(
   ask: TraceQueryFunction,
+  incident: ClaimedIncident,
   run: DiagnosedRun,
-  claim: LossClaim,
-  faults: readonly RecordedFault[],
-): Promise<Suspect[]> {
-  const stalled = await explainStalledDisk(ask, claim, faults);
-  if (stalled.length > 0) return stalled;
-  const { node: leader, atNs, how } = claim;
-  const { info, elections } = run;
-  const electedNs =
-    elections.findLast((one) => one.leader === leader && one.electedNs <= atNs)?.electedNs ?? 0;
-  const state = await ask('stateAt', { atNs: Math.round(atNs) });
-  const configuration = state.nodes.find(({ id }) => id === leader)?.configuration?.configuration;
-  const voters = configuration?.voters.length ? configuration : { voters: info.nodes, outgoing: [] };
-  const timeoutNs = getElectionTimeoutNs(info);
-  const loss: RecordedLoss = {
-    leader,
-    how,
-    atNs,
-    sinceNs: atNs - 2 * timeoutNs,
-    timeoutNs,
-    events: (await loadEventsAround(ask, KINDS, atNs, AROUND_NS)).filter(
-      (one) => one.atNs >= electedNs && one.atNs <= atNs + APPLIED_WITHIN_NS,
-    ),
-    faults: faults.filter(({ fromNs }) => fromNs <= atNs).toReversed(),
-    state,
-    voters,
-    breaksQuorum: (isLost) =>
-      !formsQuorum(voters, readQuorums(info.options).accept, (node) => node === leader || !isLost(node)),
-  };
-  for (const explain of [
-    explainLeaderDown,
-    explainRemoval,
-    explainHandover,
-    explainBlockedQuorum,
-    explainSlowLeader,
-  ]) {
-    const found = explain(loss);
-    if (found.length > 0) return found;
-  }
-  return explainDisruption(loss);
-}
-
-/** Explains the loss of a leader that stepped down because of `diskStallTimeoutMs`, long after its last commit. */
-async function explainStalledDisk(
-  ask: TraceQueryFunction,
-  { node, how, reportedNs }: LossClaim,
-  faults: readonly RecordedFault[],
-): Promise<Suspect[]> {
-  if (how !== 'stepped-down' || reportedNs === undefined) return [];
-  const stepDown = (await loadEventsAround(ask, ['role'], reportedNs, 1)).find(
-    (one) => one.kind === 'role' && one.source === node && one.reasonCode === 'disk-stalled',
+): Promise<Explanation> {
+  const { phases, faults, unstarted } = await loadPhases(ask, incident, run);
+  const [first] = phases;
+  if (first === undefined || (faults.size === 0 && hasServerClocks(run.info.coverage))) return NO_EXPLANATION;
+  const byPhase = phases.map(findProlongations);
+  const prolongations = byPhase.flat();
+  const { suspects, onset } = findStart(
+    first,
+    selectClaims(incident.claims, 'leader-lost')[0],
+    prolongations,
   );
-  if (stepDown === undefined) return [];
-  const observation = observe(stepDown, 'It stepped down, because a disk write exceeded diskStallTimeoutMs.');
-  const fault = faults.findLast(({ type, targets }) => type === 'slow-disk' && targets.includes(node));
-  const blamed = fault && blameFault(fault, 'logged');
-  const observations = [...(blamed?.observations ?? []), observation];
-  return [{ ...blamed, kind: 'slow-disk', node, certainty: 'logged', observations }];
-}
-
-/** Returns the longest election timeout. The default is that of etcd, and a trace's options are untrusted. */
-export function getElectionTimeoutNs({ options, groups }: Pick<TraceInfo, 'options' | 'groups'>): number {
-  const max = (options as { electionTimeoutMs?: { max?: unknown } | null }).electionTimeoutMs?.max;
-  const timeoutNs = typeof max === 'number' && max > 0 ? max * 1e6 : 2 * SECOND;
-  // A follower of a sleeping range can start its election a second after it wakes, however short its timeout is.
-  return groups === undefined ? timeoutNs : Math.max(timeoutNs, SECOND);
-}
-
-function isActiveSince({ toNs }: RecordedFault, sinceNs: number): boolean {
-  return (toNs ?? Infinity) >= sinceNs;
-}
-
-/** Returns the fault that had taken a member down. A full disk or a failpoint does so only some time later. */
-function findOutage({ faults, atNs, state, events }: RecordedLoss, node: NodeId): RecordedFault | undefined {
-  const current = state.nodes.find(({ id }) => id === node);
-  const isRunning = current?.status === 'running';
-  const isDown =
-    !isRunning ||
-    events.some((one) => one.kind === 'process-exited' && one.node === node && one.atNs >= atNs);
-  // A nemesis may record no end of a fault, although the member has run again since.
-  const upNs = isRunning ? current.statusSinceNs : -Infinity;
-  const own = faults.filter(
-    (one) => getFaultEffect(one) === 'down' && one.targets.includes(node) && isActiveSince(one, atNs),
-  );
-  const isDelayed = ({ type, parameters }: RecordedFault): boolean =>
-    ['full-disk', 'failing-sync', 'power-loss'].includes(type) || 'point' in parameters;
-  return (
-    own.find((one) => !isDelayed(one) && one.type !== 'crash' && one.fromNs >= upNs) ??
-    (isDown ? own.find(isDelayed) : undefined) ??
-    own.find(({ type }) => type === 'crash')
-  );
-}
-
-function explainLeaderDown(loss: RecordedLoss): Suspect[] {
-  const outage = findOutage(loss, loss.leader);
-  if (outage) return [blameFault(outage, 'logged')];
-  const exit = loss.events.findLast((one) => one.kind === 'process-exited' && one.node === loss.leader);
-  if (exit === undefined || loss.how !== 'went-down') return [];
-  const observations = [observe(exit, 'Its process ended.', loss.leader)];
-  return [{ kind: 'restart', node: loss.leader, certainty: 'logged', observations }];
-}
-
-/** Explains the loss of a leader that had removed itself from the voters. */
-function explainRemoval({ leader: node, voters, events }: RecordedLoss): Suspect[] {
-  const stepDown = events.find((one) => one.kind === 'role' && one.source === node && one.from === 'leader');
-  if (stepDown === undefined || [...voters.voters, ...voters.outgoing].includes(node)) return [];
-  const observations = [observe(stepDown, 'It stepped down, because it was no longer a voter.')];
-  return [{ kind: 'transfer', node, certainty: 'logged', title: ['Removal', 'of'], observations }];
-}
-
-/** Explains a loss by a transfer, or by a command that forces an election. */
-function explainHandover({ leader, how, atNs, sinceNs, events }: RecordedLoss): Suspect[] {
-  for (const event of events.filter((one) => one.atNs >= sinceNs && one.atNs <= atNs).toReversed()) {
-    const blame = (text: string, more: Partial<Suspect> = {}): Suspect[] => [
-      {
-        kind: 'transfer',
-        node: leader,
-        certainty: 'logged',
-        observations: [observe(event, text, leader)],
-        ...more,
-      },
-    ];
-    if (event.kind === 'transfer' && event.source === leader && how === 'transferred')
-      return blame(`It transferred its leadership to ${event.to}.`);
-    if (
-      event.kind !== 'operator' ||
-      event.refused !== undefined ||
-      how === 'went-down' ||
-      how === 'lost-quorum'
-    )
-      continue;
-    const { kind, node } = event.command as { kind?: unknown; node?: unknown };
-    if (typeof kind !== 'string' || typeof node !== 'string') continue;
-    if (kind === 'transfer' && node !== leader)
-      return blame(`An operator asked it to transfer its leadership to ${node}.`);
-    if (kind === 'campaign' && node !== leader)
-      return blame('', {
-        kind: 'disruptive-member',
-        node,
-        title: ['Forced election', 'on'],
-        check: 'Nothing, if the command was intended.',
-        observations: [observe(event, 'An operator made it start an election.', node)],
-      });
-  }
-  return [];
-}
-
-function isOnLink({ targets }: RecordedFault, one: NodeId, other: NodeId): boolean {
-  return targets.includes(formatLinkName(one, other)) || targets.includes(formatLinkName(other, one));
-}
-
-/** Explains a loss by the outages and blocked links that together left the leader without a quorum. */
-function explainBlockedQuorum(loss: RecordedLoss): Suspect[] {
-  const { leader, atNs, faults, state } = loss;
-  const cuts = faults.filter((one) => blocksMessages(one) && isActiveSince(one, atNs));
-  const blockers = (node: NodeId): RecordedFault[] => {
-    const outage = findOutage(loss, node);
-    return [...(outage ? [outage] : []), ...cuts.filter((one) => isOnLink(one, leader, node))];
-  };
-  const unstarted = blameUnstartedVoters(loss);
-  const isLost = (id: NodeId): boolean =>
-    blockers(id).length > 0 || unstarted.some(({ node }) => node === id);
-  if (!loss.breaksQuorum(isLost)) return [];
-  const involved = new Set(state.nodes.flatMap(({ id }) => (id === leader ? [] : blockers(id))));
-  // A fault that blocks only some types of message may have had no effect.
-  const blamed = faults
-    .filter((one) => involved.has(one))
-    .map((one) =>
-      blameFault(one, 'messages' in one.parameters && loss.how !== 'lost-quorum' ? 'likely' : 'logged'),
-    );
-  return [...unstarted, ...blamed];
-}
-
-/** Returns a suspect for each voter that a command added without starting it, and that has not started since. */
-function blameUnstartedVoters({ events, voters, state }: RecordedLoss): Suspect[] {
-  return voters.voters.flatMap((node): Suspect[] => {
-    const added = events.findLast((one) => {
-      const { unstarted } = (one.kind === 'operator' ? one.command : {}) as { unstarted?: unknown };
-      return Array.isArray(unstarted) && unstarted.includes(node);
-    });
-    const hasStarted = state.nodes.some(({ id, incarnation }) => id === node && incarnation > 0);
-    if (added === undefined || hasStarted) return [];
-    const observations = [observe(added, 'An operator added it as a voter, and it did not start.', node)];
-    const check = 'Remove a dead member before you add its replacement, or add the replacement as a learner.';
+  const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
+  const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
+  const began = onset ? findSmallestSet([onset], blamed) : [];
+  const blame = (impairment: Impairment): Suspect[] => {
+    const fault = faults.get(impairment);
+    if (fault === undefined) return [];
+    if (began.includes(impairment))
+      return [blameFault(fault, onset?.isCertain && onset.isBlockedBy(began) ? 'logged' : 'likely')];
+    const others = blamed.filter((other) => other !== impairment);
     return [
-      { kind: 'misconfiguration', node, certainty: 'logged', title: ['Addition', 'of'], check, observations },
+      blameProlonging(
+        fault,
+        obstacles.filter((obstacle) => !obstacle.isCausedBy(others)),
+        blamed,
+      ),
     ];
+  };
+  const isUnexplained = phases.some(
+    (phase, index) => !phase.isStall && isTooLong(phase, byPhase[index] ?? []),
+  );
+  // A voter that never started matters only if no quorum was left.
+  const needed = first.model.election()(blamed, 'usualNs') === Infinity ? unstarted : [];
+  return {
+    suspects: [
+      ...(needed.length > 0 ? needed : suspects),
+      ...began.toReversed().flatMap(blame),
+      ...blamed.filter((impairment) => !began.includes(impairment)).flatMap(blame),
+      ...(isUnexplained && run.info.coverage.faults === 'full' ? [UNEXPLAINED_LENGTH] : []),
+    ],
+    lostMajority:
+      needed.length + suspects.length === 0 ? findLostMajority(blamed, first.impairments, first.model) : null,
+  };
+}
+
+const UNEXPLAINED_LENGTH: Suspect = {
+  ...createUnknown(
+    'Why the elections failed, on the Timeline. No fault kept a quorum from electing a leader for that long.',
+  ),
+  role: 'prolonged',
+};
+
+function findStart(
+  phase: PhaseContext,
+  loss: LossClaim | undefined,
+  prolongations: readonly Obstacle[],
+): Start {
+  const onset = findOnset(phase);
+  if (phase.isStall) return onset ? { suspects: [], onset } : explainPendingTransfer(phase);
+  // No leader was ever elected, so the outage began with whatever prevented the first elections.
+  if (loss === undefined)
+    return {
+      suspects: [],
+      onset:
+        prolongations.find(
+          ({ fromNs }) => fromNs <= phase.fromNs + AFTERMATH_TIMEOUTS * phase.timers.maxNs,
+        ) ?? onset,
+    };
+  if (loss.how === 'went-down' && onset?.isCertain) return { suspects: [], onset };
+  const command = explainPlainExit(phase, loss) ?? explainByCommand(phase, loss);
+  if (command) return { suspects: [command] };
+  return {
+    suspects: toList(
+      explainStalledDisk(phase, loss) ?? explainMembershipChange(phase, loss) ?? blameDisruption(onset, loss),
+    ),
+    onset,
+  };
+}
+
+/** A fault that removes a stalled leader ends its stall, and so does not prolong the outage. */
+function findLaterOnsets(phases: readonly PhaseContext[]): Onset[] {
+  return phases.flatMap((phase, index) => {
+    const previous = phases[index - 1];
+    if (previous === undefined || (previous.isStall && !phase.isStall && previous.toNs === phase.fromNs))
+      return [];
+    return findOnset(phase) ?? [];
   });
 }
 
-/** Explains a loss by the faults that slowed the leader, or enough of its followers. */
-function explainSlowLeader(loss: RecordedLoss): Suspect[] {
-  const { leader, sinceNs, state } = loss;
-  const active = loss.faults.filter((one) => getFaultEffect(one) !== 'none' && isActiveSince(one, sinceNs));
-  const slowing = active.filter((one) => getFaultEffect(one) === 'slows');
-  const affecting = (node: NodeId): RecordedFault[] => {
-    const outage =
-      findOutage(loss, node) ?? active.find((one) => one.type === 'pause' && one.targets.includes(node));
-    const own = slowing.filter((one) => one.targets.includes(node) || isOnLink(one, leader, node));
-    return outage ? [outage, ...own] : own;
-  };
-  const isQuorumAffected = loss.breaksQuorum((node) => affecting(node).length > 0);
-  const involved = new Set(
-    state.nodes.flatMap(({ id }) => (id === leader || isQuorumAffected ? affecting(id) : [])),
-  );
-  return active.filter((one) => involved.has(one)).map((one) => blameFault(one, 'likely'));
+function toList(suspect: Suspect | undefined): Suspect[] {
+  return suspect ? [suspect] : [];
 }
 
-/** Explains a loss by a member that started an election because of its own fault, while the leader was healthy. */
-function explainDisruption({ leader, atNs, timeoutNs, events, faults }: RecordedLoss): Suspect[] {
-  const candidacies = events.filter(
-    (one) => one.kind === 'role' && one.to === 'candidate' && one.source !== leader && one.atNs <= atNs,
+function blameDisruption(onset: Onset | undefined, { node: leader }: LossClaim): Suspect | undefined {
+  const events = onset?.candidacies ?? [];
+  if (events[0] === undefined) return undefined;
+  const observations = describeCandidacies(events, leader);
+  return { kind: 'disruptive-member', node: events[0].source, certainty: 'likely', observations };
+}
+
+/** @param obstacles Those that there would not have been without this fault. */
+function blameProlonging(
+  fault: RecordedFault,
+  obstacles: readonly (Obstacle | Prolongation)[],
+  blamed: readonly Impairment[],
+): Suspect {
+  const preventing = obstacles.filter(
+    (obstacle) => 'preventsElection' in obstacle && obstacle.preventsElection,
   );
-  for (const [node, own] of Map.groupBy(candidacies, ({ source }) => source)) {
-    const [first] = own;
-    const lastNs = own.at(-1)?.atNs ?? atNs;
-    const reasons = faults.filter(
-      (one) =>
-        getFaultEffect(one) !== 'none' &&
-        one.fromNs <= lastNs &&
-        isActiveSince(one, lastNs - 2 * timeoutNs) &&
-        // A follower's disk does not delay the heartbeats that it receives.
-        (one.targets.includes(formatLinkName(leader, node)) ||
-          (one.targets.includes(node) && getFaultKind(one) !== 'slow-disk')),
+  return {
+    ...blameFault(
+      fault,
+      obstacles.some((obstacle) => obstacle.isCertain && obstacle.isBlockedBy(blamed)) ? 'logged' : 'likely',
+    ),
+    role: 'prolonged',
+    preventedElectionNs: getTotalDurationNs(preventing),
+  };
+}
+
+async function loadPhases(
+  ask: TraceQueryFunction,
+  incident: ClaimedIncident,
+  run: DiagnosedRun,
+): Promise<{ phases: PhaseContext[]; faults: Map<Impairment, RecordedFault>; unstarted: Suspect[] }> {
+  const options = await loadOptionsAt(ask, run.info, incident.atNs);
+  const timers = readRunTimers({ ...run.info, options });
+  const loaded = [];
+  for (const phase of listPhases(incident, run)) {
+    const around = await loadEventsAround(ask, KINDS, phase.fromNs, WINDOW_NS.loaded);
+    const state = await ask('stateAt', { atNs: Math.round(phase.fromNs) });
+    const voters = getVoters(state, phase.leader, run);
+    const unstarted = blameUnstartedVoters(around, voters, state);
+    const model = new QuorumModel(
+      voters,
+      options,
+      unstarted.flatMap(({ node }) => node ?? []),
     );
-    if (first === undefined || reasons.length === 0) continue;
-    const text = `It started ${own.length > 1 ? `${own.length} elections` : 'an election'} while ${leader} was still the leader.`;
-    return [
-      {
-        kind: 'disruptive-member',
-        node,
-        certainty: 'likely',
-        observations: [{ ...observe(first, text), events: own }],
-      },
-      ...reasons.map((one) => blameFault(one, 'likely')),
-    ];
+    const events = around.filter(({ atNs }) => atNs >= phase.leaderSinceNs);
+    loaded.push({ ...phase, timers, model, events, unstarted });
   }
-  return [];
+  // A follower may have started its elections long before it deposed the leader.
+  const candidacy = loaded[0]?.events.find((event) => event.kind === 'role' && event.to === 'candidate');
+  const fromNs = Math.min(incident.atNs, candidacy?.atNs ?? Infinity) - AFTERMATH_TIMEOUTS * timers.maxNs;
+  const faults = await loadImpairments(ask, run, { fromNs, toNs: loaded.at(-1)?.toNs ?? fromNs }, timers);
+  const phases = loaded.map((phase) => ({ ...phase, impairments: [...faults.keys()] }));
+  return { phases, faults, unstarted: loaded[0]?.unstarted ?? [] };
+}
+
+async function loadImpairments(
+  ask: TraceQueryFunction,
+  { info, faults }: DiagnosedRun,
+  range: TimeInterval,
+  timers: RunTimers,
+): Promise<Map<Impairment, RecordedFault>> {
+  // A nemesis changes the wall clock, which Raft's timers do not read.
+  const ignoresClocks = hasServerClocks(info.coverage) && getSystemFamily(info) !== 'cockroachdb';
+  const rows = faults.filter(
+    (row) => !isInferredFault(row) && !(ignoresClocks && getFaultKind(row) === 'clock'),
+  );
+  const found = new Map<Impairment, RecordedFault>();
+  for (const impairment of listImpairments(rows, range, timers)) {
+    const fault = await loadRecordedFault(ask, impairment.fault);
+    if (fault) found.set(await narrowToEffect(ask, impairment), fault);
+  }
+  return found;
+}
+
+/** Returns undefined for a node outage that an import read or inferred from server logs. */
+export async function loadRecordedFault(
+  ask: TraceQueryFunction,
+  row: FaultRow,
+): Promise<RecordedFault | undefined> {
+  const started = isInferredFault(row) ? undefined : (await ask('event', { id: row.event }))?.event;
+  return started !== undefined && started.via === undefined ? { ...row, started } : undefined;
 }

@@ -10,7 +10,7 @@ export type RecordedFault = FaultRow & { readonly started: TraceEvent };
 
 /**
  * What a fault can do to a leader. `down`: it ends or pauses a process. `slows`: it can delay or lose
- * heartbeats, or upset a timer. `none`: it cannot cause an election.
+ * heartbeats or writes, or upset a timer. `none`: it cannot cause an outage.
  */
 type FaultEffect = 'down' | 'slows' | 'none';
 
@@ -40,7 +40,7 @@ const ROWS: Readonly<Record<FaultType, Row>> = {
   stop: ['restart', 'down', ['Shutdown', 'of']],
   pause: ['overloaded', 'down', ['Pause', 'of']],
   'cpu-stall': ['overloaded', 'slows', ['CPU stalls', 'on']],
-  'slow-apply': ['overloaded', 'none', ['Stalled state machine', 'on']],
+  'slow-apply': ['overloaded', 'slows', ['Stalled state machine', 'on']],
   'clock-step': CLOCK,
   'clock-drift': CLOCK,
   'clock-strobe': CLOCK,
@@ -96,6 +96,7 @@ export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely')
     kind,
     node,
     certainty: kind === 'unknown' ? 'unknown' : certainty,
+    injected: isCrash ? [] : [fault.id],
     // A member that was stopped and has started again was restarted.
     ...(title && !(fault.type === 'stop' && fault.toNs !== null) && { title }),
     check: isCrash

@@ -1,30 +1,24 @@
 /** Finds the causes of an incident, in the faults that a run recorded or else in its server logs. */
-import {
-  blocksMessages,
-  getWarningInterval,
-  hasServerClocks,
-  isInferredFault,
-  selectClaims,
-} from '../../api/index.ts';
-import type { Cause, ClaimedIncident, FaultRow, TraceQueryFunction } from '../../api/index.ts';
+import { getWarningInterval, hasServerClocks, selectClaims } from '../../api/index.ts';
+import type { ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
 import { isNode } from '../../trace/model/events.ts';
-import { explainRecordedLoss, getElectionTimeoutNs } from './fault-causes.ts';
-import { blameFault, getFaultEffect, getFaultKind, type RecordedFault } from './fault-kinds.ts';
+import { explainRecordedOutage, loadRecordedFault } from './fault-causes.ts';
+import { blameFault } from './fault-kinds.ts';
 import { explainLeaderLoss } from './leader-causes.ts';
 import { toLeaderLoss } from './leader-loss.ts';
-import { loadLogEvidence, type DiagnosedRun } from './log-evidence.ts';
-import { getSystemFamily } from './remedies.ts';
-import { toCauses, type Observation, type Suspect } from './suspect.ts';
+import { loadLogEvidence, type DiagnosedRun, type LogEvidence } from './log-evidence.ts';
+import { addMissingQuorum } from './missing-quorum.ts';
+import { toCauses, type Observation, type Suspect, type Explanation } from './suspect.ts';
 import { explainTrouble } from './trouble-causes.ts';
 import { createUnknown } from './unknown-cause.ts';
 
-/** The limit on the faults that are examined for one incident. The latest are kept. */
+/** The limit on the faults that are named for an incident that is no outage. The latest are kept. */
 const FAULTS_MAX = 24;
 const CLAIMED_EVENTS_MAX = 3;
 
 /**
- * Returns the causes, most likely first. The list is never empty. The rules read only typed fields, so a redacted
- * trace has the same causes.
+ * Returns what began an incident, and then what prolonged it. There is at least one cause. The rules read only typed
+ * fields, so a redacted trace has the same causes.
  *
  * @param run Pass the same object for every incident of a run, so that its warnings are loaded only once.
  */
@@ -32,20 +26,33 @@ export async function findCauses(
   ask: TraceQueryFunction,
   incident: ClaimedIncident,
   run: DiagnosedRun,
-): Promise<Cause[]> {
-  const { info } = run;
+): Promise<Pick<Incident, 'causes' | 'lostMajority'>> {
+  const { suspects, lostMajority } = await explain(ask, incident, run);
+  const [first, ...others] = suspects;
+  if (first?.kind !== 'unknown' || first.observations.length > 0)
+    return { causes: toCauses(suspects, run.info), lostMajority };
+  const observations = await loadClaimedEvents(ask, incident);
+  return { causes: toCauses([{ ...first, observations }, ...others], run.info), lostMajority };
+}
+
+async function explain(
+  ask: TraceQueryFunction,
+  incident: ClaimedIncident,
+  run: DiagnosedRun,
+): Promise<Explanation> {
   const recorded = await explainByFaults(ask, incident, run);
-  if (recorded[0]?.certainty === 'logged') return toCauses(recorded, info);
-  const found = hasServerClocks(info.coverage)
-    ? await explainByLogs(ask, incident, run)
-    : [explainWithoutFault(run)];
-  // What the servers logged outranks a fault that was only active at the time.
-  const [first, ...others] = found;
-  if (first?.kind !== 'unknown') return toCauses(found, info);
-  if (recorded.length > 0) return toCauses(recorded, info);
-  const observations =
-    first.observations.length > 0 ? first.observations : await loadClaimedEvents(ask, incident);
-  return toCauses([{ ...first, observations }, ...others], info);
+  const start = recorded.suspects.find(({ role }) => role !== 'prolonged');
+  if (start?.certainty === 'logged') return recorded;
+  if (hasServerClocks(run.info.coverage)) {
+    const [claim] = selectClaims(incident.claims, 'leader-lost');
+    const logs = await loadLogEvidence(ask, run, claim?.atNs ?? incident.atNs);
+    const began = explainByLogs(logs, incident);
+    // What the servers logged outranks a fault whose effect is only estimated.
+    return start && began[0]?.kind === 'unknown' ? recorded : addMissingQuorum(ask, logs, incident, began);
+  }
+  if (start) return recorded;
+  const prolonged = recorded.suspects.filter(({ kind }) => kind !== 'unknown');
+  return { suspects: [explainWithoutFault(run), ...prolonged], lostMajority: null };
 }
 
 /** Returns the events behind an incident's claims. They are all that an unknown cause may have to show. */
@@ -72,13 +79,8 @@ async function loadClaimedEvents(
   return observations;
 }
 
-async function explainByLogs(
-  ask: TraceQueryFunction,
-  incident: ClaimedIncident,
-  run: DiagnosedRun,
-): Promise<Suspect[]> {
+function explainByLogs(logs: LogEvidence, incident: ClaimedIncident): Suspect[] {
   const [claim] = selectClaims(incident.claims, 'leader-lost');
-  const logs = await loadLogEvidence(ask, run, claim?.atNs ?? incident.atNs);
   const [elected] = selectClaims(incident.claims, 'leader-elected');
   if (claim) return explainLeaderLoss(logs, toLeaderLoss(logs, claim, elected));
   const found = explainTrouble(logs, incident);
@@ -93,48 +95,20 @@ async function explainByFaults(
   ask: TraceQueryFunction,
   incident: ClaimedIncident,
   run: DiagnosedRun,
-): Promise<Suspect[]> {
-  const { info } = run;
-  const isFromLogs = hasServerClocks(info.coverage);
-  const [claim] = selectClaims(incident.claims, 'leader-lost');
-  if (claim === undefined && (incident.kind === 'fault' || incident.kind === 'crash-loop'))
-    return (await loadRecordedFaults(ask, incident.faults)).map((one) => blameFault(one, 'logged'));
-  // The faults of a history that is not aligned with the server logs cannot explain what the servers did.
-  if (info.coverage.alignment !== undefined || (isFromLogs && claim === undefined)) return [];
-  const timeoutNs = getElectionTimeoutNs(info);
-  const [failure] =
-    incident.kind === 'no-leader' ? selectClaims(incident.claims, 'failed-elections', 'warnings') : [];
-  const atNs = claim?.atNs ?? failure?.fromNs ?? incident.atNs;
-  const sinceNs = atNs - 4 * timeoutNs;
-  // A fault that begins during the first election can still make it fail.
-  const untilNs = failure ? Math.min(atNs + timeoutNs, incident.toNs ?? Infinity) : atNs;
-  // A nemesis changes the wall clock, which Raft's timers do not read.
-  const ignoresClocks = isFromLogs && getSystemFamily(info) !== 'cockroachdb';
-  const active = run.faults.filter(
-    (one) =>
-      one.fromNs <= untilNs &&
-      (one.toNs ?? Infinity) >= sinceNs &&
-      !(ignoresClocks && getFaultKind(one) === 'clock'),
-  );
-  const faults = await loadRecordedFaults(ask, active);
-  if (claim) return faults.length === 0 && isFromLogs ? [] : explainRecordedLoss(ask, run, claim, faults);
-  // No leader was elected. Faults that only slow the cluster count if none took members or links away.
-  const harmful = faults.filter((one) => getFaultEffect(one) !== 'none' && (one.toNs ?? Infinity) > atNs);
-  const blocking = harmful.filter((one) => getFaultEffect(one) === 'down' || blocksMessages(one));
-  return (blocking.length > 0 ? blocking : harmful).toReversed().map((one) => blameFault(one, 'likely'));
-}
-
-/** Leaves out the outages that an import read or inferred from server logs. */
-async function loadRecordedFaults(
-  ask: TraceQueryFunction,
-  rows: readonly FaultRow[],
-): Promise<RecordedFault[]> {
-  const faults: RecordedFault[] = [];
-  for (const row of rows.filter((one) => !isInferredFault(one)).slice(-FAULTS_MAX)) {
-    const started = (await ask('event', { id: row.event }))?.event;
-    if (started !== undefined && started.via === undefined) faults.push({ ...row, started });
+): Promise<Explanation> {
+  const { coverage } = run.info;
+  const suspects: Suspect[] = [];
+  if (incident.kind === 'fault' || incident.kind === 'crash-loop') {
+    for (const row of incident.faults.slice(-FAULTS_MAX)) {
+      const fault = await loadRecordedFault(ask, row);
+      if (fault) suspects.push(blameFault(fault, 'logged'));
+    }
+    return { suspects, lostMajority: null };
   }
-  return faults;
+  // Server logs have injected faults only from a history, which explains nothing unless it is aligned with them.
+  const hasFaults =
+    !hasServerClocks(coverage) || (coverage.clients !== 'none' && coverage.alignment === undefined);
+  return hasFaults ? explainRecordedOutage(ask, incident, run) : { suspects, lostMajority: null };
 }
 
 function explainWithoutFault({ info }: DiagnosedRun): Suspect {

@@ -11,10 +11,9 @@ import {
   getOtherEnd,
   MISMATCH_KINDS,
   selectLinkWarnings,
-  TIMES_OUT_WITHIN_NS,
   UNREACHABLE_KINDS,
 } from './link-causes.ts';
-import { HARMFUL_DELAY_NS, SECOND, type LogEvidence, type Warning } from './log-evidence.ts';
+import type { LogEvidence, Warning, EventOf } from './log-evidence.ts';
 import {
   explainExit,
   explainFailure,
@@ -22,22 +21,14 @@ import {
   explainRecentRefusals,
   explainRefusals,
   findFatalNs,
-  PROBES_WITHIN_NS,
   getShutdownStartNs,
 } from './process-causes.ts';
-import { observe, type Suspect } from './suspect.ts';
+import { observe, asAlternatives, type Suspect } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 import { explainUnknownLoss } from './unknown-cause.ts';
 
-/** The error of the common clock, and of a time that a line gives in whole seconds. */
-const SLACK_NS = SECOND;
-/** Warnings from this long before a loss show how the trouble grew. */
-const BUILDS_UP_NS = 10 * SECOND;
 /** This many late heartbeats before a loss show an overload. etcd logs each one once per follower. */
 const REPEATED_DELAYS_MIN = 6;
-/** A follower whose trouble began earlier than this before a loss did not trigger it. */
-const TRIGGERS_WITHIN_NS = 15 * SECOND;
-const LEARNS_WITHIN_NS = 2.5 * SECOND;
-const RETURNS_WITHIN_NS = 60 * SECOND;
 
 /** Returns the causes, most likely first. */
 export function explainLeaderLoss(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
@@ -46,7 +37,7 @@ export function explainLeaderLoss(logs: LogEvidence, loss: LeaderLoss): Suspect[
   if (decisive.length > 0) return decisive;
   const stall = explainStall(logs, loss);
   const disk = explainSlowLeaderDisk(logs, loss);
-  if (stall.length > 0) return [...stall, ...disk];
+  if (stall.length > 0) return [...stall, ...asAlternatives(disk)];
   const { triggers, earlier } = explainLostQuorum(logs, loss);
   const isDown = ({ kind }: Suspect): boolean => kind !== 'slow-disk' && kind !== 'network';
   const overload = disk.length > 0 ? [] : explainOverload(logs, loss);
@@ -71,47 +62,78 @@ function getStartNs(suspects: readonly Suspect[]): number {
 
 /** Explains a loss by the leader's exit, a failure that it logged, or a transfer. */
 function explainEnd(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
-  const { leader, electedNs, firstNs, lastNs, stepDown, next } = loss;
-  const sinceNs = Math.max(electedNs, firstNs - BUILDS_UP_NS);
   const transfer = findTransfer(logs, loss);
-  const downNs = Math.min(sinceNs, logs.outageAt(leader, lastNs)?.fromNs ?? Infinity);
-  const exit = logs.exits(leader, Math.max(downNs, electedNs), lastNs + RETURNS_WITHIN_NS).find((one) => {
-    if (one.reason === 'stopped' && one.via !== 'derived')
-      return getShutdownStartNs(one) <= (transfer?.observations[0]?.atNs ?? lastNs) + SLACK_NS / 10;
+  const handover = transfer ? [transfer] : [];
+  const exit = findEndingExit(logs, loss, transfer?.observations[0]?.atNs ?? loss.lastNs);
+  if (exit) return [...explainExit(logs, exit), ...handover];
+  const end = explainLeaderFailure(logs, loss) ?? explainRefusingLeader(logs, loss);
+  return [...(end ? [end] : []), ...handover];
+}
+
+/** Trouble from this time on can have ended the leadership. */
+function getBuildUpStartNs({ electedNs, firstNs }: LeaderLoss): number {
+  return Math.max(electedNs, firstNs - WINDOW_NS.buildUp);
+}
+
+/** @param gaveUpNs When the leader transferred or lost its leadership. A later shutdown is no cause. */
+function findEndingExit(
+  logs: LogEvidence,
+  loss: LeaderLoss,
+  gaveUpNs: number,
+): EventOf<'process-exited'> | undefined {
+  const { leader, electedNs, firstNs, lastNs } = loss;
+  const downNs = Math.min(getBuildUpStartNs(loss), logs.outageAt(leader, lastNs)?.fromNs ?? Infinity);
+  return logs.exits(leader, Math.max(downNs, electedNs), lastNs + WINDOW_NS.loaded).find((exit) => {
+    if (exit.reason === 'stopped' && exit.via !== 'derived')
+      return getShutdownStartNs(exit) <= gaveUpNs + WINDOW_NS.reaction;
+    if (exit.atNs <= lastNs + WINDOW_NS.reaction) return true;
     // An inferred exit is dated from when another member noticed it.
-    const isLate = one.atNs > lastNs + SLACK_NS / 10;
     return (
-      !isLate || (one.atNs <= lastNs + TIMES_OUT_WITHIN_NS && !logs.hasLogged(leader, firstNs, one.atNs - 1))
+      exit.atNs <= lastNs + WINDOW_NS.connectionTimeout && !logs.hasLogged(leader, firstNs, exit.atNs - 1)
     );
   });
-  const handover = transfer ? [transfer] : [];
-  if (exit) return [...explainExit(logs, exit), ...handover];
-  // A hashicorp/raft leader steps down as soon as it cannot write its log.
+}
+
+/** A hashicorp/raft leader steps down as soon as it cannot write its log. */
+function explainLeaderFailure(logs: LogEvidence, loss: LeaderLoss): Suspect | undefined {
+  const { leader, electedNs, lastNs, stepDown } = loss;
   const failedNs =
-    stepDown && stepDown.atNs <= lastNs + SLACK_NS
-      ? stepDown.atNs - SLACK_NS
-      : Math.max(Math.min(sinceNs, findFatalNs(logs, leader, lastNs)), electedNs);
-  const failure = explainFailure(logs, leader, failedNs, lastNs + SLACK_NS / 10, false);
-  if (failure) {
-    const isStated = failure.observations.some(
-      ({ atNs }) => stepDown !== undefined && Math.abs(stepDown.atNs - atNs) <= SLACK_NS / 10,
-    );
-    return [isStated ? { ...failure, certainty: 'logged' } : failure, ...handover];
-  }
-  const noticedNs = Math.min(next?.electedNs ?? lastNs, lastNs + BUILDS_UP_NS);
-  // A leader that timed out first, or stepped down itself, was lost before its process ended.
+    stepDown && stepDown.atNs <= lastNs + WINDOW_NS.clockError
+      ? stepDown.atNs - WINDOW_NS.clockError
+      : Math.max(Math.min(getBuildUpStartNs(loss), findFatalNs(logs, leader, lastNs)), electedNs);
+  const failure = explainFailure(logs, leader, failedNs, lastNs + WINDOW_NS.reaction, false);
+  if (failure === undefined || stepDown === undefined) return failure;
+  const isStated = failure.observations.some(
+    ({ atNs }) => Math.abs(stepDown.atNs - atNs) <= WINDOW_NS.reaction,
+  );
+  return isStated ? { ...failure, certainty: 'logged' } : failure;
+}
+
+/** A leader that timed out first, or stepped down itself, was lost before its process ended. */
+function explainRefusingLeader(logs: LogEvidence, loss: LeaderLoss): Suspect | undefined {
+  const { leader, firstNs, lastNs, stepDown, next } = loss;
+  if (stepDown) return undefined;
+  const noticedNs = Math.min(next?.electedNs ?? lastNs, lastNs + WINDOW_NS.allTimeOut);
   const isUnreachable = logs
-    .warnings(UNREACHABLE_KINDS, firstNs, noticedNs + PROBES_WITHIN_NS)
+    .warnings(UNREACHABLE_KINDS, firstNs, noticedNs + WINDOW_NS.probe)
     .some(({ peer }) => peer === leader);
-  const untilNs = noticedNs + (isUnreachable ? SLACK_NS : PROBES_WITHIN_NS);
-  const refused = stepDown ? undefined : explainRefusals(logs, leader, sinceNs, untilNs);
-  return [...(refused ? [refused] : []), ...handover];
+  return explainRefusals(
+    logs,
+    leader,
+    getBuildUpStartNs(loss),
+    noticedNs + (isUnreachable ? WINDOW_NS.clockError : WINDOW_NS.probe),
+  );
 }
 
 function findTransfer(logs: LogEvidence, loss: LeaderLoss): Suspect | undefined {
   const { leader, how, electedNs, firstNs, lastNs, next } = loss;
   const transfer = logs
-    .events('transfer', Math.max(electedNs, firstNs - 2 * SECOND), lastNs + SLACK_NS, leader)
+    .events(
+      'transfer',
+      Math.max(electedNs, firstNs - WINDOW_NS.electionTimeout),
+      lastNs + WINDOW_NS.clockError,
+      leader,
+    )
     .find(({ to }) => how === 'transferred' || to === next?.leader);
   if (transfer === undefined) return undefined;
   const isLogged = transfer.via !== 'derived';
@@ -130,7 +152,7 @@ function findTransfer(logs: LogEvidence, loss: LeaderLoss): Suspect | undefined 
 function explainStall(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
   const { leader: node, firstNs, lastNs, stepDown, next } = loss;
   const paused = logs
-    .events('process-paused', firstNs - BUILDS_UP_NS, lastNs + BUILDS_UP_NS)
+    .events('process-paused', firstNs - WINDOW_NS.buildUp, lastNs + WINDOW_NS.buildUp)
     .find((one) => one.node === node);
   // A running hashicorp/raft leader loses its lease before its successor is elected.
   const isLate =
@@ -138,8 +160,8 @@ function explainStall(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
     stepDown?.reasonCode === 'no-quorum' &&
     next !== undefined &&
     next.leader !== node &&
-    stepDown.atNs > next.electedNs + 2 * SLACK_NS &&
-    !logs.hasLogged(node, firstNs, stepDown.atNs - SLACK_NS / 2);
+    stepDown.atNs > next.electedNs + WINDOW_NS.electionTimeout &&
+    !logs.hasLogged(node, firstNs, stepDown.atNs - WINDOW_NS.wakes);
   const observation = paused
     ? observe(paused, 'It logged nothing while it was replaced, and continued without a restart.', node)
     : isLate &&
@@ -149,7 +171,12 @@ function explainStall(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
       );
   if (!observation) return [];
   const kinds: Warning['about'][] = ['slow-heartbeat', 'slow-processing'];
-  const delays = logs.warnings(kinds, firstNs - BUILDS_UP_NS, stepDown?.atNs ?? lastNs, node);
+  const delays = logs.warnings(
+    kinds,
+    firstNs - WINDOW_NS.buildUp,
+    stepDown?.atNs ?? Math.max(lastNs, paused?.atNs ?? 0),
+    node,
+  );
   const observations = [observation, ...describeWarnings(delays), ...describeTimeouts(logs, loss)];
   return [{ kind: 'overloaded', node, certainty: 'likely', title: ['Stall', 'of'], observations }];
 }
@@ -166,7 +193,7 @@ function findCovering(
     loss.how === 'deposed' && node === loss.leader && describeTimeouts(logs, loss).length === 0;
   return logs.warnings(
     kinds,
-    loss.firstNs - (isLearnedLate ? LEARNS_WITHIN_NS : SLACK_NS),
+    loss.firstNs - (isLearnedLate ? WINDOW_NS.learnsOfElection : WINDOW_NS.clockError),
     loss.lastNs,
     node,
   );
@@ -177,7 +204,7 @@ function explainSlowLeaderDisk(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
   const covering = findCovering(logs, loss, ['slow-disk'], leader);
   if (covering.length === 0) return [];
   const recent = (about: Warning['about']): Warning[] =>
-    logs.warnings([about], firstNs - BUILDS_UP_NS, loss.lastNs, leader);
+    logs.warnings([about], firstNs - WINDOW_NS.buildUp, loss.lastNs, leader);
   return [
     {
       kind: 'slow-disk',
@@ -196,10 +223,10 @@ function explainSlowLeaderDisk(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
 function explainOverload(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
   const { leader: node, firstNs, lastNs, electedNs } = loss;
   const kinds: Warning['about'][] = ['slow-heartbeat', 'slow-processing', 'defragmentation'];
-  const sinceNs = Math.max(firstNs - BUILDS_UP_NS, electedNs);
+  const sinceNs = Math.max(firstNs - WINDOW_NS.buildUp, electedNs);
   const recent = logs.warnings(kinds, sinceNs, lastNs, node);
   const isCovered = findCovering(logs, loss, kinds, node).some(
-    (one) => (one.worstNs ?? 0) >= HARMFUL_DELAY_NS,
+    (one) => (one.worstNs ?? 0) >= WINDOW_NS.harmfulDelay,
   );
   const isRepeated =
     !loss.hasLostQuorum && recent.reduce((sum, one) => sum + one.times, 0) >= REPEATED_DELAYS_MIN;
@@ -211,7 +238,7 @@ function explainOverload(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
   if (syncs.length > 0) return [disk];
   // etcd logs only the syncs that take more than a second, and shorter ones delay heartbeats too.
   const mayBeDisk = logs.family === 'etcd' && recent.every(({ about }) => about === 'slow-heartbeat');
-  return [{ ...disk, kind: 'overloaded' }, ...(mayBeDisk ? [disk] : [])];
+  return [{ ...disk, kind: 'overloaded' }, ...asAlternatives(mayBeDisk ? [disk] : [])];
 }
 
 /**
@@ -222,9 +249,12 @@ function explainOverload(logs: LogEvidence, loss: LeaderLoss): Suspect[] {
  */
 function explainLostQuorum(logs: LogEvidence, loss: LeaderLoss): { triggers: Suspect[]; earlier: Suspect[] } {
   const { leader, firstNs, lastNs, hasLostQuorum } = loss;
-  const untilNs = lastNs + TIMES_OUT_WITHIN_NS;
+  const untilNs = lastNs + WINDOW_NS.connectionTimeout;
   const brokenLinks = findBrokenLinks(logs, leader, firstNs, untilNs);
-  const mismatches = selectLinkWarnings(logs.warnings(MISMATCH_KINDS, firstNs - SLACK_NS, untilNs), leader);
+  const mismatches = selectLinkWarnings(
+    logs.warnings(MISMATCH_KINDS, firstNs - WINDOW_NS.clockError, untilNs),
+    leader,
+  );
   const troubles: Suspect[][] = [];
   let broken = brokenLinks;
   for (const node of logs.run.info.nodes) {
@@ -256,7 +286,7 @@ function explainLostQuorum(logs: LogEvidence, loss: LeaderLoss): { triggers: Sus
       suspects.map((one) => ({ ...one, observations: [...one.observations, ...steppedDown] })),
     );
   const isTrigger = (suspects: Suspect[]): boolean =>
-    isEnough || getStartNs(suspects) >= firstNs - TRIGGERS_WITHIN_NS;
+    isEnough || getStartNs(suspects) >= firstNs - WINDOW_NS.trigger;
   return { triggers: all.filter(isTrigger).flat(), earlier: all.filter((one) => !isTrigger(one)).flat() };
 }
 
@@ -272,12 +302,18 @@ function explainIsolation(logs: LogEvidence, loss: LeaderLoss): Suspect | undefi
     .events('leader', stepDown.atNs, Infinity, node)
     .find(({ leader }) => leader !== null)?.atNs;
   const candidacies = logs
-    .events('role', electedNs + SLACK_NS, Math.min(joinedNs ?? Infinity, electedNs + BUILDS_UP_NS), node)
+    .events(
+      'role',
+      electedNs + WINDOW_NS.clockError,
+      Math.min(joinedNs ?? Infinity, electedNs + WINDOW_NS.buildUp),
+      node,
+    )
     .filter(({ to, via }) => via === 'log' && (to === 'candidate' || to === 'pre-candidate'));
   const [won] = logs.events('role', electedNs, electedNs, next.leader).filter(({ to }) => to === 'leader');
   // A leader that wakes from a pause may start one election before it hears from its successor.
   const [, again] = candidacies;
-  if (again === undefined || won === undefined || stepDown.atNs > electedNs + SLACK_NS) return undefined;
+  if (again === undefined || won === undefined || stepDown.atNs > electedNs + WINDOW_NS.clockError)
+    return undefined;
   return {
     kind: 'network',
     node,
@@ -293,7 +329,11 @@ function explainIsolation(logs: LogEvidence, loss: LeaderLoss): Suspect | undefi
 /** Explains a loss by a missing route to the leader or, if it lost its quorum, from the leader. */
 function explainMissingRoute(logs: LogEvidence, loss: LeaderLoss): Suspect | undefined {
   const { leader, firstNs, lastNs, hasLostQuorum } = loss;
-  const timeouts = logs.warnings(['peer-timeout'], firstNs - PROBES_WITHIN_NS, lastNs + TIMES_OUT_WITHIN_NS);
+  const timeouts = logs.warnings(
+    ['peer-timeout'],
+    firstNs - WINDOW_NS.probe,
+    lastNs + WINDOW_NS.connectionTimeout,
+  );
   return blameRoutes(
     timeouts.filter(({ source, peer }) => peer === leader || (hasLostQuorum && source === leader)),
   )[0];

@@ -1,7 +1,8 @@
 /** The facts about one loss of a leader that the rules for server logs share. */
 import type { ClaimOf, ElectionRow, Nanoseconds, NodeId } from '../../api/index.ts';
-import { SECOND, type EventOf, type LogEvidence } from './log-evidence.ts';
+import type { EventOf, LogEvidence } from './log-evidence.ts';
 import { observe, type Observation } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 
 export type LossClaim = Pick<ClaimOf<'leader-lost'>, 'node' | 'atNs' | 'how' | 'reportedNs'>;
 
@@ -21,9 +22,6 @@ export interface LeaderLoss {
   readonly next: ElectionRow | undefined;
 }
 
-/** An election that began earlier than this before a loss is not part of it. */
-const ELECTION_NS_MAX = 5 * SECOND;
-
 /** @param elected The incident's claim about the next leader, if it has one. */
 export function toLeaderLoss(
   logs: LogEvidence,
@@ -38,7 +36,7 @@ export function toLeaderLoss(
   const isBound = won === elections[0] && roles.length === 1 && roles[0]?.via === 'derived';
   const electedNs = won === undefined || isBound ? -Infinity : won.electedNs;
   const stepDown = logs
-    .events('role', Math.max(electedNs, atNs - ELECTION_NS_MAX), Infinity, leader)
+    .events('role', Math.max(electedNs, atNs - WINDOW_NS.election), Infinity, leader)
     .filter(({ from }) => from === 'leader')
     .slice(0, 1)
     .find(({ via }) => via === 'log');
@@ -49,11 +47,12 @@ export function toLeaderLoss(
     leader,
     how,
     electedNs,
-    firstNs: noticedNs >= atNs - ELECTION_NS_MAX ? Math.min(noticedNs, atNs) : atNs,
+    firstNs: noticedNs >= atNs - WINDOW_NS.election ? Math.min(noticedNs, atNs) : atNs,
     lastNs: atNs,
     stepDown,
     hasLostQuorum:
-      how === 'lost-quorum' || (stepDown?.reasonCode === 'no-quorum' && stepDown.atNs <= atNs + SECOND),
+      how === 'lost-quorum' ||
+      (stepDown?.reasonCode === 'no-quorum' && stepDown.atNs <= atNs + WINDOW_NS.clockError),
     next,
   };
 }
@@ -64,7 +63,7 @@ export function describeTimeouts(
   { leader, firstNs, lastNs, next }: LeaderLoss,
 ): Observation[] {
   const events = logs
-    .events('role', firstNs, Math.min(next?.electedNs ?? Infinity, lastNs + 2 * ELECTION_NS_MAX))
+    .events('role', firstNs, Math.min(next?.electedNs ?? Infinity, lastNs + WINDOW_NS.allTimeOut))
     .filter(
       ({ source, from, to, via }) =>
         source !== leader && from === 'follower' && to !== 'leader' && via === 'log',

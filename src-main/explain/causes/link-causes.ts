@@ -1,18 +1,10 @@
 /** Finds causes in the errors of the connections between members: the network and misconfiguration. */
 import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
 import { describeWarnings } from './describe-warnings.ts';
-import { SECOND, type LogEvidence, type Warning } from './log-evidence.ts';
+import type { LogEvidence, Warning } from './log-evidence.ts';
 import { SPECIFIC_REMEDIES } from './remedies.ts';
 import { singleOut, type Suspect } from './suspect.ts';
-
-/** etcd needs about 5 s to time out a stream, and hashicorp/raft 10 s to time out a call. */
-export const TIMES_OUT_WITHIN_NS = 12 * SECOND;
-/** A member that wakes from a pause logs all its expired connections within this time. */
-const WAKES_WITHIN_NS = SECOND / 2;
-/** The two ends of a broken link time out within this time of each other. */
-const MUTUAL_WITHIN_NS = SECOND;
-/** etcd's prober repeats its last error for up to this long after the fault has ended. */
-const STALE_ERROR_NS = 6 * SECOND;
+import { WINDOW_NS } from './time-windows.ts';
 
 export const UNREACHABLE_KINDS: readonly ServerWarningKind[] = ['peer-timeout', 'peer-unresolved'];
 export const MISMATCH_KINDS: readonly ServerWarningKind[] = ['cluster-mismatch', 'certificate'];
@@ -45,12 +37,15 @@ export function findBrokenLinks(
   sinceNs: Nanoseconds,
   untilNs: Nanoseconds,
 ): Warning[] {
-  const timeouts = selectLinkWarnings(logs.warnings(UNREACHABLE_KINDS, sinceNs - SECOND, untilNs), node);
+  const timeouts = selectLinkWarnings(
+    logs.warnings(UNREACHABLE_KINDS, sinceNs - WINDOW_NS.clockError, untilNs),
+    node,
+  );
   const links = [...Map.groupBy(timeouts, (one) => getOtherEnd(one, node))].flatMap(([peer, warnings]) => {
     const [ownNs, peerNs] = [getFirstNs(warnings, node), getFirstNs(warnings, peer)];
     const firstNs = Math.min(ownNs, peerNs);
     if (!wasRunning(logs, node, warnings, sinceNs, firstNs)) return [];
-    const isMutual = Math.abs(ownNs - peerNs) <= MUTUAL_WITHIN_NS;
+    const isMutual = Math.abs(ownNs - peerNs) <= WINDOW_NS.mutualTimeout;
     const isRunning = isMutual || wasRunning(logs, peer, warnings, sinceNs, firstNs);
     return { warnings, isRunning, isLogMissing: !logs.showsRoles(peer, firstNs) };
   });
@@ -71,13 +66,13 @@ function wasRunning(
   sinceNs: Nanoseconds,
   firstNs: Nanoseconds,
 ): boolean {
-  const beforeNs = firstNs - WAKES_WITHIN_NS;
-  const role = logs.events('role', firstNs - TIMES_OUT_WITHIN_NS, beforeNs, node).at(-1);
+  const beforeNs = firstNs - WINDOW_NS.wakes;
+  const role = logs.events('role', firstNs - WINDOW_NS.connectionTimeout, beforeNs, node).at(-1);
   const ownNs = getFirstNs(timeouts, node);
   return (
     logs.hasLogged(node, sinceNs, beforeNs) ||
     (role?.via === 'log' && (role.to === 'candidate' || role.to === 'pre-candidate')) ||
-    timeouts.some(({ source, toNs }) => source === node && toNs - ownNs > STALE_ERROR_NS)
+    timeouts.some(({ source, toNs }) => source === node && toNs - ownNs > WINDOW_NS.probe)
   );
 }
 

@@ -14,6 +14,7 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import { getSystemFamily, type SystemFamily } from './remedies.ts';
+import { WINDOW_NS } from './time-windows.ts';
 
 export interface DiagnosedRun {
   readonly info: TraceInfo;
@@ -27,14 +28,9 @@ export interface DiagnosedRun {
 export type Warning = ServerWarning & { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds };
 export type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
-export const SECOND = 1e9;
-/** A shorter delay of a member does not make another one time out. */
-export const HARMFUL_DELAY_NS = SECOND / 2;
-
 const PAGE_ROWS = 5_000;
 /** The limit on the events that are loaded on each side of the start of an incident. */
 const EVENTS_MAX = 400;
-const AROUND_NS = 60 * SECOND;
 const KINDS: EventKind[] = ['role', 'term', 'leader', 'transfer', 'link', 'node-started', 'process-paused'];
 
 /** The events of a whole run that every incident needs. */
@@ -53,7 +49,7 @@ export async function loadLogEvidence(
 ): Promise<LogEvidence> {
   const whole = loaded.get(run) ?? loadRunEvents(ask);
   loaded.set(run, whole);
-  return new LogEvidence(run, await whole, await loadEventsAround(ask, KINDS, atNs, AROUND_NS));
+  return new LogEvidence(run, await whole, await loadEventsAround(ask, KINDS, atNs, WINDOW_NS.loaded));
 }
 
 /** Returns the events that are nearest to a time, in order. */

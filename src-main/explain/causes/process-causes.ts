@@ -1,19 +1,12 @@
 /** Finds out from server logs why a member went down. */
 import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
 import { describeWarnings } from './describe-warnings.ts';
-import { SECOND, type EventOf, type LogEvidence, type Warning } from './log-evidence.ts';
+import type { EventOf, LogEvidence, Warning } from './log-evidence.ts';
 import { SPECIFIC_REMEDIES } from './remedies.ts';
 import { observe, type Suspect } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 
 type Exit = EventOf<'process-exited'>;
-
-/** A line that explains an exit is logged at most this long before it. An inferred exit is dated late. */
-const EXPLAINS_WITHIN_NS = 10 * SECOND;
-/** The lines of one failure, and the exit itself, can be this far apart in either order. */
-const SAME_FAILURE_NS = SECOND;
-
-/** etcd may report a refusal only at its next probe, which it sends every 5 s. */
-export const PROBES_WITHIN_NS = 6 * SECOND;
 
 /** The warnings that name the reason for a fatal error, in order of precedence. */
 const FATAL_REASONS: readonly (readonly [ServerWarningKind, Pick<Suspect, 'kind' | 'title' | 'check'>])[] = [
@@ -43,15 +36,15 @@ export function findFatalNs(logs: LogEvidence, node: NodeId, atNs: Nanoseconds):
   const hasRestarted = logs.run.faults.some(
     ({ targets, toNs }) => targets.includes(node) && toNs !== null && fatalNs < toNs && toNs < atNs,
   );
-  return hasRestarted ? Infinity : fatalNs - SAME_FAILURE_NS;
+  return hasRestarted ? Infinity : fatalNs - WINDOW_NS.sameFailure;
 }
 
 /** Explains an exit. A fatal line outranks the exit itself, which is only its consequence. */
 export function explainExit(logs: LogEvidence, exit: Exit): Suspect[] {
   const { node, atNs, reason } = exit;
-  const previousNs = (logs.exits(node, -Infinity, atNs - 1).at(-1)?.atNs ?? -Infinity) + SAME_FAILURE_NS / 10;
-  const fromNs = Math.max(Math.min(atNs - EXPLAINS_WITHIN_NS, findFatalNs(logs, node, atNs)), previousNs);
-  const toNs = atNs + SAME_FAILURE_NS;
+  const previousNs = (logs.exits(node, -Infinity, atNs - 1).at(-1)?.atNs ?? -Infinity) + WINDOW_NS.reaction;
+  const fromNs = Math.max(Math.min(atNs - WINDOW_NS.explainsExit, findFatalNs(logs, node, atNs)), previousNs);
+  const toNs = atNs + WINDOW_NS.sameFailure;
   const failure = reason === 'stopped' ? undefined : explainFailure(logs, node, fromNs, toNs, true);
   if (failure?.certainty === 'logged') {
     const bound = exit.untold?.some((what) => what !== 'reason') ? ({ bound: 'after' } as const) : {};
@@ -98,12 +91,12 @@ export function explainFailure(
 }
 
 function isLoggedAt({ toNs }: Warning, atNs: Nanoseconds): boolean {
-  return Math.abs(toNs - atNs) <= SAME_FAILURE_NS / 10;
+  return Math.abs(toNs - atNs) <= WINDOW_NS.reaction;
 }
 
 function describeExit(logs: LogEvidence, exit: Exit): Suspect {
   const { node, atNs, reason, via } = exit;
-  const refusals = findRefusals(logs, node, atNs - SAME_FAILURE_NS, atNs + EXPLAINS_WITHIN_NS);
+  const refusals = findRefusals(logs, node, atNs - WINDOW_NS.sameFailure, atNs + WINDOW_NS.explainsExit);
   const started = logs.events('node-started', atNs, Infinity, node).slice(0, 1);
   const isStop = reason === 'stopped';
   const isUnclear = exit.untold?.includes('reason') === true;
@@ -155,7 +148,7 @@ export function explainRefusals(
 ): Suspect | undefined {
   const refusals = findRefusals(logs, node, fromNs, toNs).filter((one) => {
     if (node === null) return true;
-    const sinceNs = Math.max(one.fromNs, fromNs) + SAME_FAILURE_NS / 2;
+    const sinceNs = Math.max(one.fromNs, fromNs) + WINDOW_NS.lastLines;
     const started = logs.events('node-started', one.fromNs, toNs, node).find(({ via }) => via === 'log');
     return !logs.hasLogged(node, sinceNs, started ? started.atNs - 1 : toNs);
   });
@@ -172,16 +165,19 @@ export function explainRefusals(
 
 /** Explains why a member was down at a time. Returns an empty list if the logs do not show that it was. */
 export function explainOutage(logs: LogEvidence, node: NodeId, atNs: Nanoseconds): Suspect[] {
-  const outage = logs.outageAt(node, atNs + SAME_FAILURE_NS / 10) ?? logs.outageAt(node, atNs - SECOND);
-  const [exit] = outage ? logs.exits(node, outage.fromNs - SAME_FAILURE_NS, outage.toNs ?? Infinity) : [];
+  const outage =
+    logs.outageAt(node, atNs + WINDOW_NS.reaction) ?? logs.outageAt(node, atNs - WINDOW_NS.clockError);
+  const [exit] = outage
+    ? logs.exits(node, outage.fromNs - WINDOW_NS.sameFailure, outage.toNs ?? Infinity)
+    : [];
   if (exit) return explainExit(logs, exit);
   return explainRecentRefusals(logs, node, atNs);
 }
 
 /** Explains that a member was down at a time by the refusals around it, unless it had answered again. */
 export function explainRecentRefusals(logs: LogEvidence, node: NodeId | null, atNs: Nanoseconds): Suspect[] {
-  const fromNs = atNs - PROBES_WITHIN_NS;
+  const fromNs = atNs - WINDOW_NS.probe;
   const link = logs.events('link', fromNs, atNs).findLast(({ peer }) => peer === node);
-  const refused = explainRefusals(logs, node, fromNs, atNs + 2 * SECOND);
+  const refused = explainRefusals(logs, node, fromNs, atNs + WINDOW_NS.electionTimeout);
   return refused && link?.state !== 'up' ? [refused] : [];
 }

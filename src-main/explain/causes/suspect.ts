@@ -1,6 +1,14 @@
 /** A cause as the rules find it, and its conversion to the `Cause` that users see. */
 import { readSourceLines } from '../../api/index.ts';
-import type { Cause, CauseKind, Nanoseconds, NodeId, TraceEvent, TraceInfo } from '../../api/index.ts';
+import type {
+  Cause,
+  CauseKind,
+  LostMajority,
+  Nanoseconds,
+  NodeId,
+  TraceEvent,
+  TraceInfo,
+} from '../../api/index.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
@@ -15,12 +23,23 @@ export interface Observation {
   readonly events: readonly TraceEvent[];
 }
 
-export interface Suspect extends Pick<Cause, 'kind' | 'node' | 'certainty'> {
+export interface Suspect extends Pick<
+  Cause,
+  'kind' | 'node' | 'certainty' | 'preventedElectionNs' | 'isRemoval'
+> {
+  /** By default, `began`. */
+  readonly role?: Cause['role'];
+  readonly injected?: Cause['injected'];
   readonly observations: readonly Observation[];
   /** Replaces the usual title of the kind. */
   readonly title?: Title;
   /** Replaces the usual remedy of the kind. */
   readonly check?: string;
+}
+
+export interface Explanation {
+  readonly suspects: readonly Suspect[];
+  readonly lostMajority: LostMajority | null;
 }
 
 /** A noun, and the preposition that joins a member's name to it. */
@@ -40,39 +59,71 @@ const TITLES: Readonly<Record<CauseKind, Title>> = {
   unknown: ['Unknown', ''],
 };
 
-const CAUSES_MAX = 4;
+const CAUSES_MAX = 12;
 const OBSERVATIONS_MAX = 4;
 const EVENTS_MAX = 6;
 const SOURCE_LINES_MAX = 8;
 
-/** Keeps the order of the suspects, and the first of each kind and member. */
+/** Keeps the order of the suspects, and gives one cause for each kind and member. */
 export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[] {
-  return suspects
-    .filter(
-      (one, at) => suspects.findIndex(({ kind, node }) => kind === one.kind && node === one.node) === at,
-    )
+  const getKey = ({ kind, node, role = 'began' }: Suspect): string =>
+    `${kind} ${node} ${role === 'prolonged'}`;
+  return [...Map.groupBy(suspects, getKey).values()]
+    .map((alike) => alike.reduce(mergeSuspects))
     .slice(0, CAUSES_MAX)
-    .map(({ kind, node, certainty, observations, title = TITLES[kind], check }) => ({
-      kind,
-      node,
-      certainty,
-      title: node === null ? title[0] : `${title.join(' ')} ${node}`,
-      evidence: observations
-        .slice(0, OBSERVATIONS_MAX)
-        .toSorted((a, b) => a.atNs - b.atNs)
-        .map(({ nodes, atNs, bound, text, events }) => ({
-          nodes,
-          atNs: Math.max(atNs, 0),
-          time:
-            info.coverage.times === 'none'
-              ? 'unknown'
-              : `${atNs < 0 ? 'before' : (bound ?? '')} ${formatRunTime(info, Math.max(atNs, 0), getBoundRounding(atNs < 0 ? 'before' : bound))}`.trim(),
-          text,
-          events: events.slice(0, EVENTS_MAX).map(formatEventId),
-          sourceLines: listSourceLines(events),
-        })),
-      check: check ?? getRemedy(kind, info),
-    }));
+    .map(
+      ({
+        kind,
+        node,
+        certainty,
+        role = 'began',
+        injected = [],
+        preventedElectionNs,
+        isRemoval,
+        observations,
+        title = TITLES[kind],
+        check,
+      }) => ({
+        kind,
+        node,
+        certainty,
+        role,
+        injected,
+        ...(isRemoval && { isRemoval }),
+        ...(preventedElectionNs ? { preventedElectionNs } : {}),
+        title: node === null ? title[0] : `${title.join(' ')} ${node}`,
+        evidence: observations
+          .slice(0, OBSERVATIONS_MAX)
+          .toSorted((a, b) => a.atNs - b.atNs)
+          .map(({ nodes, atNs, bound, text, events }) => ({
+            nodes,
+            atNs: Math.max(atNs, 0),
+            time:
+              info.coverage.times === 'none'
+                ? 'unknown'
+                : `${atNs < 0 ? 'before' : (bound ?? '')} ${formatRunTime(info, Math.max(atNs, 0), getBoundRounding(atNs < 0 ? 'before' : bound))}`.trim(),
+            text,
+            events: events.slice(0, EVENTS_MAX).map(formatEventId),
+            sourceLines: listSourceLines(events),
+          })),
+        check: check ?? getRemedy(kind, info),
+      }),
+    );
+}
+
+/** A second suspect from logs repeats the first, but every injected fault is named. */
+function mergeSuspects(first: Suspect, { injected = [], observations }: Suspect): Suspect {
+  if (injected.length === 0) return first;
+  return {
+    ...first,
+    injected: [...(first.injected ?? []), ...injected],
+    observations: [...first.observations, ...observations],
+  };
+}
+
+/** Marks suspects that the evidence fits too, but less well than the one before them. */
+export function asAlternatives(suspects: readonly Suspect[]): Suspect[] {
+  return suspects.map((suspect) => ({ ...suspect, role: 'alternative' }));
 }
 
 /** Takes the first lines of every event, so that each member that is named has a line. */

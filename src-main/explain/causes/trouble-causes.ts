@@ -9,13 +9,13 @@ import {
   findBrokenLinks,
   MISMATCH_KINDS,
   selectLinkWarnings,
-  TIMES_OUT_WITHIN_NS,
   UNREACHABLE_KINDS,
 } from './link-causes.ts';
-import { HARMFUL_DELAY_NS, SECOND, type LogEvidence, type Warning } from './log-evidence.ts';
+import type { LogEvidence, Warning } from './log-evidence.ts';
 import { explainExit, explainFailure, explainOutage, explainRecentRefusals } from './process-causes.ts';
 import { SPECIFIC_REMEDIES } from './remedies.ts';
 import type { Suspect } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 import { askForMore, createUnknown, narrowToUnreachable } from './unknown-cause.ts';
 
 interface Trouble {
@@ -29,7 +29,6 @@ interface Trouble {
 
 /** The limit on the exits of a crash loop that are examined. */
 const EXITS_MAX = 10;
-const BOOTSTRAPS_WITHIN_NS = 15 * SECOND;
 
 /** Returns the causes, most likely first. */
 export function explainTrouble(logs: LogEvidence, incident: ClaimedIncident): Suspect[] {
@@ -37,7 +36,7 @@ export function explainTrouble(logs: LogEvidence, incident: ClaimedIncident): Su
   const trouble: Trouble = {
     node: claim && 'node' in claim ? claim.node : null,
     // Members start elections some time after the trouble that makes them do so.
-    fromNs: incident.atNs - (incident.kind === 'no-leader' ? 2 * SECOND : SECOND / 10),
+    fromNs: incident.atNs - (incident.kind === 'no-leader' ? WINDOW_NS.electionTimeout : WINDOW_NS.reaction),
     toNs: incident.toNs ?? logs.run.info.durationNs,
     hadPeers: selectClaims(incident.claims, 'lost-contact', 'failed-elections').length > 0,
   };
@@ -66,7 +65,7 @@ function explainByKind(logs: LogEvidence, incident: ClaimedIncident, trouble: Tr
       return node === null ? [] : explainLag(logs, node, trouble);
     default: {
       const exits = incident.faults.flatMap(({ targets, fromNs: downNs, toNs: upNs }) =>
-        logs.exits(targets[0] ?? '', downNs - SECOND, upNs ?? Infinity).slice(0, 1),
+        logs.exits(targets[0] ?? '', downNs - WINDOW_NS.clockError, upNs ?? Infinity).slice(0, 1),
       );
       if (incident.kind !== 'fault') return explainUnavailability(logs, trouble, logs.tolerated);
       const found = exits.flatMap((exit) => explainExit(logs, exit));
@@ -103,7 +102,9 @@ function blameDisks(syncs: readonly Warning[], certainty: 'logged' | 'likely'): 
 
 /** A reason that any of the exits states outranks the exits that state none. */
 function explainCrashLoop(logs: LogEvidence, node: NodeId, { fromNs, toNs }: Trouble): Suspect[] {
-  const exits = logs.exits(node, fromNs - SECOND, toNs + SECOND).slice(0, EXITS_MAX);
+  const exits = logs
+    .exits(node, fromNs - WINDOW_NS.clockError, toNs + WINDOW_NS.clockError)
+    .slice(0, EXITS_MAX);
   const rank = ({ kind, certainty }: Suspect): number =>
     Number(kind !== 'restart') * 2 + Number(certainty === 'logged');
   return exits.flatMap((exit) => explainExit(logs, exit)).sort((a, b) => rank(b) - rank(a));
@@ -135,12 +136,12 @@ function explainUnavailability(logs: LogEvidence, trouble: Trouble, tolerated: n
   if (misconfigured.length > 0) return misconfigured;
   const failures = nodes.flatMap((node) => explainFailure(logs, node, fromNs, toNs, false) ?? []);
   const outages = nodes.map((node) => explainOutage(logs, node, fromNs)).filter(({ length }) => length > 0);
-  const disks = blameDisks(logs.warnings(['slow-disk'], fromNs - SECOND, toNs), 'likely');
+  const disks = blameDisks(logs.warnings(['slow-disk'], fromNs - WINDOW_NS.clockError, toNs), 'likely');
   const own = [...failures, ...outages.flat(), ...disks];
   if (own.length === 0) own.push(...explainRecentRefusals(logs, null, fromNs));
   // Each range has its own quorum, so one node of CockroachDB is enough.
   const isEnough = logs.family === 'cockroachdb' || new Set(own.map(({ node }) => node)).size > tolerated;
-  const untilNs = Math.min(toNs, fromNs + 5 * TIMES_OUT_WITHIN_NS) + TIMES_OUT_WITHIN_NS;
+  const untilNs = Math.min(toNs, fromNs + WINDOW_NS.loaded) + WINDOW_NS.connectionTimeout;
   const broken = [...new Set(nodes.flatMap((node) => findBrokenLinks(logs, node, fromNs, untilNs)))];
   const found = [...(isEnough ? own : []), ...blameNetwork(broken)];
   if (found.length > 0) return found;
@@ -155,7 +156,7 @@ function explainUnavailability(logs: LogEvidence, trouble: Trouble, tolerated: n
 function explainMembership(logs: LogEvidence, { fromNs, toNs, hadPeers }: Trouble): Suspect[] {
   const hasStarted = hadPeers || logs.run.elections.some(({ electedNs }) => electedNs < fromNs);
   const warnings = logs.warnings(['membership'], hasStarted ? fromNs : -Infinity, toNs);
-  if (!warnings.some((one) => toNs - one.fromNs >= BOOTSTRAPS_WITHIN_NS)) return [];
+  if (!warnings.some((one) => toNs - one.fromNs >= WINDOW_NS.startup)) return [];
   return [
     { kind: 'misconfiguration', node: null, certainty: 'likely', observations: describeWarnings(warnings) },
   ];
@@ -166,8 +167,12 @@ function explainDelays(logs: LogEvidence, fromNs: Nanoseconds, toNs: Nanoseconds
   // The heartbeats of CockroachDB are writes to a range, so they are also slow if another node fails.
   const isLed = logs.family !== 'cockroachdb';
   const delays = logs
-    .warnings(['slow-processing', ...(isLed ? (['slow-heartbeat'] as const) : [])], fromNs - SECOND, toNs)
-    .filter(({ worstNs = Infinity }) => worstNs >= HARMFUL_DELAY_NS);
+    .warnings(
+      ['slow-processing', ...(isLed ? (['slow-heartbeat'] as const) : [])],
+      fromNs - WINDOW_NS.clockError,
+      toNs,
+    )
+    .filter(({ worstNs = Infinity }) => worstNs >= WINDOW_NS.harmfulDelay);
   const [node, ...others] = new Set(delays.map(({ source }) => source));
   if (node === undefined || others.length > 0) return [];
   return [{ kind: 'overloaded', node, certainty: 'likely', observations: describeWarnings(delays) }];

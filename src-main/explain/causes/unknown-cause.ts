@@ -3,10 +3,11 @@ import type { NodeId } from '../../api/index.ts';
 import { formatList } from '../wording/format.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import { describeLostQuorum, describeTimeouts, type LeaderLoss } from './leader-loss.ts';
-import { selectLinkWarnings, TIMES_OUT_WITHIN_NS, UNREACHABLE_KINDS } from './link-causes.ts';
-import { SECOND, type LogEvidence, type Warning } from './log-evidence.ts';
+import { selectLinkWarnings, UNREACHABLE_KINDS } from './link-causes.ts';
+import type { LogEvidence, Warning } from './log-evidence.ts';
 import type { SystemFamily } from './remedies.ts';
 import type { Observation, Suspect } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 
 const METRICS: Readonly<Record<SystemFamily, string>> = {
   etcd: 'sync latency (etcd_disk_wal_fsync_duration_seconds), CPU usage and packet loss.',
@@ -53,14 +54,22 @@ export function narrowToUnreachable(
 
 export function explainUnknownLoss(logs: LogEvidence, loss: LeaderLoss): Suspect {
   const { leader, firstNs, lastNs, hasLostQuorum } = loss;
-  const untilNs = lastNs + TIMES_OUT_WITHIN_NS;
-  const timeouts = selectLinkWarnings(logs.warnings(UNREACHABLE_KINDS, firstNs - SECOND, untilNs), leader);
+  const untilNs = lastNs + WINDOW_NS.connectionTimeout;
+  const timeouts = selectLinkWarnings(
+    logs.warnings(UNREACHABLE_KINDS, firstNs - WINDOW_NS.clockError, untilNs),
+    leader,
+  );
   const own = logs
-    .warnings(['peer-silent', 'disk-error', 'higher-term'], firstNs - SECOND, lastNs + SECOND, leader)
+    .warnings(
+      ['peer-silent', 'disk-error', 'higher-term'],
+      firstNs - WINDOW_NS.clockError,
+      lastNs + WINDOW_NS.clockError,
+      leader,
+    )
     .filter(({ about, worstNs }) => about !== 'peer-silent' || worstNs !== undefined);
   const comment = (warnings: readonly Warning[], remark: string): Observation[] =>
     describeWarnings(warnings).map((one) => ({ ...one, text: `${one.text} ${remark}` }));
-  const syncs = logs.warnings(['slow-disk'], firstNs - SECOND, lastNs);
+  const syncs = logs.warnings(['slow-disk'], firstNs - WINDOW_NS.clockError, lastNs);
   const unknown = createUnknown(askForMore(logs, hasLostQuorum ? logs.run.info.nodes : [leader], firstNs), [
     ...describeWarnings(own),
     ...describeLostQuorum(loss),

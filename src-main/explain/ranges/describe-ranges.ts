@@ -23,14 +23,17 @@ function formatPart(part: number, count: number): string {
 
 /** Says in one line, without a full stop, how many ranges were unavailable and for how long. */
 export function formatOutageHeadline(
-  { outages, affected, unrecovered, longest }: GroupOutages,
+  { outages, affected, unrecovered, longest, countsStalls }: GroupOutages,
   count: number,
 ): string {
+  if (longest === null && !countsStalls) return 'No range lost its leader';
   if (longest === null)
     return count === 1 ? 'The range stayed available' : `All ${formatInteger(count)} ranges stayed available`;
-  const start = `${formatPart(affected, count)} ${affected === 1 ? 'was' : 'were'} unavailable`;
+  const start = `${countsStalls || affected === count ? '' : 'At least '}${formatPart(affected, count)} ${affected === 1 ? 'was' : 'were'} unavailable`;
   if (unrecovered > 0)
     return `${start}${unrecovered === affected ? ' and' : `, and ${formatInteger(unrecovered)}`} did not recover`;
+  if (!countsStalls)
+    return `${start}, one of them for at least ${formatDuration(longest.durationNs, 'down')}`;
   return `${start} for up to ${formatDuration(longest.durationNs)}${outages.length > affected ? ' at a time' : ''}`;
 }
 
@@ -40,8 +43,13 @@ export function formatViolationHeadline({ count, violated }: GroupTally): string
 }
 
 /** Returns the sentences that follow the headline: the peak and the longest outage. */
-export function describeOutages({ longest, peak, unavailableShareMax, unrecovered }: GroupOutages): string[] {
-  if (longest === null) return ['No range was without a leader after its first election.'];
+export function describeOutages(outages: GroupOutages): string[] {
+  const { longest, peak, unavailableShareMax, unrecovered, countsStalls } = outages;
+  if (!countsStalls)
+    return [
+      'An earlier version recorded this run, and missed the outages of slow leaders in other ranges. Run its scenario again to count them.',
+    ];
+  if (longest === null) return ['No range had an outage after its first election.'];
   const duration = formatDuration(longest.durationNs);
   return [
     `The peak was ${pluralize(peak.count, 'range')} (${formatPercent(unavailableShareMax)}) at ${formatTimestamp(peak.atNs)}.`,

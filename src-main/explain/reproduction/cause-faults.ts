@@ -3,7 +3,8 @@ import { formatDuration, selectClaims } from '../../api/index.ts';
 import type { Cause, Incident, Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
 import { formatEventId } from '../../trace/model/events.ts';
-import { SECOND, type LogEvidence, type Warning } from '../causes/log-evidence.ts';
+import type { LogEvidence, Warning } from '../causes/log-evidence.ts';
+import { SECOND } from '../causes/time-windows.ts';
 
 /** A fault on a server. Its times are those of the logs. */
 export interface PlannedFault {
@@ -31,6 +32,13 @@ type Blamed = Cause & { readonly node: NodeId };
 
 /** The limit on the restarts of a crash loop that are repeated. */
 const OUTAGES_MAX = 10;
+/** The fault that repeats each type of member outage. */
+const OUTAGE_TYPES = new Map<string, PlannedFault['type']>([
+  ['crash', 'kill'],
+  ['kill', 'kill'],
+  ['stop', 'stop'],
+  ['pause', 'pause'],
+]);
 
 export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
   const { kind, node } = cause;
@@ -98,6 +106,29 @@ function planOutages({ kind, node }: Blamed, { logs, incident }: IncidentContext
         : []),
     ],
   };
+}
+
+/** Repeats the member outages that overlap the incident and are not planned yet. They can matter with other settings. */
+export function planOtherOutages(
+  planned: readonly PlannedFault[],
+  { logs, incident }: IncidentContext,
+): PlannedFault[] {
+  type Span = Pick<PlannedFault, 'fromNs' | 'toNs'>;
+  const overlap = (a: Span, b: Span): boolean =>
+    a.fromNs <= (b.toNs ?? Infinity) && b.fromNs <= (a.toNs ?? Infinity);
+  const isPlanned = (fault: PlannedFault): boolean =>
+    planned.some(
+      (other) => other.server === fault.server && OUTAGE_TYPES.has(other.type) && overlap(other, fault),
+    );
+  const outages = logs.run.faults
+    .filter((fault) => overlap(fault, { fromNs: incident.atNs, toNs: incident.toNs }))
+    .flatMap(({ type: recorded, targets, fromNs, toNs }) => {
+      const type = OUTAGE_TYPES.get(recorded);
+      return type === undefined ? [] : targets.map((server) => ({ type, server, fromNs, toNs }));
+    });
+  return [...Map.groupBy(outages, ({ server }) => server).values()]
+    .flatMap((own) => own.slice(0, OUTAGES_MAX))
+    .filter((fault) => !isPlanned(fault));
 }
 
 /** Plans the outage of a server whose own log does not show it. */
@@ -185,7 +216,14 @@ function planPause(cause: Blamed, context: IncidentContext): CauseFaults {
     // The silence of a quiet log begins long before the stall.
     const earliestNs = getFirstCandidacyNs(context) - settings.electionTimeoutMs.max * 1e6;
     return {
-      faults: [{ type: 'pause', server, fromNs: Math.max(stall.fromNs, earliestNs), toNs: stall.toNs }],
+      faults: [
+        {
+          type: 'pause',
+          server,
+          fromNs: Math.max(Math.min(stall.fromNs, incident.atNs), earliestNs),
+          toNs: stall.toNs,
+        },
+      ],
       assumptions: [`${whole}, from at most one election timeout before the election until it logged again.`],
     };
   }

@@ -4,7 +4,7 @@ import type { Incident, NodeId, TraceQueryFunction } from '../../api/index.ts';
 import type { ReproducingScenario, Reproduction } from '../../formats/model/reproduction.ts';
 import { loadLogEvidence, type DiagnosedRun } from '../causes/log-evidence.ts';
 import { formatList } from '../wording/format.ts';
-import { toFaults, type IncidentContext, type PlannedFault } from './cause-faults.ts';
+import { toFaults, planOtherOutages, type IncidentContext, type PlannedFault } from './cause-faults.ts';
 import { chooseProfile, chooseSettings, type Notes, type ProfileDefaults } from './cluster-settings.ts';
 import { formatScenario, WORKLOAD, type TimedFault } from './format-scenario.ts';
 
@@ -69,7 +69,7 @@ async function createScenario(
   notes.assumptions.push(
     `Clients send ${WORKLOAD.perSecond} writes per second, the network is fast, and nothing else goes wrong.`,
   );
-  const title = `Reproduction: ${incident.causes[0]?.title}`;
+  const title = `Reproduction: ${incident.why.title}`;
   const outline = {
     ...notes,
     title,
@@ -82,7 +82,7 @@ async function createScenario(
   return { text: formatScenario(outline), nodes, settings, ...notes };
 }
 
-/** Plans the first cause, and the causes on other members, without which a quorum may not be lost. */
+/** Plans the causes, and every other member outage that overlaps the incident. */
 function planFaults(context: IncidentContext, { assumptions }: Notes): PlannedFault[] | { reason: string } {
   const { causes, lostLeader } = context.incident;
   const faults: PlannedFault[] = [];
@@ -101,6 +101,7 @@ function planFaults(context: IncidentContext, { assumptions }: Notes): PlannedFa
     faults.push(...found.faults);
     assumptions.push(...found.assumptions);
   }
+  faults.push(...planOtherOutages(faults, context));
   // A leader that shuts down ends its process only after it has transferred its leadership.
   const transferNs = faults.find(({ type }) => type === 'transfer')?.fromNs ?? -Infinity;
   return faults

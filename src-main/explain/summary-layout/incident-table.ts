@@ -1,10 +1,11 @@
 /** Lays out the table of incidents. */
 import { hasServerClocks } from '../../api/index.ts';
 import type { Cause, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
+import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../summary/leaderless-time.ts';
 import { formatCount } from '../wording/format.ts';
 import { listOutages } from './lane-picture.ts';
 
-export type IncidentColumn = 'when' | 'noLeader' | 'what' | 'why';
+export type IncidentColumn = 'when' | 'outage' | 'what' | 'why';
 
 interface IncidentTable {
   readonly columns: readonly { readonly name: IncidentColumn; readonly heading: string }[];
@@ -18,18 +19,17 @@ export function layoutIncidentTable(
   { incidents, incidentCount }: IncidentSummary,
   info: TraceInfo,
 ): IncidentTable {
-  const causes = new Set(incidents.map((incident) => formatCell(incident, 'why')));
-  const shared = incidents.length > 1 && causes.size === 1 ? incidents[0]?.causes[0] : undefined;
-  const headings = {
-    when: hasServerClocks(info.coverage) ? 'When (UTC)' : 'When',
-    noLeader: 'No leader',
-    what: 'What happened',
-    why: 'Why',
+  const causes = new Set(incidents.map(({ why }) => formatCause(why)));
+  const isObvious = incidents.every(({ why }) => why.isRepetition);
+  const shared = incidents.length > 1 && causes.size === 1 && !isObvious ? incidents[0]?.why : undefined;
+  const headings = getColumnHeadings(incidents, info);
+  const isKnown = {
+    when: ({ isTimed }: Incident) => isTimed,
+    outage: (incident: Incident) => hasOutageTime(incident, info),
   };
-  const known = (['when', 'noLeader'] as const).filter((name) =>
-    incidents.some(({ row }) => row[name] !== '' && row[name] !== 'unknown'),
-  );
-  const names: IncidentColumn[] = [...known, 'what', ...(shared ? [] : (['why'] as const))];
+  const known = (['when', 'outage'] as const).filter((name) => incidents.some(isKnown[name]));
+  const hasWhy = !shared && !isObvious;
+  const names: IncidentColumn[] = [...known, 'what', ...(hasWhy ? (['why'] as const) : [])];
   // Each row is a grid of its own, so the widths cannot come from the content.
   const widths = known.map((name) => {
     const longest = Math.max(headings[name].length, ...incidents.map(({ row }) => row[name].length));
@@ -42,13 +42,13 @@ export function layoutIncidentTable(
       `${numberEm.toFixed(1)}em`,
       ...widths,
       'minmax(0,3fr)',
-      ...(shared ? [] : ['minmax(0,2fr)']),
+      ...(hasWhy ? ['minmax(0,2fr)'] : []),
     ].join(' '),
     caption: [
       incidentCount > incidents.length &&
         `Only ${incidents.length} of the ${formatCount(incidentCount)} incidents are listed and drawn.`,
       shared &&
-        (shared.kind === 'unknown'
+        (shared.certainty === 'unknown'
           ? 'The cause of every incident below is unknown.'
           : `Every incident below has the same cause: ${formatCause(shared)}.`),
     ]
@@ -57,8 +57,26 @@ export function layoutIncidentTable(
   };
 }
 
+export function getColumnHeadings(
+  incidents: readonly Incident[],
+  { coverage }: TraceInfo,
+): Record<IncidentColumn, string> {
+  const hasStall = incidents.some(({ claims }) => claims.some(({ type }) => type === 'writes-stalled'));
+  return {
+    when: hasServerClocks(coverage) ? 'When (UTC)' : 'When',
+    outage: hasStall ? 'Outage' : 'No leader',
+    what: 'What happened',
+    why: 'Why',
+  };
+}
+
+function hasOutageTime({ outage, claims }: Incident, info: TraceInfo): boolean {
+  const time = sumOutageTime(claims, info);
+  return outage !== null && (formatUnseenTime(time) ?? formatKnownTime(time)) !== undefined;
+}
+
 /**
- * Orders incidents by the time without a leader or with a space alarm, as the headline does. Among equals, a mere
+ * Orders incidents by the time in an outage or with a space alarm, as the headline does. Among equals, a mere
  * fault comes last. The first one is open when a reader arrives.
  */
 export function sortWorstFirst(incidents: readonly Incident[], { durationNs }: TraceInfo): Incident[] {
@@ -73,24 +91,38 @@ export function sortWorstFirst(incidents: readonly Incident[], { durationNs }: T
   return incidents.toSorted((a, b) => rank(b) - rank(a));
 }
 
-export function formatCell({ row, causes: [cause] }: Incident, column: IncidentColumn): string {
-  if (column === 'why') return cause ? formatCause(cause) : '';
+export function formatCell({ row, why }: Incident, column: IncidentColumn): string {
+  if (column === 'why') return why.isRepetition ? '' : formatCause(why);
   return row[column] || '–';
 }
 
-/** Returns the causes of an incident, without the advice that an earlier cause already gave. */
-export function listCauses({ causes }: Incident): Cause[] {
-  return causes.map((cause, at) =>
-    causes.findIndex(({ check }) => check === cause.check) < at ? { ...cause, check: '' } : cause,
-  );
+const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {
+  began: 'Together with',
+  prolonged: 'Prolonged by',
+  alternative: 'Also possible',
+};
+
+/**
+ * Returns the causes of an incident, each with a label for its role. Advice is given only once, after the last cause
+ * to which it applies, and not for a fault that the user injected.
+ */
+export function listCauses({ causes }: Incident): (Cause & { readonly label: string })[] {
+  return causes.map((cause, index) => {
+    const isLast = causes.findLastIndex(({ check }) => check === cause.check) === index;
+    return {
+      ...cause,
+      label: index === 0 ? 'Cause' : ROLE_LABELS[cause.role],
+      check: isLast && cause.injected.length === 0 ? cause.check : '',
+    };
+  });
 }
 
-export function formatCause(cause: Cause): string {
+export function formatCause(cause: Pick<Cause, 'title' | 'certainty'>): string {
   return `${cause.title} ${formatCertainty(cause)}`.trim();
 }
 
 /** Returns a text such as `(likely)`, or nothing for an unknown cause. */
-export function formatCertainty({ certainty }: Cause): string {
+export function formatCertainty({ certainty }: Pick<Cause, 'certainty'>): string {
   return certainty === 'unknown' ? '' : `(${certainty})`;
 }
 

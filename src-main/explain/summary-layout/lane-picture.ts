@@ -100,9 +100,9 @@ function listFaultMarks({ faults }: Incident): LaneMark[] {
     );
 }
 
-/** Returns the times in which an incident claims that there was no leader. */
+/** Returns the times in which an incident claims that there was no leader, or that writes stalled. */
 export function listOutages({ claims }: Incident): Span[] {
-  return selectClaims(claims, 'leaderless', 'no-leader-seen');
+  return selectClaims(claims, 'leaderless', 'no-leader-seen', 'writes-stalled');
 }
 
 /** Loads the picture of one incident. Returns null if the picture of the whole run shows it well enough. */

@@ -4,21 +4,9 @@ import { hasServerClocks, isProtocolTrace } from '../../api/index.ts';
 import type { ClaimOf, IncidentClaim, IncidentKind, ServerWarningKind } from '../../api/index.ts';
 import { getPeriodEndedBy } from '../../trace/model/elections/leaderless-periods.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isLastLeaderLost, type IncidentRows, type RunRows } from './find-incidents.ts';
-import {
-  SAME_MOMENT_NS,
-  STARTUP_NS,
-  STARTUP_WARNINGS,
-  type LoadedTroubles,
-  type Trouble,
-} from './load-troubles.ts';
-
-/** Servers report the consequences of an incident up to this long before and after it. */
-const NEAR_NS = 15e9;
-/** A slow sync can explain a loss that is dated this much later, because the followers must time out first. */
-const SYNC_BEFORE_NS = 2e9;
-/** Without a leader, shorter trouble at the end of a log may only be an election in progress. */
-const ELECTION_NS = 2e9;
+import { STARTUP_WARNINGS, type LoadedTroubles, type Trouble } from './load-troubles.ts';
 
 const FAILED_ELECTIONS_MIN = 3;
 
@@ -58,22 +46,24 @@ export function addTroubles(
     if (gaps.some(({ signs }) => signs.includes(trouble))) continue;
     const span = { fromNs: trouble.fromNs, toNs: trouble.toNs ?? Infinity };
     const owners = drafts.filter((draft) => belongsTo(draft, trouble, span, troubles, run));
-    for (const owner of owners) {
-      const isOwn = owner.periods.length + owner.faults.length === 0 && owner.kind === getKind(trouble);
-      if (isOwn) owner.span = { ...owner.span, toNs: Math.max(owner.span.toNs, span.toNs) };
-      // The claim of a crash already quotes its error.
-      const isRepeated =
-        trouble.type === 'warnings' &&
-        trouble.about === 'fatal' &&
-        owner.faults.some(({ type }) => type === 'crash');
-      if (isOwn || owner.kind === 'no-leader' || !(isConsequence(trouble) || isRepeated))
-        owner.troubles.push(trouble);
-    }
+    for (const owner of owners) attach(owner, trouble, span);
     if (owners.length > 0 || isPartOfStartup(trouble, startupEndNs)) continue;
-    const none = { periods: [], triggers: [], faults: [] };
+    const none = { periods: [], stalls: [], triggers: [], faults: [] };
     drafts.push({ kind: getKind(trouble), atNs: span.fromNs, ...none, troubles: [trouble], span });
   }
   return drafts.sort((a, b) => a.atNs - b.atNs);
+}
+
+function attach(owner: Draft, trouble: Trouble, span: TimeInterval): void {
+  const isOwn = owner.periods.length + owner.faults.length === 0 && owner.kind === getKind(trouble);
+  if (isOwn) owner.span = { ...owner.span, toNs: Math.max(owner.span.toNs, span.toNs) };
+  // The claim of a crash already quotes its error.
+  const isRepeated =
+    trouble.type === 'warnings' &&
+    trouble.about === 'fatal' &&
+    owner.faults.some(({ type }) => type === 'crash');
+  if (isOwn || owner.kind === 'no-leader' || !(isConsequence(trouble) || isRepeated))
+    owner.troubles.push(trouble);
 }
 
 /** True for what also happens while a healthy cluster starts. */
@@ -101,8 +91,8 @@ function isConsequence(trouble: Trouble): boolean {
   );
 }
 
-function getSpan({ atNs, periods, faults, troubles }: IncidentRows): TimeInterval {
-  const ends = [...periods, ...faults, ...troubles].map((one) =>
+function getSpan({ atNs, periods, stalls, faults, troubles }: IncidentRows): TimeInterval {
+  const ends = [...periods, ...stalls, ...faults, ...troubles].map((one) =>
     'endedBy' in one && one.endedBy === 'unknown' ? Infinity : 'toNs' in one ? (one.toNs ?? Infinity) : 0,
   );
   return { fromNs: atNs, toNs: ends.reduce((a, b) => Math.max(a, b), atNs) };
@@ -123,18 +113,20 @@ function belongsTo(
   if (kind === 'fault') {
     // A leader may report a missing member for a while before that member returns and deposes it.
     const isLeaders = trouble.node === draft.periods[0]?.leader && span.fromNs < draft.atNs;
-    if (isConsequence(trouble)) return overlaps(draft.span, span, isLeaders ? 2 * NEAR_NS : NEAR_NS);
+    if (isConsequence(trouble))
+      return overlaps(draft.span, span, isLeaders ? WINDOW_NS.missingMember : WINDOW_NS.consequences);
     const isGraceful = draft.kind === 'fault' && draft.faults.some(({ type }) => type === 'stop');
     // A member that stays down explains nothing that goes wrong on the others much later.
     const faults = draft.faults.map((fault) => ({ ...fault, toNs: fault.fromNs }));
     return (
-      !isGraceful && overlaps(faults.length > 0 ? getSpan({ ...draft, faults }) : draft.span, span, NEAR_NS)
+      !isGraceful &&
+      overlaps(faults.length > 0 ? getSpan({ ...draft, faults }) : draft.span, span, WINDOW_NS.consequences)
     );
   }
   if (kind === 'space-alarm') return false;
   if (draft.kind === kind) return kind === 'slow-syncs' && overlaps(draft.span, span, 0);
   if (kind !== 'slow-syncs') return false;
-  const start = { fromNs: draft.atNs - SYNC_BEFORE_NS, toNs: draft.atNs };
+  const start = { fromNs: draft.atNs - WINDOW_NS.electionTimeout, toNs: draft.atNs };
   const [period] = draft.periods;
   // A stalled disk can end the process that logs it.
   if (draft.faults.some(({ type, targets }) => type !== 'stop' && targets.includes(trouble.node ?? '')))
@@ -162,30 +154,49 @@ function findLeaderlessStart(
   const [first] = elections;
   const electedNs = first?.electedNs;
   const isComplete = info.coverage.roles === 'full';
-  const all = troubles.filter((one) => isSignOfNoLeader(one) && one.fromNs < (electedNs ?? Infinity));
+  const all = troubles.filter(
+    (trouble) => isSignOfNoLeader(trouble) && trouble.fromNs < (electedNs ?? Infinity),
+  );
   if (all[0] === undefined) return undefined;
   const { fromNs, evidence } = all[0];
-  // Once the signs cease, the members may have a leader that their logs do not name.
-  const signs: Trouble[] = [];
-  let lastNs = fromNs;
-  for (const sign of all) {
-    if (sign.fromNs - lastNs > NEAR_NS && !isComplete) break;
-    signs.push(sign);
-    lastNs = Math.max(lastNs, sign.toNs ?? 0);
-  }
-  const hasCeased = !isComplete && (electedNs ?? info.durationNs) - lastNs > NEAR_NS;
+  const signs = isComplete ? all : takeUntilQuiet(all);
+  const lastNs = Math.max(fromNs, ...signs.map((sign) => sign.toNs ?? 0));
+  const hasCeased = !isComplete && (electedNs ?? info.durationNs) - lastNs > WINDOW_NS.consequences;
   const toNs = hasCeased ? lastNs : (electedNs ?? null);
-  const signedNs = (toNs ?? lastNs) - fromNs;
-  const times = Math.max(...signs.map((sign) => sign.times));
-  const isStarting = fromNs < startupEndNs && !(isComplete && toNs === null);
-  const leastNs = isComplete && toNs === null ? 0 : isStarting && toNs !== null ? STARTUP_NS : ELECTION_NS;
-  if (times < (isStarting || isComplete ? FAILED_ELECTIONS_MIN : 2) || signedNs < leastNs) return undefined;
+  const least = getLeastSigns(fromNs < startupEndNs, toNs !== null, isComplete);
+  if (signs.every(({ times }) => times < least.times) || (toNs ?? lastNs) - fromNs < least.ns)
+    return undefined;
   const type = isComplete ? 'leaderless' : 'no-leader-seen';
   const claim = { type, fromNs, toNs, certainty: 'logged', evidence } as const;
   // Logs and the trace of a library may begin while there is a leader. A run that the lab recorded starts without one.
   if (!isComplete || isProtocolTrace(info.coverage)) return { claim, signs };
   const period = first ? getPeriodEndedBy(first) : { fromNs: 0, toNs: null };
   return { claim: { ...claim, fromNs: Math.min(period.fromNs, fromNs), toNs: period.toNs }, signs };
+}
+
+/** Once the signs cease, the members may have a leader that their logs do not name. */
+function takeUntilQuiet(all: readonly Trouble[]): Trouble[] {
+  const signs: Trouble[] = [];
+  let lastNs = all[0]?.fromNs ?? 0;
+  for (const sign of all) {
+    if (sign.fromNs - lastNs > WINDOW_NS.consequences) break;
+    signs.push(sign);
+    lastNs = Math.max(lastNs, sign.toNs ?? 0);
+  }
+  return signs;
+}
+
+/** Returns how often and for how long the lack of a leader must show to be more than a normal election. */
+function getLeastSigns(
+  isStarting: boolean,
+  hasEnded: boolean,
+  isComplete: boolean,
+): { times: number; ns: number } {
+  if (isComplete && !hasEnded) return { times: FAILED_ELECTIONS_MIN, ns: 0 };
+  return {
+    times: isStarting || isComplete ? FAILED_ELECTIONS_MIN : 2,
+    ns: isStarting && hasEnded ? WINDOW_NS.startup : WINDOW_NS.electionTimeout,
+  };
 }
 
 /** Finds logs that end while members have no leader, and that do not show what became of the last one. */
@@ -200,7 +211,7 @@ function findLeaderlessEnd(
   const signs = troubles.filter((one) => {
     const sinceNs = unledSinceNs.get(one.node ?? '') ?? -1;
     const isSign = isSignOfNoLeader(one) || one.type === 'lost-contact';
-    return isSign && sinceNs >= afterNs && (one.toNs ?? 0) >= sinceNs - SAME_MOMENT_NS;
+    return isSign && sinceNs >= afterNs && (one.toNs ?? 0) >= sinceNs - WINDOW_NS.sameEvent;
   });
   if (signs[0] === undefined || !hasServerClocks(info.coverage) || isLastLeaderLost(run)) return undefined;
   const fromNs = Math.min(...signs.map(({ node }) => unledSinceNs.get(node ?? '') ?? Infinity));
@@ -208,7 +219,7 @@ function findLeaderlessEnd(
   // The leader's own log would show it if the leader had lost its quorum meanwhile.
   if (logs?.some(({ node, shows, toNs }) => node === last?.leader && shows !== 'warnings' && toNs > fromNs))
     return undefined;
-  const toNs = info.durationNs - lastNs > NEAR_NS ? lastNs : null;
+  const toNs = info.durationNs - lastNs > WINDOW_NS.consequences ? lastNs : null;
   return {
     claim: { type: 'no-leader-seen', fromNs, toNs, certainty: 'logged', evidence: signs[0].evidence },
     signs,
@@ -220,10 +231,18 @@ function joinGaps(known: readonly IncidentRows[], gaps: readonly Gap[]): Inciden
   const rest = new Set(known);
   const added = gaps.map(({ claim, signs }): IncidentRows => {
     const isInside = ({ kind, atNs }: IncidentRows): boolean =>
-      kind === 'fault' && claim.fromNs - NEAR_NS <= atNs && atNs < (claim.toNs ?? Infinity);
+      kind === 'fault' && claim.fromNs - WINDOW_NS.consequences <= atNs && atNs < (claim.toNs ?? Infinity);
     const faults = known.filter((rows) => isInside(rows) && rest.delete(rows)).flatMap((rows) => rows.faults);
     const atNs = Math.min(claim.fromNs, faults[0]?.fromNs ?? Infinity);
-    return { kind: 'no-leader', atNs, periods: [], triggers: [], faults, troubles: [claim, ...signs] };
+    return {
+      kind: 'no-leader',
+      atNs,
+      periods: [],
+      stalls: [],
+      triggers: [],
+      faults,
+      troubles: [claim, ...signs],
+    };
   });
   return [...added, ...rest];
 }

@@ -7,69 +7,77 @@ import {
   selectClaims,
 } from '../../api/index.ts';
 import type {
-  ClaimCertainty,
+  LeaderlessPeriodRow,
   ClaimedIncident,
   ClaimOf,
   ElectionRow,
   FaultRow,
   FaultTiming,
   IncidentClaim,
-  LeaderlessPeriodRow,
   TraceEvent,
   TraceQueryFunction,
 } from '../../api/index.ts';
-import { findLeaderLoss } from '../../trace/model/elections/leader-loss.ts';
-import { formatEventId } from '../../trace/model/events.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFaultTitle } from '../wording/faults.ts';
-import { isInferredStall } from './fault-sentences.ts';
 import {
   findCrashLoops,
-  hasTakenDown,
   isActiveAt,
   isLastLeaderLost,
   type IncidentRows,
   type RunRows,
 } from './find-incidents.ts';
+import { claimLoss, EVIDENCE_MAX, findWonElection, getCertainty, getOutage, isUntold } from './loss-claim.ts';
 
-/** A leader's process counts as the cause of a recorded loss if it exits or pauses within this time of it. */
-const EXITS_WITHIN_NS = 100e6;
 /** The limit on the elections of one incident whose events are loaded. */
 const ELECTIONS_MAX = 4;
 const PROCESS_EVENTS_MAX = 200;
-const EVIDENCE_MAX = 8;
-/** The events of one log line are a few nanoseconds apart. */
-const SAME_LINE_NS = 1_000;
-
-const OUTAGES = new Map<string, ClaimOf<'node-down'>['how']>([
-  ['kill', 'killed'],
-  ['stop', 'stopped'],
-  ['crash', 'crashed'],
-  ['pause', 'paused'],
-]);
 
 export async function claimIncident(
   ask: TraceQueryFunction,
   rows: IncidentRows,
   run: RunRows,
 ): Promise<ClaimedIncident> {
-  const { kind, periods, triggers, faults, troubles } = rows;
+  const { kind, periods, stalls, triggers, faults, troubles } = rows;
   const loss = periods[0] && (await claimLoss(ask, periods[0], triggers, run));
   const claims = [
     ...(loss ? [loss] : []),
     ...(await claimFaults(ask, rows, run)),
     ...troubles,
+    ...(await claimStalls(ask, stalls, run)),
     ...(await claimPeriods(ask, rows, loss, run)),
   ].sort((a, b) => getStartNs(a) - getStartNs(b));
-  const last = periods.at(-1);
-  const ends =
-    last === undefined
-      ? (kind === 'no-leader' ? troubles.slice(0, 1) : faults.length > 0 ? faults : troubles).map(getEndNs)
-      : [
-          last.endedBy === 'unknown' ? null : last.toNs,
-          ...selectClaims(claims, 'leader-elected').map(getEndNs),
-        ];
+  const ends = listEndsNs(rows, claims);
   const toNs = ends.includes(null) ? null : ends.reduce((a: number, b) => Math.max(a, b ?? 0), 0);
   return { kind, atNs: Math.min(rows.atNs, loss?.atNs ?? Infinity), toNs, claims, triggers, faults };
+}
+
+/** Returns the ends of everything that makes the incident last. Null stands for an end that the trace does not show. */
+function listEndsNs(
+  { kind, periods, stalls, faults, troubles }: IncidentRows,
+  claims: readonly IncidentClaim[],
+): (number | null)[] {
+  if (kind === 'no-leader') return troubles.slice(0, 1).map(getEndNs);
+  if (periods.length + stalls.length === 0) return (faults.length > 0 ? faults : troubles).map(getEndNs);
+  return [
+    ...periods.slice(-1).map(({ endedBy, toNs }) => (endedBy === 'unknown' ? null : toNs)),
+    ...selectClaims(claims, 'leader-elected', 'writes-stalled').map(getEndNs),
+  ];
+}
+
+/** The evidence is the write with which the first stall began, and the election of the leader. */
+async function claimStalls(
+  ask: TraceQueryFunction,
+  stalls: IncidentRows['stalls'],
+  { elections }: RunRows,
+): Promise<IncidentClaim[]> {
+  if (stalls[0] === undefined) return [];
+  const range = { fromNs: 0, toNs: stalls[0].fromNs + 1, limit: 1, newestFirst: true };
+  const { events } = await ask('events', { ...range, filter: { kinds: ['invoke'] } });
+  return stalls.map(({ fromNs, toNs }) => {
+    const won = elections.findLast(({ electedNs }) => electedNs <= fromNs);
+    const evidence = [...events.map(({ id }) => id), ...(won ? [won.event] : [])];
+    return { type: 'writes-stalled', node: won?.leader ?? null, fromNs, toNs, certainty: 'logged', evidence };
+  });
 }
 
 function getStartNs(claim: IncidentClaim): number {
@@ -81,101 +89,7 @@ function getEndNs(part: IncidentClaim | FaultRow): number | null {
 }
 
 function isSameTime(oneNs: number, otherNs: number): boolean {
-  return Math.abs(oneNs - otherNs) < SAME_LINE_NS;
-}
-
-function getCertainty(event: TraceEvent | undefined): ClaimCertainty {
-  return event?.via === 'derived' ? 'likely' : 'logged';
-}
-
-function findWonElection(period: LeaderlessPeriodRow, { elections }: RunRows): ElectionRow | undefined {
-  return elections.findLast(
-    ({ leader, electedNs }) => leader === period.leader && electedNs <= period.fromNs,
-  );
-}
-
-async function claimLoss(
-  ask: TraceQueryFunction,
-  period: LeaderlessPeriodRow,
-  triggers: readonly FaultRow[],
-  run: RunRows,
-): Promise<ClaimOf<'leader-lost'> | undefined> {
-  const { leader: node, fromNs: atNs } = period;
-  if (node === null) return undefined;
-  const won = findWonElection(period, run);
-  const next = run.elections.find(({ number }) => number === period.election);
-  // Skip the events of an earlier interruption from which this leader recovered.
-  const previous = run.periods[run.periods.indexOf(period) - 1];
-  const recoveredNs = previous?.election === null ? (previous.toNs ?? 0) : 0;
-  const query = won && createLeaderLossQuery(won, run.info.durationNs);
-  const details = query
-    ? (await ask('events', { ...query, fromNs: Math.max(query.fromNs, recoveredNs) })).events
-    : [];
-  const events = details
-    .map(({ event }) => event)
-    .filter(
-      (event) =>
-        next !== undefined || period.endedBy === 'unknown' || event.atNs <= (period.toNs ?? Infinity),
-    );
-  const { loss, event } = findLeaderLoss(node, won?.term, events, next);
-  const evidence = [event && formatEventId(event), ...(event ? [] : [next?.event, won?.event])].filter(
-    (id) => id !== undefined,
-  );
-  const base = { type: 'leader-lost', node, atNs } as const;
-  const fromEvent = {
-    ...base,
-    ...loss,
-    atNs: Math.min(
-      atNs,
-      loss.how === 'transferred' || loss.how === 'went-down' ? atNs : (loss.reportedNs ?? atNs),
-    ),
-    certainty: loss.how === 'unknown' ? 'likely' : getCertainty(event),
-    evidence,
-  } as const;
-  const fromFaults = (faults: readonly FaultRow[]): Pick<IncidentClaim, 'certainty' | 'evidence'> => ({
-    certainty: faults.some(isInferredFault) ? 'likely' : 'logged',
-    evidence: faults.slice(0, EVIDENCE_MAX).map((fault) => fault.event),
-  });
-
-  const own = triggers.filter((fault) => hasTakenDown(fault, period));
-  const isRecorded = !hasServerClocks(run.info.coverage) && run.info.coverage.faults === 'full';
-  if (loss.how === 'transferred' && !own.some(({ type }) => type !== 'stop' && isRecorded)) return fromEvent;
-  if (own[0]) {
-    const outage = getOutage(own[0]);
-    const isInjected =
-      isRecorded || (own[0].type !== 'crash' && own[0].type !== 'stop' && !isInferredFault(own[0]));
-    return loss.how === 'went-down' && !isInjected
-      ? fromEvent
-      : {
-          ...base,
-          how: 'went-down',
-          ...(outage && outage !== 'went-down' && { outage }),
-          ...fromFaults(own),
-        };
-  }
-  const slackNs = loss.how === 'went-down' && triggers.length === 0 ? EXITS_WITHIN_NS : 0;
-  const hasReported = (loss.reportedNs ?? Infinity) <= atNs + slackNs;
-  // A leader with a stalled disk steps down long after its last commit, although it still has its quorum.
-  if (hasReported || (event?.kind === 'role' && event.reasonCode === 'disk-stalled')) return fromEvent;
-  const wasOusted = next !== undefined && next.firstCandidacyNs < atNs;
-  if (triggers.length > 0 && !wasOusted) return { ...base, how: 'lost-quorum', ...fromFaults(triggers) };
-  if (!isRecorded) return fromEvent;
-  // A recording has every event, so a leader that did nothing itself was cut off from its followers' support.
-  if (next !== undefined && next.firstCandidacyNs <= atNs)
-    return { ...base, how: 'deposed', certainty: 'logged', evidence };
-  const steppedDown = loss.how === 'stepped-down' || loss.how === 'lost-quorum' ? loss : {};
-  return { ...base, ...steppedDown, how: 'lost-quorum', certainty: 'logged', evidence };
-}
-
-/** Returns undefined for a fault that is not a plain outage. A kill at a failpoint takes effect only later. */
-function getOutage(fault: FaultRow): ClaimOf<'node-down'>['how'] | undefined {
-  if (fault.targets.length === 0 || 'point' in fault.parameters) return undefined;
-  if (isUntold(fault, 'reason')) return 'went-down';
-  return isInferredStall(fault) ? 'stalled' : OUTAGES.get(fault.type);
-}
-
-function isUntold({ parameters }: FaultRow, what: 'reason' | 'time' | 'delay'): boolean {
-  return 'untold' in parameters && Array.isArray(parameters.untold) && parameters.untold.includes(what);
+  return Math.abs(oneNs - otherNs) < WINDOW_NS.sameLine;
 }
 
 async function claimFaults(
@@ -251,10 +165,11 @@ async function loadProcessEvents(
   faults: readonly FaultRow[],
 ): Promise<TraceEvent[]> {
   if (faults[0] === undefined) return [];
-  const toNs = faults.reduce((last, fault) => Math.max(last, fault.toNs ?? fault.fromNs), 0) + SAME_LINE_NS;
+  const toNs =
+    faults.reduce((last, fault) => Math.max(last, fault.toNs ?? fault.fromNs), 0) + WINDOW_NS.sameLine;
   const filter = { kinds: ['process-exited' as const, 'node-started' as const] };
   const { events } = await ask('events', {
-    fromNs: Math.max(faults[0].fromNs - SAME_LINE_NS, 0),
+    fromNs: Math.max(faults[0].fromNs - WINDOW_NS.sameLine, 0),
     toNs,
     limit: PROCESS_EVENTS_MAX,
     filter,
@@ -273,11 +188,24 @@ async function wasForced(ask: TraceQueryFunction, election: ElectionRow): Promis
   );
 }
 
+function listStartEvidence(
+  period: LeaderlessPeriodRow,
+  loss: IncidentClaim | undefined,
+  run: RunRows,
+): readonly string[] {
+  const won = findWonElection(period, run);
+  return loss?.evidence ?? (won ? [won.event] : []);
+}
+
+function isLoggedAt(loss: ClaimOf<'leader-lost'> | undefined, atNs: number): boolean {
+  return loss?.certainty === 'logged' && isSameTime(loss.reportedNs ?? Infinity, atNs);
+}
+
 /** Claims the time without a leader, and the elections that ended it. */
 async function claimPeriods(
   ask: TraceQueryFunction,
   { kind, periods, troubles }: IncidentRows,
-  loss: IncidentClaim | undefined,
+  loss: ClaimOf<'leader-lost'> | undefined,
   run: RunRows,
 ): Promise<IncidentClaim[]> {
   const { info, elections } = run;
@@ -308,16 +236,9 @@ async function claimPeriods(
     const { fromNs, toNs } = period;
     const next = elections.find(({ number }) => number === period.election);
     const elected = next && (await claimElection(next, periods.length - at <= ELECTIONS_MAX));
-    const won = findWonElection(period, run)?.event;
-    const start = (at === 0 && loss?.evidence) || (won === undefined ? [] : [won]);
+    const start = listStartEvidence(period, at === 0 ? loss : undefined, run);
     const evidence = [...new Set([...start, ...(elected?.evidence ?? [])])];
-    const isLogged =
-      !isFromLogs ||
-      (at === 0 &&
-        loss?.certainty === 'logged' &&
-        'reportedNs' in loss &&
-        isSameTime(loss.reportedNs ?? Infinity, fromNs) &&
-        elected?.certainty === 'logged');
+    const isLogged = !isFromLogs || (at === 0 && isLoggedAt(loss, fromNs) && elected?.certainty === 'logged');
     if (!isFromLogs || toNs !== fromNs)
       claims.push({ type: 'leaderless', fromNs, toNs, certainty: isLogged ? 'logged' : 'likely', evidence });
     if (period.endedBy === 'unknown' && toNs !== null)
@@ -327,13 +248,9 @@ async function claimPeriods(
   return claims;
 }
 
-/** Corrects the last leaderless period where it says more than server logs show. */
+/** Drops a last loss that may be none. If a server can have two names, a leader may have named only itself. */
 export async function reviseLastPeriod(ask: TraceQueryFunction, run: RunRows): Promise<RunRows> {
   const last = run.periods.at(-1);
-  // Earlier versions let it last until the logs end, although members without a log may have elected a leader.
-  if (hasServerClocks(run.info.coverage) && run.logs === undefined && last?.toNs === null)
-    return { ...run, periods: run.periods.with(-1, { ...last, toNs: last.fromNs, endedBy: 'unknown' }) };
-  // If a server may have two names, a leader that names a leader may have named itself.
   if (run.info.coverage.clusterSize !== 'unknown' || last?.endedBy !== 'unknown') return run;
   const loss = await claimLoss(ask, last, [], run);
   return loss?.how === 'unknown' ? { ...run, periods: run.periods.slice(0, -1) } : run;

@@ -1,10 +1,10 @@
 /** Describes the effect of an incident on the clients. */
 import { formatDuration, getVocabulary, hasClientTimes } from '../../api/index.ts';
-import type { ClientImpact, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident, ClientImpact, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 
-/** The shortest client downtime that is reported. Shorter waits are normal. */
-export const CLIENT_DOWNTIME_NS_MIN = 100e6;
 const OPERATIONS_MAX = 1_000;
 const ETCD_TIMEOUT = /^etcdserver: request timed out/;
 const CLIENT_TIMEOUT = /^no reply from \S+ within/;
@@ -21,7 +21,7 @@ export async function explainLongWait(
 ): Promise<string> {
   if (unanswered === null || !hasClientTimes(coverage) || unanswered.fromNs > recoveredNs) return '';
   const extraNs = unanswered.toNs - recoveredNs;
-  if (extraNs < CLIENT_DOWNTIME_NS_MIN) return '';
+  if (extraNs < WINDOW_NS.clientDowntime) return '';
   const range = { fromNs: recoveredNs, toNs: recoveredNs + 1 };
   const { operations } = await ask('operations', { ...range, limit: OPERATIONS_MAX, allOrNone: true });
   const endedWith = (pattern: RegExp): boolean =>
@@ -29,6 +29,24 @@ export async function explainLongWait(
   const whose = endedWith(ETCD_TIMEOUT) ? 'etcd’s request' : endedWith(CLIENT_TIMEOUT) ? 'their own' : null;
   if (whose === null) return '';
   return `For the last ${formatDuration(extraNs)} there was a leader, but the clients’ earlier requests got no answer until ${whose} timeout expired. `;
+}
+
+/** Returns the longest wait around an outage that has ended, and then the longest wait of the run. */
+export async function listNotableWaits(
+  ask: TraceQueryFunction,
+  longest: ClientImpact['unanswered'],
+  incidents: readonly Incident[],
+): Promise<TimeInterval[]> {
+  const getExcessMs = ({ clients, outage }: Incident): number =>
+    (clients?.longestWaitMs ?? 0) - (outage?.ms ?? 0);
+  const outages = incidents.filter(({ outage, clients }) => outage !== null && clients !== null);
+  const [worst] = outages.sort((a, b) => getExcessMs(b) - getExcessMs(a));
+  const around = worst?.toNs
+    ? (await ask('clientImpact', { fromNs: worst.atNs, toNs: worst.toNs + 1 })).unanswered
+    : null;
+  // After the last step, the lab waits for stuck requests and sends no others, so a last wait says little.
+  const isLast = longest?.operation === null && worst !== undefined;
+  return [around, isLast ? null : longest].filter((wait) => wait !== null);
 }
 
 export function getWaitNs({ unanswered }: ClientImpact): number {
@@ -41,7 +59,7 @@ export function describeClientImpact(impact: ClientImpact, whyLong: string, { co
   if (total === 0) return 'No client operation was in flight.';
   const waitNs = getWaitNs(impact);
   const wait =
-    hasClientTimes(coverage) && waitNs >= CLIENT_DOWNTIME_NS_MIN
+    hasClientTimes(coverage) && waitNs >= WINDOW_NS.clientDowntime
       ? `No operation was acknowledged for ${formatDuration(waitNs)}. ${whyLong}`
       : '';
   if (ok === total)

@@ -1,5 +1,5 @@
 /** Selects the events that support the description of an incident. */
-import { readSourceLines } from '../../api/index.ts';
+import { readSourceLines, getWarningInterval } from '../../api/index.ts';
 import type {
   EventDetail,
   EventKind,
@@ -10,16 +10,11 @@ import type {
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 
 const PROCESS_KINDS: EventKind[] = ['process-exited', 'process-paused', 'process-resumed', 'node-started'];
 const FAULT_KINDS: EventKind[] = ['fault-started', 'fault-ended'];
-/** Server warnings from this long before an incident are included, because they may show its cause. */
-const WARNINGS_BEFORE_NS = 10e9;
-/** A burst of warnings is recorded a little after its last line. */
-const WARNINGS_AFTER_NS = 3e9;
-/** A restarted process records its first event within this time of the end of its outage. */
-const RESTARTS_WITHIN_NS = 100e6;
 const LOADED_MAX = 200;
 /** The limit on the events of one incident. Those in the middle are left out first. */
 const SHOWN_MAX = 16;
@@ -54,19 +49,22 @@ export async function loadEvidence(
   };
   const endNs = toNs ?? info.durationNs;
   if (leaderless !== null) await load(atNs, endNs, [...PROCESS_KINDS, 'role', 'transfer']);
-  const quietNs = previous ? Math.min(getAftermathEndNs(previous, info) + WARNINGS_AFTER_NS, atNs) : 0;
+  const quietNs = previous ? Math.min(getAftermathEndNs(previous, info) + WINDOW_NS.burstRecorded, atNs) : 0;
   await load(
-    Math.max(atNs - WARNINGS_BEFORE_NS, quietNs),
-    getAftermathEndNs(incident, info) + WARNINGS_AFTER_NS,
+    Math.max(atNs - WINDOW_NS.buildUp, quietNs),
+    getAftermathEndNs(incident, info) + WINDOW_NS.burstRecorded,
     ['complaint'],
   );
+  // A burst is recorded after its last line, so one about the previous incident can be recorded during this one.
+  for (const { id, event } of found.values())
+    if (event.kind === 'complaint' && getWarningInterval(event).toNs < quietNs) found.delete(id);
   for (const fault of faults.slice(0, SHOWN_MAX)) {
     const nodes = fault.targets.filter((target) => info.nodes.includes(target));
     for (const ns of fault.toNs === null ? [fault.fromNs] : [fault.fromNs, fault.toNs]) {
       // An inferred fault only repeats the process event from which it was inferred.
       if (!fault.inferred) await load(ns, ns, FAULT_KINDS);
       if (nodes.length > 0)
-        await load(ns - RESTARTS_WITHIN_NS, ns + RESTARTS_WITHIN_NS, PROCESS_KINDS, nodes);
+        await load(ns - WINDOW_NS.faultApplied, ns + WINDOW_NS.faultApplied, PROCESS_KINDS, nodes);
     }
   }
   const events = dropUninformativeRoles([...found.values()].sort((a, b) => a.event.atNs - b.event.atNs));

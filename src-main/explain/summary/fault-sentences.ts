@@ -1,13 +1,15 @@
 /** Describes in sentences how the faults of an incident began and ended. */
 import {
   formatDuration,
-  type Rounding,
   formatEstimatedDuration,
   hasClientTimes,
   hasServerClocks,
   isInferredFault,
+  selectClaims,
+  type Rounding,
 } from '../../api/index.ts';
-import type { ClaimOf, FaultRow, TraceInfo } from '../../api/index.ts';
+import type { IncidentClaim, ClaimOf, FaultRow, TraceInfo } from '../../api/index.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
 import { formatList, pluralize } from '../wording/format.ts';
@@ -33,8 +35,6 @@ const OUTAGE_WORDS: Readonly<Record<ClaimOf<'node-down'>['how'], OutageWords>> =
 
 /** An incident describes at most this many kinds of fault. */
 const GROUPS_MAX = 4;
-/** Outages whose times differ by less than this share a sentence. */
-const SAME_TIME_NS = 50e6;
 
 /** Faults that one sentence describes: the same outage of several nodes at one time, or a single fault. */
 interface FaultGroup {
@@ -55,7 +55,8 @@ function groupFaults(faults: readonly FaultClaim[], time: 'fromNs' | 'toNs'): Fa
         first.how === fault.how &&
         first.certainty === fault.certainty &&
         first.error === fault.error &&
-        Math.abs((first[time] ?? -SAME_TIME_NS) - (fault[time] ?? -SAME_TIME_NS)) < SAME_TIME_NS,
+        Math.abs((first[time] ?? -WINDOW_NS.simultaneous) - (fault[time] ?? -WINDOW_NS.simultaneous)) <
+          WINDOW_NS.simultaneous,
     );
     if (same) {
       same.nodes.push(...nodes);
@@ -95,6 +96,13 @@ export function formatFaultsHeading(faults: readonly FaultClaim[]): string {
   return `${formatStart(group)}${more.length === 0 ? '' : `, and ${pluralize(more.length, 'more fault')}`}`;
 }
 
+export function selectFaults(
+  claims: readonly IncidentClaim[],
+  ...timings: FaultClaim['timing'][]
+): FaultClaim[] {
+  return selectClaims(claims, 'node-down', 'fault-active').filter(({ timing }) => timings.includes(timing));
+}
+
 /** True if the fault is a stall that server logs revealed only some time after it began. */
 export function isInferredStall(fault: FaultRow): boolean {
   return fault.type === 'pause' && isInferredFault(fault);
@@ -126,8 +134,8 @@ export function describeFaultStarts(faults: readonly FaultClaim[], info: TraceIn
 }
 
 /** Returns an error as the end of a sentence, or nothing if there is none. */
-export function quoteError(error: string | undefined): string {
-  return error ? `: “${error.replace(/\.$/, '')}”` : '';
+export function quoteError(error: string | undefined, introduction = ': '): string {
+  return error ? `${introduction}“${error.replace(/\.$/, '')}”` : '';
 }
 
 export function describeFaultEnds(faults: readonly FaultClaim[], info: TraceInfo): string[] {
@@ -167,8 +175,6 @@ export function formatFaultLength(
   format: (ns: number, rounding?: Rounding) => string,
 ): string {
   const ns = (fault.toNs ?? fault.fromNs) - fault.fromNs;
-  // Earlier versions dated a crash at the restart that revealed it.
-  if (fault.certainty === 'likely' && ns < 1e6) return 'for an unknown time';
   if (fault.type === 'node-down' && fault.beganEarlier && (fault.endedEarlier || ns < 1e9))
     return 'for an unknown time';
   if (fault.type === 'node-down' && fault.endedEarlier) return `for up to ${format(ns, 'up')}`;

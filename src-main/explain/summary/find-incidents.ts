@@ -1,6 +1,7 @@
-/** Groups the leaderless periods and faults of a run into incidents. */
+/** Groups the outages and faults of a run into incidents. */
 import { blocksMessages, hasServerClocks, NODE_DOWN_FAULT_TYPES } from '../../api/index.ts';
 import type {
+  OutageRow,
   Coverage,
   ElectionRow,
   FaultRow,
@@ -11,6 +12,8 @@ import type {
   TraceInfo,
 } from '../../api/index.ts';
 import type { MemberLog } from '../../trace/model/events.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 
 /** The rows of a run in which its incidents are found. */
 export interface RunRows {
@@ -19,15 +22,18 @@ export interface RunRows {
   readonly logs: readonly MemberLog[] | undefined;
   readonly elections: readonly ElectionRow[];
   readonly periods: readonly LeaderlessPeriodRow[];
+  /** The outages in which no leader was lost. */
+  readonly stalls: readonly OutageRow[];
   readonly faults: readonly FaultRow[];
 }
 
-/** The rows that belong to one incident. It has at least one period, fault or trouble. */
+/** The rows that belong to one incident. It has at least one period, stall, fault or trouble. */
 export interface IncidentRows {
   readonly kind: IncidentKind;
   readonly atNs: Nanoseconds;
   /** Consecutive leaderless periods. There are several if a new leader was lost again at once. */
   readonly periods: readonly LeaderlessPeriodRow[];
+  readonly stalls: readonly OutageRow[];
   /** The faults that cost the leader its leadership or its quorum. */
   readonly triggers: readonly FaultRow[];
   /** All faults that began in this incident, including the triggers, in time order. */
@@ -36,110 +42,154 @@ export interface IncidentRows {
   readonly troubles: readonly IncidentClaim[];
 }
 
-/**
- * A leader does not end an incident if it lasts for less than this and for less than the incident so far,
- * unless a new fault causes its loss.
- */
-const STABLE_NS = 1e9;
-/** A real fault takes effect on its nodes within this time. */
-const APPLIED_WITHIN_NS = 100e6;
-/** Server logs reveal a fault when a peer notices it, so simultaneous faults can be this far apart. */
-const NOTICED_WITHIN_NS = 1e9;
-/** A server that gives up its leadership while it shuts down or fails ends within this time. */
-const ENDS_WITHIN_NS = 10e9;
 /** A crash loop has at least this many crashes, and the process runs for at most this long between them. */
 const LOOP_CRASHES_MIN = 3;
-export const LOOP_UPTIME_NS_MAX = 60e9;
 
 const OUTAGES: ReadonlySet<string> = new Set([...NODE_DOWN_FAULT_TYPES, 'crash', 'pause']);
 
 /** True if the fault takes its nodes down or pauses them. */
-function isOutage({ type }: FaultRow): boolean {
+function takesNodeDown({ type }: FaultRow): boolean {
   return OUTAGES.has(type);
 }
 
 /** True if the fault can keep a leader from reaching its quorum. */
 function canBlockLeader(fault: FaultRow): boolean {
-  return isOutage(fault) || blocksMessages(fault);
+  return takesNodeDown(fault) || blocksMessages(fault);
 }
 
 export function isActiveAt({ fromNs, toNs }: FaultRow, atNs: Nanoseconds): boolean {
   return fromNs <= atNs && atNs < (toNs ?? Infinity);
 }
 
-/**
- * Returns the incidents in time order. Every period and every fault belongs to exactly one of them.
- *
- * @param periods In time order, like `faults`.
- */
+/** The rows of one outage while they are being collected. */
+interface OutageDraft {
+  readonly periods: LeaderlessPeriodRow[];
+  readonly stalls: OutageRow[];
+  readonly triggers: FaultRow[];
+  readonly faults: FaultRow[];
+}
+
+/** Takes the faults that match and that no incident has yet. */
+type TakeFaults = (belongs: (fault: FaultRow) => boolean) => FaultRow[];
+
+/** Returns the incidents in time order. Every period, stall and fault belongs to exactly one of them. */
 export function findIncidents(
-  periods: readonly LeaderlessPeriodRow[],
-  faults: readonly FaultRow[],
+  { periods, stalls, faults }: Pick<RunRows, 'periods' | 'stalls' | 'faults'>,
   coverage: Coverage,
 ): IncidentRows[] {
   // The faults of a history that is not aligned with the server logs cannot explain what the servers did.
   const related = coverage.alignment === undefined ? faults : [];
-  const togetherNs = hasServerClocks(coverage) ? NOTICED_WITHIN_NS : APPLIED_WITHIN_NS;
-  const unclaimed = new Set(faults);
-  const claim = (belongs: (fault: FaultRow) => boolean): FaultRow[] =>
-    related.filter((fault) => belongs(fault) && unclaimed.delete(fault));
-  const losses: { periods: LeaderlessPeriodRow[]; triggers: FaultRow[]; faults: FaultRow[] }[] = [];
-  for (const [at, period] of periods.entries()) {
-    const { fromNs, toNs } = period;
-    const mayTrigger = (fault: FaultRow, withinNs: number): boolean =>
-      canBlockLeader(fault) && isActiveAt(fault, fromNs) && fromNs - fault.fromNs <= withinNs;
-    const isTriggered = related.some((fault) => mayTrigger(fault, APPLIED_WITHIN_NS));
-    const triggers = isTriggered ? claim((fault) => mayTrigger(fault, togetherNs)) : [];
-    const meanwhile = claim(
-      (fault) => fromNs < fault.fromNs && fault.fromNs < (toNs ?? Infinity) - APPLIED_WITHIN_NS,
-    );
-    if (hasServerClocks(coverage) && !triggers.some((fault) => hasTakenDown(fault, period)))
-      meanwhile.push(...claim((fault) => isLateEnd(fault, period, periods[at + 1])));
-    const last = losses.at(-1);
-    const ledNs = fromNs - (last?.periods.at(-1)?.toNs ?? fromNs);
-    // Logs may show only a small part of the time without a leader.
-    const soFarNs = hasServerClocks(coverage) ? Infinity : sumLeaderlessNs(last?.periods ?? [], fromNs);
-    if (last && triggers.length === 0 && ledNs < Math.min(STABLE_NS, soFarNs)) {
-      last.periods.push(period);
-      last.faults.push(...meanwhile);
-    } else losses.push({ periods: [period], triggers, faults: [...triggers, ...meanwhile] });
-  }
+  const untaken = new Set(faults);
+  const take: TakeFaults = (belongs) => related.filter((fault) => belongs(fault) && untaken.delete(fault));
+  const outages = groupOutages([...periods, ...stalls].sort(byStart), related, take, coverage);
   const loops: FaultRow[][] = [];
   for (const loop of findCrashLoops(related)) {
     // A loop that began with the crash of the leader belongs to the loss of that leader.
-    const loss = losses.findLast((one) => one.faults.some((fault) => loop.includes(fault)));
-    const rest = loop.filter((fault) => unclaimed.delete(fault));
-    if (loss) loss.faults = [...loss.faults, ...rest].sort((a, b) => a.fromNs - b.fromNs);
+    const outage = outages.findLast((draft) => draft.faults.some((fault) => loop.includes(fault)));
+    const rest = loop.filter((fault) => untaken.delete(fault));
+    if (outage) outage.faults.push(...rest);
     else loops.push(rest);
   }
+  const none = { periods: [], stalls: [], triggers: [] };
+  return [
+    ...outages.map((draft) => toRows(draft.periods.length > 0 ? 'leader-lost' : 'writes-stalled', draft)),
+    ...loops.map((loop) => toRows('crash-loop', { ...none, faults: loop })),
+    ...groupSimultaneous(untaken, coverage).map((group) => toRows('fault', { ...none, faults: group })),
+  ].sort((a, b) => a.atNs - b.atNs);
+}
+
+function byStart(a: { fromNs: Nanoseconds }, b: { fromNs: Nanoseconds }): number {
+  return a.fromNs - b.fromNs;
+}
+
+function toRows(kind: IncidentKind, draft: OutageDraft): IncidentRows {
+  const faults = draft.faults.toSorted(byStart);
+  const [first = faults[0]] = [...draft.triggers, ...draft.periods, ...draft.stalls].sort(byStart);
+  return { ...draft, kind, atNs: first?.fromNs ?? 0, faults, troubles: [] };
+}
+
+/** Returns how far apart faults can be and still count as simultaneous. */
+function getTogetherNs(coverage: Coverage): Nanoseconds {
+  return hasServerClocks(coverage) ? WINDOW_NS.faultNoticed : WINDOW_NS.faultApplied;
+}
+
+function groupSimultaneous(faults: Iterable<FaultRow>, coverage: Coverage): FaultRow[][] {
   const groups: FaultRow[][] = [];
-  for (const fault of unclaimed) {
+  for (const fault of faults) {
     const last = groups.at(-1);
-    if (last && fault.fromNs - (last[0]?.fromNs ?? 0) <= togetherNs) last.push(fault);
+    if (last && fault.fromNs - (last[0]?.fromNs ?? 0) <= getTogetherNs(coverage)) last.push(fault);
     else groups.push([fault]);
   }
-  const none = { periods: [], triggers: [] };
-  return [
-    ...losses.map((loss) => ({ kind: 'leader-lost' as const, ...loss })),
-    ...loops.map((loop) => ({ kind: 'crash-loop' as const, ...none, faults: loop })),
-    ...groups.map((group) => ({ kind: 'fault' as const, ...none, faults: group })),
-  ]
-    .map((rows: Omit<IncidentRows, 'atNs' | 'troubles'>) => ({
-      ...rows,
-      atNs: (rows.triggers[0] ?? rows.periods[0] ?? rows.faults[0])?.fromNs ?? 0,
-      troubles: [],
-    }))
-    .sort((a, b) => a.atNs - b.atNs);
+  return groups;
+}
+
+function groupOutages(
+  phases: readonly (LeaderlessPeriodRow | OutageRow)[],
+  faults: readonly FaultRow[],
+  take: TakeFaults,
+  coverage: Coverage,
+): OutageDraft[] {
+  const drafts: OutageDraft[] = [];
+  for (const [index, phase] of phases.entries()) {
+    const { fromNs, toNs } = phase;
+    const isPeriod = 'leader' in phase;
+    const isTriggered = faults.some((fault) => mayTrigger(fault, fromNs, WINDOW_NS.faultApplied));
+    const triggers = isTriggered ? take((fault) => mayTrigger(fault, fromNs, getTogetherNs(coverage))) : [];
+    const others = take(
+      (fault) =>
+        (fromNs < fault.fromNs && fault.fromNs < (toNs ?? Infinity) - WINDOW_NS.faultApplied) ||
+        (!isTriggered && hasJustSlowed(fault, fromNs)),
+    );
+    if (isPeriod && hasServerClocks(coverage) && !triggers.some((fault) => hasTakenDown(fault, phase)))
+      others.push(...take((fault) => isLateEnd(fault, phase, phases[index + 1]?.fromNs)));
+    let draft = drafts.at(-1);
+    const workedNs = fromNs - (phases[index - 1]?.toNs ?? fromNs);
+    if (draft === undefined || !continuesOutage(draft, workedNs, triggers, coverage)) {
+      draft = { periods: [], stalls: [], triggers: [], faults: [] };
+      drafts.push(draft);
+    }
+    if (isPeriod) draft.periods.push(phase);
+    else draft.stalls.push(phase);
+    draft.triggers.push(...triggers);
+    draft.faults.push(...triggers, ...others);
+  }
+  return drafts;
+}
+
+function mayTrigger(fault: FaultRow, atNs: Nanoseconds, withinNs: Nanoseconds): boolean {
+  return isActiveAt(fault, atNs) && atNs - fault.fromNs <= withinNs && canBlockLeader(fault);
+}
+
+function hasJustSlowed(fault: FaultRow, atNs: Nanoseconds): boolean {
+  return isActiveAt(fault, atNs) && atNs - fault.fromNs <= WINDOW_NS.faultShows && !canBlockLeader(fault);
+}
+
+/** A new fault begins a new outage, unless writes were already stalled under the leader that it removes. */
+function continuesOutage(
+  draft: OutageDraft,
+  workedNs: Nanoseconds,
+  triggers: readonly FaultRow[],
+  coverage: Coverage,
+): boolean {
+  if (triggers.length > 0) return workedNs === 0 && draft.periods.length === 0;
+  return !hasRecovered(draft, workedNs, coverage);
+}
+
+/** A cluster has recovered once it has worked for a second, or for as long as the outage had lasted. */
+function hasRecovered({ periods, stalls }: OutageDraft, workedNs: Nanoseconds, coverage: Coverage): boolean {
+  // Logs may show only a small part of the time without a leader, and a stall shows only with the next write.
+  const lastedNs = hasServerClocks(coverage) || stalls.length > 0 ? Infinity : sumDurationsNs(periods, 0);
+  return workedNs >= Math.min(WINDOW_NS.stable, lastedNs);
 }
 
 /** True if the fault is an outage of the leader that the period lost. */
 export function hasTakenDown(fault: FaultRow, { leader }: LeaderlessPeriodRow): boolean {
-  return leader !== null && isOutage(fault) && fault.targets.includes(leader);
+  return leader !== null && takesNodeDown(fault) && fault.targets.includes(leader);
 }
 
 /** True if the lost leader's process ended soon after the loss, as it does after a transfer at shutdown. */
-function isLateEnd(fault: FaultRow, period: LeaderlessPeriodRow, next?: LeaderlessPeriodRow): boolean {
-  const untilNs = Math.min(period.fromNs + ENDS_WITHIN_NS, (next?.fromNs ?? Infinity) - NOTICED_WITHIN_NS);
+function isLateEnd(fault: FaultRow, period: LeaderlessPeriodRow, nextNs = Infinity): boolean {
+  const untilNs = Math.min(period.fromNs + WINDOW_NS.exitAfterLoss, nextNs - WINDOW_NS.faultNoticed);
   return hasTakenDown(fault, period) && period.fromNs <= fault.fromNs && fault.fromNs < untilNs;
 }
 
@@ -150,7 +200,7 @@ export function findCrashLoops(faults: readonly FaultRow[]): FaultRow[][] {
   for (const fault of faults.filter(({ type }) => type === 'crash')) {
     const node = fault.targets.join();
     const crashes = latest.get(node) ?? [];
-    if (fault.fromNs - (crashes.at(-1)?.toNs ?? -Infinity) <= LOOP_UPTIME_NS_MAX) crashes.push(fault);
+    if (fault.fromNs - (crashes.at(-1)?.toNs ?? -Infinity) <= WINDOW_NS.loopUptime) crashes.push(fault);
     else {
       const first = [fault];
       series.push(first);
@@ -163,9 +213,4 @@ export function findCrashLoops(faults: readonly FaultRow[]): FaultRow[][] {
 /** True if the last leader was lost, and the trace shows no later one. */
 export function isLastLeaderLost({ periods }: RunRows): boolean {
   return periods.at(-1)?.toNs === null || periods.at(-1)?.endedBy === 'unknown';
-}
-
-/** Returns the total leaderless time of some periods. A period that is still open ends at `endNs`. */
-export function sumLeaderlessNs(periods: readonly LeaderlessPeriodRow[], endNs: Nanoseconds): number {
-  return periods.reduce((sum, { fromNs, toNs }) => sum + (toNs ?? endNs) - fromNs, 0);
 }

@@ -11,64 +11,47 @@ import {
   LINEARIZABILITY_CHECK_ID,
   selectClaims,
 } from '../../api/index.ts';
-import type {
-  Cause,
-  CauseKind,
-  Incident,
-  IncidentClaim,
-  ServerWarningKind,
-  TraceInfo,
-} from '../../api/index.ts';
+import type { Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
 import { summarizeForcedLosses } from '../../checks/model/replicated-log/forced-losses.ts';
 import type { RunVerdict } from '../../checks/model/run-verdict.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
-import { isAboutLeader, selectFaults } from './describe-claims.ts';
-import { formatFaultsHeading } from './fault-sentences.ts';
-import type { RunRows } from './find-incidents.ts';
-import { formatKnownTime, formatUnseenTime, sumLeaderlessTime } from './leaderless-time.ts';
+import { formatBecause } from './cause-sentences.ts';
+import { isOutage } from './describe-claims.ts';
+import type { IncidentRows, RunRows } from './find-incidents.ts';
+import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
+import { formatKnownTime, formatUnseenTime, sumOutageTime } from './leaderless-time.ts';
 import { listProducts } from './log-coverage.ts';
 
 /** Everything from which the headline and the outcome are printed. */
-export interface RunResult {
-  readonly info: TraceInfo;
-  readonly logs: RunRows['logs'];
+export interface RunResult extends RunRows {
   /** The listed incidents, which may be fewer than `incidentCount`. */
   readonly incidents: readonly Incident[];
+  readonly unlisted: readonly IncidentRows[];
   readonly incidentCount: number;
   readonly claims: readonly IncidentClaim[];
+  /** The notable times in which clients waited and no operation was answered, the most notable first. */
+  readonly waits: readonly TimeInterval[];
   readonly verdict: RunVerdict | null;
   /** The ids of the violated rules. */
   readonly violated: readonly string[];
   readonly programErrors: number;
 }
 
-/** A transfer that takes longer than this, or a shutdown that the logs outlast by this much, is an outage. */
-const HANDOVER_NS_MAX = 1e9;
-const SHUTDOWN_NS_MAX = 3e9;
-
-const CAUSE_PHRASES: Readonly<Record<Exclude<CauseKind, 'unknown'>, readonly [any: string, on: string]>> = {
-  'slow-disk': ['slow disks', 'a slow disk on %'],
-  overloaded: ['overloaded or stalled members', 'an overload or stall of %'],
-  network: ['a network fault', 'a network fault at %'],
-  restart: ['node outages', 'an outage of %'],
-  'out-of-memory': ['a lack of memory', 'a lack of memory on %'],
-  'out-of-space': ['a lack of space', 'a lack of space on %'],
-  clock: ['a clock offset', 'a clock offset on %'],
-  transfer: ['leadership transfers', 'a leadership transfer'],
-  misconfiguration: ['a misconfiguration', 'a misconfiguration of %'],
-  'disruptive-member': ['disruptive members', 'a disruptive member, %'],
-};
-
-const ERROR_PHRASES: Readonly<Partial<Record<ServerWarningKind, string>>> = {
-  'cluster-mismatch': 'a cluster ID mismatch',
-  certificate: 'a certificate error',
-};
-
 export function formatHeadline(result: RunResult): string {
-  const { info, incidents, violated, programErrors } = result;
+  const isUnjudged = result.info.isMissingEvents === true && !result.incidents.some(isOutage);
+  return (
+    formatFailedChecks(result) ??
+    (isUnjudged ? 'Events are missing from this trace, so its result is unknown' : formatIncidents(result))
+  );
+}
+
+function formatFailedChecks({ info, verdict, violated, programErrors }: RunResult): string | undefined {
   // Writes that only the operator's choice lost are not the protocol's failure.
-  const forced = result.verdict?.findings.map(summarizeForcedLosses) ?? [];
+  const forced = verdict?.findings.map(summarizeForcedLosses) ?? [];
   if (forced[0] !== undefined && !forced.includes(undefined))
     return forced.length === 1 ? forced[0] : 'Forcing new clusters lost acknowledged writes';
   if (violated.length > 0) {
@@ -76,33 +59,59 @@ export function formatHeadline(result: RunResult): string {
     const more = violated.length - rules.length;
     return `${formatSubject(info)} violated ${formatList([...rules, ...(more > 0 ? [pluralize(more, 'more rule')] : [])])}`;
   }
-  if (programErrors > 0) return `${formatSubject(info)} made ${pluralize(programErrors, 'error')}`;
+  return programErrors > 0 ? `${formatSubject(info)} made ${pluralize(programErrors, 'error')}` : undefined;
+}
+
+function formatIncidents(result: RunResult): string {
+  const { info, incidents, unlisted, stalls } = result;
   // Faults are the purpose of such a run, and the verdict is its result.
-  if (info.coverage.clients !== 'none' && !hasKnownLeaders(info)) return formatVerdict(result);
+  if (info.coverage.clients !== 'none' && !hasKnownLeaders(info) && stalls.length === 0)
+    return formatVerdict(result);
   const main = selectMainIncidents(incidents, info);
   const [first] = main;
   if (first === undefined) return incidents.length > 0 ? formatPlanned(result) : formatCalm(result);
-  if (isAboutLeader(first)) return `${formatOutage(main, result)}${formatWhy(main, info)}`;
-  const subject = formatSubject(info);
-  if (first.kind === 'space-alarm') {
-    const ns = main.reduce((sum, { atNs, toNs }) => sum + (toNs ?? Infinity) - atNs, 0);
-    return `${subject} refused writes${ns === Infinity ? '' : ` for ${formatDuration(ns)}`}, because its database was full`;
+  if (isOutage(first)) {
+    // Only the listed incidents were diagnosed.
+    const scope = unlisted.some(isOutage) ? ` (judging by ${pluralize(main.length, 'outage')})` : '';
+    return `${formatOutage(main, result)}${formatBecause(main, result)}${scope}`;
   }
+  if (first.kind === 'space-alarm') return formatSpaceAlarms(main, result);
   if (first.kind === 'fault' && info.coverage.roles === 'full' && info.elections > 0)
-    return `${subject} never lost its leader, despite ${count(info.faults, 'fault')}`;
-  const product = subject.startsWith('The ') ? undefined : subject;
-  const isAboutMember =
-    info.nodes.some((node) => first.title.startsWith(`${node} `)) && !first.title.includes(' and ');
+    return `${formatSubject(info)} never lost its leader, despite ${count(info.faults, 'fault')}`;
+  return formatTrouble(first, result);
+}
+
+function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunResult): string {
+  const claims = [...listed.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
+  const ns = sumDurationsNs(selectClaims(claims, 'space-alarm'), Infinity);
+  return `${formatSubject(info)} refused writes${ns === Infinity ? '' : ` for ${formatDuration(ns)}`}, because its database was full`;
+}
+
+function formatTrouble(incident: Incident, result: RunResult): string {
+  const product = findName(result.info);
+  const { heading, member } = getIncidentTitle(putExplainedFirst(incident));
   const title =
-    product === undefined ? first.title : `${product}${isAboutMember ? ' member' : ':'} ${first.title}`;
-  const kind = first.causes[0]?.kind;
-  // These causes would only repeat the title.
-  const isObvious =
-    first.kind === 'slow-syncs' ||
-    kind === 'unknown' ||
-    (kind === 'restart' && first.faults.length > 0) ||
-    (kind === 'misconfiguration' && first.claims[0]?.type === 'warnings');
-  return `${title}${isObvious ? '' : formatWhy([first], info)}`;
+    product === undefined ? heading : `${product}${member === undefined ? ':' : ' member'} ${heading}`;
+  return `${title}${isCauseInTitle(incident) ? '' : formatBecause([incident], result, member)}`;
+}
+
+function isCauseInTitle({ kind, causes: [cause], faults, claims }: Incident): boolean {
+  return (
+    kind === 'slow-syncs' ||
+    cause?.kind === 'unknown' ||
+    (cause?.kind === 'restart' && faults.length > 0) ||
+    (cause?.kind === 'misconfiguration' && claims[0]?.type === 'warnings')
+  );
+}
+
+/** Returns the claims of unlisted incidents that totals need. They have no evidence, and are not shown. */
+function listUndescribedClaims(unlisted: readonly IncidentRows[]): IncidentClaim[] {
+  const bare = { node: null, certainty: 'logged', evidence: [] } as const;
+  return unlisted.flatMap(({ periods, stalls, troubles }): IncidentClaim[] => [
+    ...periods.map(({ fromNs, toNs }) => ({ type: 'leaderless' as const, fromNs, toNs, ...bare })),
+    ...stalls.map(({ fromNs, toNs }) => ({ type: 'writes-stalled' as const, fromNs, toNs, ...bare })),
+    ...troubles,
+  ]);
 }
 
 function count(n: number, noun: string): string {
@@ -116,11 +125,18 @@ function hasKnownLeaders({ protocol, coverage }: TraceInfo): boolean {
 /** Returns the product, such as `etcd`, or else what the run shows. */
 function formatSubject(info: TraceInfo): string {
   if (isClientHistory(info.coverage)) return 'The history';
+  return (
+    findName(info) ??
+    (hasServerClocks(info.coverage) ? 'The cluster' : `The ${getProtocolName(info.protocol)} cluster`)
+  );
+}
+
+/** Returns the proper name of what the run shows, if it has one. */
+function findName(info: TraceInfo): string | undefined {
   if (info.groups) return `Range ${info.groups.selected}`;
   const system = getNamedSystem(info);
   if (system) return isUserProgram(system) ? formatSystem(system) : system.name;
-  if (!hasServerClocks(info.coverage)) return `The ${getProtocolName(info.protocol)} cluster`;
-  return findProduct(info) ?? 'The cluster';
+  return hasServerClocks(info.coverage) ? findProduct(info) : undefined;
 }
 
 function findProduct(info: TraceInfo): string | undefined {
@@ -133,10 +149,10 @@ function findProduct(info: TraceInfo): string | undefined {
 export function isPlanned({ kind, claims, faults, toNs }: Incident, info: TraceInfo): boolean {
   if (faults.some(({ type }) => type !== 'stop')) return false;
   if (kind !== 'leader-lost') return kind === 'fault' && faults.length > 0;
-  const { ns, unseenNs } = sumLeaderlessTime(claims, info);
+  const { ns, unseenNs } = sumOutageTime(claims, info);
   if (toNs === null)
-    return faults.length > 0 && hasServerClocks(info.coverage) && ns + unseenNs < SHUTDOWN_NS_MAX;
-  return selectClaims(claims, 'leader-lost')[0]?.how === 'transferred' && ns < HANDOVER_NS_MAX;
+    return faults.length > 0 && hasServerClocks(info.coverage) && ns + unseenNs < WINDOW_NS.shutdown;
+  return selectClaims(claims, 'leader-lost')[0]?.how === 'transferred' && ns < WINDOW_NS.handover;
 }
 
 /** Returns the incidents that the headline is about: the gravest, and all that are like it. */
@@ -145,7 +161,7 @@ export function selectMainIncidents(incidents: readonly Incident[], info: TraceI
   const ofKind = (kind: Incident['kind']): Incident[] => unplanned.filter((one) => one.kind === kind);
   const sum = (some: readonly Incident[]): number =>
     some.reduce((all, { atNs, toNs }) => all + (toNs ?? info.durationNs) - atNs, 0);
-  const [outages, alarms] = [unplanned.filter(isAboutLeader), ofKind('space-alarm')];
+  const [outages, alarms] = [unplanned.filter(isOutage), ofKind('space-alarm')];
   const isAlarmWorse = alarms.length > 0 && sum(alarms) >= sum(outages);
   const faults = ofKind('fault');
   const groups = [
@@ -157,22 +173,22 @@ export function selectMainIncidents(incidents: readonly Incident[], info: TraceI
   return groups.find(({ length }) => length > 0) ?? [];
 }
 
-function formatOutage(outages: readonly Incident[], { info, incidents, incidentCount }: RunResult): string {
+function formatOutage(
+  outages: readonly Incident[],
+  { info, incidents, unlisted, stalls }: RunResult,
+): string {
   const subject = formatSubject(info);
-  const claims = incidents.flatMap((incident) => incident.claims);
-  const time = sumLeaderlessTime(claims, info);
-  const losses = outages.filter(({ kind }) => kind === 'leader-lost').length;
-  const isPartial = incidentCount > incidents.length && incidents.every(({ kind }) => kind !== 'fault');
-  const lost = `${subject} lost its leader${losses === 1 ? '' : losses === 2 ? ' twice' : ` ${isPartial ? 'at least ' : ''}${losses} times`}`;
-  const unseen = formatUnseenTime(time);
-  if (losses === 0 && time.ns === 0) return formatUnledMembers(claims, unseen, info);
-  if (unseen !== undefined) return lost;
-  const known = formatKnownTime(
-    isPartial && time.certainty === 'exact' ? { ...time, certainty: 'at-least' } : time,
-  );
-  if (known === undefined) return lost;
+  const claims = [...incidents.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
+  const time = sumOutageTime(claims, info);
+  const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
-  return `${subject} ${isOngoing ? 'has had' : 'had'} no leader for ${known}`;
+  if (stalls.length > 0)
+    return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${known}`;
+  const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;
+  if (losses === 0 && time.ns === 0) return formatUnledMembers(claims, unseen, info);
+  if (unseen === undefined && known !== undefined)
+    return `${subject} ${isOngoing ? 'has had' : 'had'} no leader for ${known}`;
+  return `${subject} lost its leader${losses === 1 ? '' : losses === 2 ? ' twice' : ` ${losses} times`}`;
 }
 
 /** Names the members that had no leader. The others, whose logs may be missing, could have had one. */
@@ -195,54 +211,11 @@ function formatUnledMembers(
   return `${who} ${what}${time === undefined || hadLeader ? '' : ` for ${time}`}`;
 }
 
-/** Returns the clause that names the cause of most of the time that the incidents took. */
-function formatWhy(incidents: readonly Incident[], info: TraceInfo): string {
-  const weigh = (some: readonly Incident[]): number =>
-    some.reduce((sum, { claims }) => {
-      const { ns, unseenNs, certainty } = sumLeaderlessTime(claims, info);
-      // An outage whose length is unknown has lasted for about an election timeout.
-      return sum + Math.max(ns + unseenNs, certainty === 'exact' ? 1 : HANDOVER_NS_MAX);
-    }, 0);
-  const kinds = new Set(incidents.map(({ causes }) => causes[0]?.kind));
-  const groups = [...kinds].map((kind) => incidents.filter(({ causes }) => causes[0]?.kind === kind));
-  const [most = []] = groups.sort((a, b) => weigh(b) - weigh(a));
-  const causes = most.flatMap((incident) => incident.causes.slice(0, 1));
-  const kind = causes[0]?.kind ?? 'unknown';
-  if (groups.length > 1 && (kind === 'unknown' || weigh(most) * 2 <= weigh(incidents)))
-    return kind === 'unknown' ? ', mostly for unknown reasons' : ', for several reasons';
-  if (kind === 'unknown') return `, for ${incidents.length > 1 ? 'unknown reasons' : 'an unknown reason'}`;
-  const isLikely = causes.some(({ certainty }) => certainty !== 'logged');
-  const because = `because ${formatCause(kind, causes, most)}`;
-  if (groups.length === 1) return `, ${isLikely ? 'probably ' : ''}${because}`;
-  return isLikely ? `, probably ${because}, among other reasons` : `, mostly ${because}`;
-}
-
-function formatCause(
-  kind: Exclude<CauseKind, 'unknown'>,
-  causes: readonly Cause[],
-  [incident, other]: readonly Incident[],
-): string {
-  const [node = null, ...more] = new Set(causes.map((cause) => cause.node));
-  const triggers = selectFaults(incident?.claims ?? [], 'trigger');
-  const outages = selectClaims(triggers, 'node-down');
-  const isOutage = kind === 'restart' || (kind === 'overloaded' && outages[0]?.how === 'paused');
-  // The clause already says `probably`.
-  const heading = formatFaultsHeading(outages.map((claim) => ({ ...claim, certainty: 'logged' })));
-  if (isOutage && other === undefined && outages.length > 0 && !heading.includes(', and')) return heading;
-  const [fault] = selectClaims(triggers, 'fault-active');
-  if (kind === 'restart' && fault && !other && triggers.length === 1) return `of the fault “${fault.title}”`;
-  const errors = selectClaims(incident?.claims ?? [], 'warnings').flatMap(
-    ({ about }) => ERROR_PHRASES[about] ?? [],
+function formatPlanned({ info, incidents, unlisted, faults: all }: RunResult): string {
+  const stops = all.filter(({ type }) => type === 'stop');
+  const others = unlisted.filter(
+    ({ faults }) => faults.length === 0 || faults.some(({ type }) => type !== 'stop'),
   );
-  if (kind === 'misconfiguration' && errors[0] && !other) return `of ${errors[0]}`;
-  const [any, on] = CAUSE_PHRASES[kind];
-  // The headline of trouble on one member already names it.
-  const isNamed = incident !== undefined && !isAboutLeader(incident) && incident.title.startsWith(`${node} `);
-  return `of ${node === null || more.length > 0 ? any : isNamed ? on.replace(/,? (on |of |at )?%$/, '') : on.replace('%', () => node)}`;
-}
-
-function formatPlanned({ info, incidents }: RunResult): string {
-  const stops = incidents.flatMap(({ faults }) => faults);
   const restarts = stops.filter(({ toNs }) => toNs !== null).length;
   const transfers = incidents.filter(({ faults }) => faults.length === 0).length;
 
@@ -250,9 +223,12 @@ function formatPlanned({ info, incidents }: RunResult): string {
     restarts > 0 && count(restarts, 'graceful restart'),
     stops.length > restarts && count(stops.length - restarts, 'graceful shutdown'),
     transfers > 0 && count(transfers, 'leadership transfer'),
+    others.length > 0 && pluralize(others.length, 'other incident'),
   ].filter((part) => part !== false);
   const isShown =
-    hasServerClocks(info.coverage) && incidents.every(({ kind, toNs }) => kind === 'fault' || toNs !== null);
+    hasServerClocks(info.coverage) &&
+    !unlisted.some(isOutage) &&
+    incidents.every(({ kind, toNs }) => kind === 'fault' || toNs !== null);
   return `${formatSubject(info)} had ${formatList(parts)}${isShown ? ', and its logs show no outage' : ''}`;
 }
 

@@ -8,23 +8,19 @@ import {
   selectClaims,
   toUtcTimestamp,
 } from '../../api/index.ts';
-import type {
-  ClaimedIncident,
-  Incident,
-  IncidentClaim,
-  Recovered,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
+import type { ClaimedIncident, Incident, Recovered, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { findCauses } from '../causes/find-causes.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { dropTimeUnit, getBoundRounding } from '../wording/time.ts';
+import { summarizeCauses } from './cause-sentences.ts';
 import { claimIncident } from './claims.ts';
 import { describeClientImpact, describeUnknownImpact, explainLongWait, getWaitNs } from './client-effect.ts';
-import { describeClaims, isAboutLeader, selectFaults } from './describe-claims.ts';
-import { findStartBound, isTimed } from './fault-sentences.ts';
-import { LOOP_UPTIME_NS_MAX, type IncidentRows, type RunRows } from './find-incidents.ts';
-import { sumLeaderlessTime } from './leaderless-time.ts';
+import { describeClaims, isAboutLeader, isOutage } from './describe-claims.ts';
+import { findStartBound, isTimed, selectFaults } from './fault-sentences.ts';
+import type { IncidentRows, RunRows } from './find-incidents.ts';
+import { putExplainedFirst } from './incident-title.ts';
+import { sumLeaderlessTime, sumOutageTime } from './leaderless-time.ts';
 
 /** Returns the incident without its evidence. */
 export async function describeIncident(
@@ -34,62 +30,106 @@ export async function describeIncident(
   run: RunRows,
 ): Promise<Incident> {
   const { info } = run;
-  const { coverage, durationNs } = info;
-  const claimed = await claimIncident(ask, rows, run);
-  const { kind, atNs, toNs, claims, faults } = claimed;
-  const causes = await findCauses(ask, claimed, run);
-  // Warnings about several peers are titled after the first, which must be the one that the cause explains.
-  const isExplained = (claim: IncidentClaim): number =>
-    Number(claim.type === 'warnings' && claim.peer !== undefined && claim.peer === causes[0]?.node);
-  const ordered = kind === 'fault' ? claims.toSorted((a, b) => isExplained(b) - isExplained(a)) : claims;
-  const { what, noLeader, ...texts } = describeClaims({ ...claimed, claims: ordered }, info);
-  const hasGap = isAboutLeader(claimed);
-  const { ns, certainty } = sumLeaderlessTime(claims, info);
-  const isInjected = kind === 'fault' && faults.length > 0 && !faults.some(isInferredFault);
-  const isAligned = coverage.alignment === undefined || isInjected;
-  const range = { fromNs: atNs, toNs: Math.max(toNs ?? durationNs, atNs + 1) };
-  const isKept = !info.forgotten.some((gone) => gone.fromNs < range.toNs && range.fromNs < gone.toNs);
-  const clients =
-    coverage.clients !== 'none' && isAligned && isKept ? await ask('clientImpact', range) : null;
-  const timeouts = clients && hasGap && toNs !== null ? await explainLongWait(ask, clients, toNs, info) : '';
-  const own = selectFaults(claims, 'trigger', 'meanwhile');
-  const hasTime = isInjected ? own.every((fault) => isTimed(fault, info)) : coverage.times !== 'none';
-  const [loss] = selectClaims(claims, 'leader-lost');
-  const isLossEarlier = loss?.how === 'unknown' && loss.happenedEarlier === true && loss.atNs === atNs;
-  const bound = own[0]?.fromNs === atNs ? findStartBound(own[0]) : isLossEarlier ? 'before' : undefined;
-  const prefix = bound === undefined ? '' : `${bound} `;
+  const incident = await diagnose(ask, rows, run);
+  const { kind, atNs, toNs, claims, faults, causes, lostMajority } = incident;
+  const { what, noLeader, outage, ...texts } = describeClaims(putExplainedFirst(incident), info);
+  const { when, ...times } = describeStart(incident, info);
   return {
     number,
     kind,
     claims,
     causes,
-    recovered: judgeRecovery(claimed, info),
-    row: {
-      when: hasTime ? `${prefix}${formatRowTime(atNs, getBoundRounding(bound), info)}` : 'unknown',
-      noLeader,
-      what,
-    },
+    why: summarizeCauses(incident),
+    lostMajority,
+    recovered: mayStallAgain(incident, run) ? 'unknown' : judgeRecovery(incident, info),
+    row: { when, noLeader, outage, what },
     ...texts,
     atNs,
     toNs,
-    utc: (hasTime && hasServerClocks(coverage) && toUtcTimestamp(info.startedAt, atNs)) || null,
-    time: hasTime ? `${prefix}${formatRunTime(info, atNs, getBoundRounding(bound))}` : 'unknown',
-    effect: clients
-      ? describeClientImpact(clients, timeouts, info)
-      : describeUnknownImpact(hasGap, isKept, info),
+    ...times,
     lostLeader: rows.periods[0]?.leader ?? null,
-    leaderless: hasGap ? { ms: certainty === 'unknown' ? null : ns / 1e6, certainty } : null,
+    leaderless: isAboutLeader(incident) ? toMeasure(sumLeaderlessTime(claims, info)) : null,
+    outage: isOutage(incident) ? toMeasure(sumOutageTime(claims, info)) : null,
     faults: faults.map((fault) => {
       const { id, type, targets, fromNs, toNs: endNs } = fault;
       return { id, type, targets, fromNs, toNs: endNs, inferred: isInferredFault(fault) };
     }),
-    clients: clients && {
-      acknowledged: clients.ok,
-      failed: clients.fail,
-      unknown: clients.unknown + clients.open,
-      longestWaitMs: hasClientTimes(coverage) ? getWaitNs(clients) / 1e6 : null,
-    },
+    ...(await loadClientEffect(ask, incident, info)),
     evidence: [],
+  };
+}
+
+/** An injected fault that began with the outage is no trigger if it made no difference. */
+async function diagnose(
+  ask: TraceQueryFunction,
+  rows: IncidentRows,
+  run: RunRows,
+): Promise<ClaimedIncident & Pick<Incident, 'causes' | 'lostMajority'>> {
+  const claimed = await claimIncident(ask, rows, run);
+  const found = await findCauses(ask, claimed, run);
+  const blamed = found.causes.flatMap(({ injected }) => injected);
+  const triggers = rows.triggers.filter(({ id, type }) => type === 'crash' || blamed.includes(id));
+  const isSame = blamed.length === 0 || triggers.length === rows.triggers.length;
+  return { ...(isSame ? claimed : await claimIncident(ask, { ...rows, triggers }, run)), ...found };
+}
+
+function toMeasure({ ns, certainty }: ReturnType<typeof sumOutageTime>): Incident['outage'] {
+  return { ms: certainty === 'unknown' ? null : ns / 1e6, certainty };
+}
+
+function isInjected({ kind, faults }: ClaimedIncident): boolean {
+  return kind === 'fault' && faults.length > 0 && !faults.some(isInferredFault);
+}
+
+function describeStart(
+  incident: ClaimedIncident,
+  info: TraceInfo,
+): Pick<Incident, 'isTimed' | 'utc' | 'time'> & { when: string } {
+  const { atNs, claims } = incident;
+  const own = selectFaults(claims, 'trigger', 'meanwhile');
+  const hasTime = isInjected(incident)
+    ? own.every((fault) => isTimed(fault, info))
+    : info.coverage.times !== 'none';
+  if (!hasTime) return { isTimed: false, utc: null, time: 'unknown', when: 'unknown' };
+  const bound = own[0]?.fromNs === atNs ? findStartBound(own[0]) : findLossBound(incident);
+  const [prefix, rounding] = [bound === undefined ? '' : `${bound} `, getBoundRounding(bound)];
+  return {
+    isTimed: true,
+    utc: (hasServerClocks(info.coverage) && toUtcTimestamp(info.startedAt, atNs)) || null,
+    time: `${prefix}${formatRunTime(info, atNs, rounding)}`,
+    when: `${prefix}${formatRowTime(atNs, rounding, info)}`,
+  };
+}
+
+function findLossBound({ claims, atNs }: ClaimedIncident): 'before' | undefined {
+  const [loss] = selectClaims(claims, 'leader-lost');
+  const isNoticedLate = loss?.happenedEarlier && (loss.how === 'unknown' || loss.outage === 'stalled');
+  return isNoticedLate && loss.atNs === atNs ? 'before' : undefined;
+}
+
+async function loadClientEffect(
+  ask: TraceQueryFunction,
+  incident: ClaimedIncident,
+  info: TraceInfo,
+): Promise<Pick<Incident, 'effect' | 'clients'>> {
+  const { coverage, durationNs, forgotten } = info;
+  const { atNs, toNs } = incident;
+  const range = { fromNs: atNs, toNs: Math.max(toNs ?? durationNs, atNs + 1) };
+  const isKept = !forgotten.some((gone) => gone.fromNs < range.toNs && range.fromNs < gone.toNs);
+  const isAligned = coverage.alignment === undefined || isInjected(incident);
+  if (coverage.clients === 'none' || !isAligned || !isKept)
+    return { effect: describeUnknownImpact(isAboutLeader(incident), isKept, info), clients: null };
+  const impact = await ask('clientImpact', range);
+  const timeouts =
+    isAboutLeader(incident) && toNs !== null ? await explainLongWait(ask, impact, toNs, info) : '';
+  return {
+    effect: describeClientImpact(impact, timeouts, info),
+    clients: {
+      acknowledged: impact.ok,
+      failed: impact.fail,
+      unknown: impact.unknown + impact.open,
+      longestWaitMs: hasClientTimes(coverage) ? getWaitNs(impact) / 1e6 : null,
+    },
   };
 }
 
@@ -103,11 +143,23 @@ function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): strin
   return scale.writeDay(0) === scale.writeDay(info.durationNs) ? time : `${scale.writeDay(dayNs)} ${time}`;
 }
 
+/** One commit just before the trace ends is no recovery while the fault that stalled the writes is still active. */
+function mayStallAgain(
+  { claims, causes, toNs }: Pick<Incident, 'claims' | 'causes' | 'toNs'>,
+  { info, faults }: RunRows,
+): boolean {
+  if (toNs === null || info.durationNs - toNs >= WINDOW_NS.stable) return false;
+  const isActive = faults.some(
+    (fault) => fault.toNs === null && causes.some(({ injected }) => injected.includes(fault.id)),
+  );
+  return isActive && selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
+}
+
 function judgeRecovery({ kind, toNs, claims, faults }: ClaimedIncident, info: TraceInfo): Recovered {
   const { coverage, status, durationNs } = info;
   if (toNs === null) return status === 'complete' && coverage.faults === 'full' ? 'no' : 'unknown';
-  if (kind === 'crash-loop') return durationNs - toNs > LOOP_UPTIME_NS_MAX ? 'yes' : 'unknown';
+  if (kind === 'crash-loop') return durationNs - toNs > WINDOW_NS.loopUptime ? 'yes' : 'unknown';
   if (kind === 'no-leader') return claims.some(({ type }) => type === 'leader-elected') ? 'yes' : 'unknown';
   // Warnings merely cease, which does not show that their cause is gone.
-  return kind === 'leader-lost' || kind === 'space-alarm' || faults.length > 0 ? 'yes' : 'unknown';
+  return isOutage({ kind }) || kind === 'space-alarm' || faults.length > 0 ? 'yes' : 'unknown';
 }

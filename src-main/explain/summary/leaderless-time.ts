@@ -1,9 +1,8 @@
-/** Adds up and formats the time that claims put without a leader. */
+/** Adds up and formats the time that claims put without a leader or without commits. */
 import { formatDuration, getMeasureCertainty, selectClaims } from '../../api/index.ts';
 import type { IncidentClaim, MeasureCertainty, TraceInfo } from '../../api/index.ts';
-
-/** A lower bound under this is only the election, and would make the outage look far shorter than it was. */
-const TELLING_NS_MIN = 100e6;
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 
 interface LeaderlessTime {
   /** The time in which no leader could commit. */
@@ -14,20 +13,27 @@ interface LeaderlessTime {
 }
 
 export function sumLeaderlessTime(claims: readonly IncidentClaim[], info: TraceInfo): LeaderlessTime {
-  const sum = (type: 'leaderless' | 'no-leader-seen'): number =>
-    selectClaims(claims, type).reduce((all, { fromNs, toNs }) => all + (toNs ?? info.durationNs) - fromNs, 0);
-  const ns = sum('leaderless');
-  const unseenNs = info.coverage.times === 'none' ? 0 : sum('no-leader-seen');
-  return { ns, certainty: getMeasureCertainty('leaderless', info.coverage, ns / 1e6), unseenNs };
+  const ns = sumDurationsNs(selectClaims(claims, 'leaderless'), info.durationNs);
+  const unseen = info.coverage.times === 'none' ? [] : selectClaims(claims, 'no-leader-seen');
+  const certainty = getMeasureCertainty('leaderless', info.coverage, ns / 1e6);
+  return { ns, certainty, unseenNs: sumDurationsNs(unseen, info.durationNs) };
+}
+
+/** Like `sumLeaderlessTime`, but includes the time in which writes stalled. */
+export function sumOutageTime(claims: readonly IncidentClaim[], info: TraceInfo): LeaderlessTime {
+  const time = sumLeaderlessTime(claims, info);
+  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), info.durationNs);
+  // Only the lab's own clients show a stall, and their times are exact.
+  return stalledNs === 0 ? time : { ...time, ns: time.ns + stalledNs, certainty: 'exact' };
 }
 
 /** Returns the whole time for which no leader is seen, if most of it is not known to be leaderless. */
 export function formatUnseenTime({ ns, unseenNs }: LeaderlessTime): string | undefined {
-  return unseenNs > Math.max(ns, TELLING_NS_MIN) ? formatDuration(ns + unseenNs, 'down') : undefined;
+  return unseenNs > Math.max(ns, WINDOW_NS.usefulBound) ? formatDuration(ns + unseenNs, 'down') : undefined;
 }
 
 /** Returns `493 ms` or `at least 8.2 s`, or undefined if the time is unknown. */
 export function formatKnownTime({ ns, certainty }: LeaderlessTime): string | undefined {
-  if (certainty === 'unknown' || (certainty === 'at-least' && ns < TELLING_NS_MIN)) return undefined;
+  if (certainty === 'unknown' || (certainty === 'at-least' && ns < WINDOW_NS.usefulBound)) return undefined;
   return certainty === 'exact' ? formatDuration(ns) : `at least ${formatDuration(ns, 'down')}`;
 }

@@ -1,9 +1,11 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
 import { hasServerClocks, toShownInfo } from '../../api/index.ts';
 import type { FaultRow, Incident, IncidentKind, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { addTroubles } from './add-troubles.ts';
 import { reviseLastPeriod } from './claims.ts';
-import { findIncidents, sumLeaderlessNs, type RunRows } from './find-incidents.ts';
+import { isOutage } from './describe-claims.ts';
+import { findIncidents, type RunRows, type IncidentRows } from './find-incidents.ts';
 import { describeIncident } from './incident.ts';
 import { loadTroubles } from './load-troubles.ts';
 import { loadMemberLogs } from './log-coverage.ts';
@@ -14,6 +16,8 @@ export interface RunIncidents {
   readonly incidents: readonly Incident[];
   /** The numbers of the listed incidents, gravest first. */
   readonly gravest: readonly number[];
+  /** The incidents that are not listed. Totals include them. */
+  readonly unlisted: readonly IncidentRows[];
   /** The number of all incidents. */
   readonly count: number;
   /** The time after which there were too many events to search, if any. */
@@ -27,6 +31,7 @@ const KIND_RANKS: Readonly<Record<IncidentKind, number>> = {
   'space-alarm': 4,
   'crash-loop': 3,
   'leader-lost': 2,
+  'writes-stalled': 2,
   'cannot-catch-up': 1,
   'slow-syncs': 1,
   fault: 0,
@@ -39,19 +44,24 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     logs: await loadMemberLogs(ask, info),
     // A live run grows between queries. The periods are read first, because they refer to elections and faults.
     periods: (await ask('leaderless', {})).leaderless,
+    stalls: (await ask('outages', {})).outages.filter(({ kind }) => kind === 'stall'),
     elections: (await ask('elections', {})).elections,
     faults: await loadFaults(ask, info),
   });
   const troubles = await loadTroubles(ask, run);
-  const all = addTroubles(findIncidents(run.periods, run.faults, info.coverage), troubles, run);
-  const gravest = all
-    .map((rows, at) => ({ rows, number: at + 1 }))
-    .sort(
-      ({ rows: a }, { rows: b }) =>
-        KIND_RANKS[b.kind] - KIND_RANKS[a.kind] ||
-        sumLeaderlessNs(b.periods, info.durationNs) - sumLeaderlessNs(a.periods, info.durationNs),
-    )
-    .slice(0, LISTED_MAX);
+  const all = addTroubles(findIncidents(run, info.coverage), troubles, run);
+  // The last outage decides whether the cluster recovered, so it is always listed.
+  const last = all.findLast(isOutage);
+  const ranked = all
+    .map((rows, index) => ({
+      rows,
+      number: index + 1,
+      ns: sumDurationsNs([...rows.periods, ...rows.stalls], info.durationNs),
+    }))
+    .sort((a, b) => KIND_RANKS[b.rows.kind] - KIND_RANKS[a.rows.kind] || b.ns - a.ns);
+  const lastIndex = ranked.findIndex(({ rows }) => rows === last);
+  if (lastIndex >= LISTED_MAX) ranked.splice(LISTED_MAX - 1, 0, ...ranked.splice(lastIndex, 1));
+  const gravest = ranked.slice(0, LISTED_MAX);
   const incidents: Incident[] = [];
   for (const { rows, number } of gravest.toSorted((a, b) => a.number - b.number))
     incidents.push(await describeIncident(ask, rows, number, run));
@@ -59,6 +69,7 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     run,
     incidents,
     gravest: gravest.map(({ number }) => number),
+    unlisted: ranked.slice(LISTED_MAX).map(({ rows }) => rows),
     count: all.length,
     cutNs: troubles.cutNs,
   };

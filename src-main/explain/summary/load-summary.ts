@@ -13,8 +13,11 @@ import {
   isOpaqueCluster,
   isUserProgram,
 } from '../../api/index.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { countRecordedViolations, formatViolationCount } from '../findings/describe-findings.ts';
 import type {
+  ClientImpact,
   Incident,
   IncidentSummary,
   RunVerdict,
@@ -28,10 +31,11 @@ import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
 import { claimLastLeader } from './claims.ts';
+import { listNotableWaits } from './client-effect.ts';
 import { loadEvidence } from './evidence.ts';
-import { sumLeaderlessNs, type RunRows } from './find-incidents.ts';
+import type { RunRows } from './find-incidents.ts';
 import { formatHeadline } from './headline.ts';
-import { CLIENT_DOWNTIME_NS_MIN } from './client-effect.ts';
+import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
 import { loadIncidents, type RunIncidents } from './load-incidents.ts';
 import {
   describeLogCoverage,
@@ -58,7 +62,7 @@ export async function loadSummary(
 /** Adds the evidence, the verdict and the sentences about the whole run to its incidents. */
 export async function summarizeIncidents(
   ask: TraceQueryFunction,
-  { run, incidents: listed, gravest, count, cutNs }: RunIncidents,
+  { run, incidents: listed, unlisted, gravest, count, cutNs }: RunIncidents,
   check: TraceCheckResult | null,
 ): Promise<IncidentSummary> {
   const { info } = run;
@@ -76,9 +80,11 @@ export async function summarizeIncidents(
   const verdictSentences = describeFindings(findings, verdict, info);
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);
   const claims = isOpen ? [] : await claimLastLeader(ask, run);
+  const longestWait = info.operations > 0 ? (await ask('keyMoments', {})).unanswered : null;
   const result = {
-    info,
-    logs: run.logs,
+    ...run,
+    unlisted,
+    waits: await listNotableWaits(ask, longestWait, incidents),
     incidents,
     incidentCount: count,
     claims,
@@ -100,7 +106,7 @@ export async function summarizeIncidents(
       describeRun(run),
       ...describeIncidents(incidents, count, run),
       ...coverage,
-      ...(await describeClients(ask, info)),
+      ...(await describeClients(ask, info, longestWait)),
       ...program.mistakes,
       ...verdictSentences,
     ],
@@ -163,21 +169,21 @@ function describeRun({ info, logs }: RunRows): string {
 function describeIncidents(
   incidents: readonly Incident[],
   count: number,
-  { info, periods }: RunRows,
+  { info, periods, stalls }: RunRows,
 ): string[] {
   const { coverage } = info;
   if (count === 0) {
     if (isClientHistory(coverage)) return ['It shows no fault.'];
     if (isOpaqueCluster(coverage)) return ['No fault was injected.'];
-    const isComplete = coverage.faults === 'full' && coverage.roles === 'full';
+    const isComplete = coverage.faults === 'full' && coverage.roles === 'full' && !info.isMissingEvents;
     return [
       isComplete
         ? 'No fault was injected, and no leader was lost.'
         : 'It records no incident, which does not rule one out.',
     ];
   }
-  const name = ({ title, time }: Incident): string =>
-    `${title.replace(/^(Leader|The|No) /, (word) => word.toLowerCase())}${time === 'unknown' ? '' : ` (${time})`}`;
+  const name = (incident: Incident): string =>
+    `${getIncidentTitle(putExplainedFirst(incident)).phrase}${incident.isTimed ? ` (${incident.time})` : ''}`;
   const has = `It ${coverage.faults === 'full' ? 'had' : 'shows'} ${pluralize(count, 'incident')}`;
   const sentences = [count <= NAMED_MAX ? `${has}: ${incidents.map(name).join('; ')}.` : `${has}.`];
   const [worst] = incidents.toSorted((a, b) => (b.leaderless?.ms ?? 0) - (a.leaderless?.ms ?? 0));
@@ -185,26 +191,33 @@ function describeIncidents(
     sentences.push(
       `The longest time without a working leader was in incident ${worst.number}: ${name(worst)}.`,
     );
-  const leaderlessNs = sumLeaderlessNs(periods, info.durationNs);
+  const leaderlessNs = sumDurationsNs(periods, info.durationNs);
   if (periods.length === 0) {
     if (info.elections > 0 && coverage.roles === 'full') sentences.push('No leader was lost.');
   } else if (getMeasureCertainty('leaderless', coverage, leaderlessNs / 1e6) !== 'unknown')
     sentences.push(
       `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs / 1e6, coverage)} (one that has a quorum), not counting the first election.`,
     );
+  if (stalls.length > 0)
+    sentences.push(`Writes stalled for ${formatDuration(sumDurationsNs(stalls, info.durationNs))} in total.`);
   if (count > incidents.length) sentences.push(`Only the ${incidents.length} gravest incidents are listed.`);
   return sentences;
 }
 
-async function describeClients(ask: TraceQueryFunction, { coverage }: TraceInfo): Promise<string[]> {
+async function describeClients(
+  ask: TraceQueryFunction,
+  { coverage }: TraceInfo,
+  unanswered: ClientImpact['unanswered'],
+): Promise<string[]> {
   if (coverage.clients === 'none')
     return ['This run does not record clients, so the effect on them is unknown.'];
   const { invoked, acknowledged } = (await ask('totals', {})).operations;
   if (invoked === 0) return [];
-  const { unanswered } = await ask('keyMoments', {});
   const waitNs = unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
   const wait =
-    waitNs >= CLIENT_DOWNTIME_NS_MIN ? `, and the longest client downtime was ${formatDuration(waitNs)}` : '';
+    waitNs >= WINDOW_NS.clientDowntime
+      ? `, and the longest client downtime was ${formatDuration(waitNs)}`
+      : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
 }
 

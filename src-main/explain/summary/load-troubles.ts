@@ -10,6 +10,7 @@ import type {
   ServerWarningKind,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from './find-incidents.ts';
 
 export type Trouble = ClaimOf<
@@ -51,14 +52,6 @@ export const STARTUP_WARNINGS: ReadonlySet<ServerWarningKind> = new Set<ServerWa
   'no-leader',
 ]);
 
-/** Signs of the same trouble that are further apart than this belong to different runs. */
-const TROUBLE_GAP_NS = 60e9;
-/** A cluster that is starting may take this long to elect its first leader, and then to settle. */
-export const STARTUP_NS = 15e9;
-const SETTLES_WITHIN_NS = 2e9;
-const TERSE_STARTUP_NS = 3e9;
-/** The lines that a member writes about one event are at most this far apart. */
-export const SAME_MOMENT_NS = 10e6;
 const STARTS_MAX = 50;
 const LOADED_MAX = 5_000;
 const EVIDENCE_MAX = 8;
@@ -117,9 +110,9 @@ export async function loadTroubles(ask: TraceQueryFunction, run: RunRows): Promi
   const startupEndNs = Math.min(
     Math.max(
       await findStartupEndNs(ask, run),
-      isFounded && founding ? founding.event.atNs + SAME_MOMENT_NS : 0,
+      isFounded && founding ? founding.event.atNs + WINDOW_NS.sameEvent : 0,
     ),
-    (contacts[0]?.fromNs ?? Infinity) - SAME_MOMENT_NS,
+    (contacts[0]?.fromNs ?? Infinity) - WINDOW_NS.sameEvent,
   );
   const troubles = [
     ...findWarningRuns(warnings, startupEndNs),
@@ -137,16 +130,17 @@ async function findStartupEndNs(
 ): Promise<number> {
   const [first] = elections;
   if (!hasServerClocks(info.coverage)) return first?.electedNs ?? Infinity;
-  const range = { fromNs: 0, toNs: (first?.electedNs ?? STARTUP_NS) + 1, limit: STARTS_MAX };
+  const range = { fromNs: 0, toNs: (first?.electedNs ?? WINDOW_NS.startup) + 1, limit: STARTS_MAX };
   const { events } = await ask('events', { ...range, filter: { kinds: ['node-started'] } });
   const startedNs = events.findLast(({ event }) => event.via === 'log')?.event.atNs;
   // Logs without INFO lines do not show a start.
   const isTerse = logs?.every(({ shows }) => shows === 'warnings') === true;
-  const latestNs = startedNs === undefined ? (isTerse ? TERSE_STARTUP_NS : 0) : startedNs + STARTUP_NS;
+  const latestNs =
+    startedNs === undefined ? (isTerse ? WINDOW_NS.terseStartup : 0) : startedNs + WINDOW_NS.startup;
   if (first === undefined || latestNs === 0) return latestNs;
   // A leader that only its followers name is dated at the first such line, which may be much later.
   const isLogged = (await ask('event', { id: first.event }))?.event.via === 'log';
-  return isLogged || first.electedNs <= latestNs ? first.electedNs + SETTLES_WITHIN_NS : latestNs;
+  return isLogged || first.electedNs <= latestNs ? first.electedNs + WINDOW_NS.settles : latestNs;
 }
 
 function findWarningRuns(warnings: readonly (ServerWarning & Sign)[], startupEndNs: number): Trouble[] {
@@ -259,7 +253,7 @@ function splitIntoRuns<T extends Sign>(signs: readonly T[], getKey: (sign: T) =>
   const latest = new Map<string, { run: Run<T>; toNs: number }>();
   for (const sign of signs.toSorted((a, b) => a.fromNs - b.fromNs)) {
     const last = latest.get(getKey(sign));
-    if (last && sign.fromNs - last.toNs <= TROUBLE_GAP_NS) {
+    if (last && sign.fromNs - last.toNs <= WINDOW_NS.troubleGap) {
       last.run.push(sign);
       last.toNs = Math.max(last.toNs, sign.toNs);
     } else {

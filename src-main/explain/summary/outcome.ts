@@ -5,11 +5,16 @@ import {
   isClientHistory,
   selectClaims,
   toUtcTimestamp,
+  getVocabulary,
 } from '../../api/index.ts';
 import type { Incident, Recovered, TraceInfo } from '../../api/index.ts';
+import { showsStalls } from '../../trace/model/coverage/coverage.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
-import { isAboutLeader } from './describe-claims.ts';
+import { isAboutLeader, isOutage } from './describe-claims.ts';
 import { hedge } from './fault-sentences.ts';
 import { isPlanned, selectMainIncidents, type RunResult } from './headline.ts';
 import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
@@ -20,6 +25,7 @@ const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', ti
 const OTHER_KINDS: Readonly<Partial<Record<Incident['kind'], string>>> = {
   'leader-lost': 'the loss of a leader',
   'no-leader': 'a time without a leader',
+  'writes-stalled': 'stalled writes',
   'space-alarm': 'a space alarm',
   'crash-loop': 'a crash loop',
   'cannot-catch-up': 'a member that probably could not catch up',
@@ -27,7 +33,11 @@ const OTHER_KINDS: Readonly<Partial<Record<Incident['kind'], string>>> = {
 };
 
 function stopsWrites(incident: Incident): boolean {
-  return isAboutLeader(incident) || incident.kind === 'space-alarm';
+  return isOutage(incident) || incident.kind === 'space-alarm';
+}
+
+function endsWithStall({ claims, toNs }: Incident): boolean {
+  return selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
 }
 
 /** Returns the last incident that stopped writes, if the trace does not show that they could resume. */
@@ -35,8 +45,10 @@ function findUnresolved({
   incidents,
   claims,
 }: Pick<RunResult, 'incidents' | 'claims'>): Incident | undefined {
-  const outage =
-    selectClaims(claims, 'last-leader').length > 0 ? undefined : incidents.findLast(isAboutLeader);
+  const last = incidents.findLast(isOutage);
+  // A leader ends a time without one, but it does not end a stall.
+  const isLed = selectClaims(claims, 'last-leader').length > 0;
+  const outage = isLed && !(last && endsWithStall(last)) ? undefined : last;
   return incidents.findLast(
     (one) => (one === outage || one.kind === 'space-alarm') && one.recovered !== 'yes',
   );
@@ -44,6 +56,7 @@ function findUnresolved({
 
 /** Judges the incidents that stopped writes, or all of them if none did. */
 export function judgeRunRecovery(result: RunResult): Recovered | null {
+  if (result.info.isMissingEvents) return 'unknown';
   if (result.incidents.some(stopsWrites)) return findUnresolved(result)?.recovered ?? 'yes';
   const answers = result.incidents.map(({ recovered }) => recovered);
   return (['no', 'unknown', 'yes'] as const).find((answer) => answers.includes(answer)) ?? null;
@@ -52,9 +65,18 @@ export function judgeRunRecovery(result: RunResult): Recovered | null {
 /** @param coverage The sentences about missing logs and lines. */
 export function describeOutcome(result: RunResult, coverage: readonly string[]): string[] {
   const { info, incidents, verdict, violated } = result;
+  if (info.isMissingEvents)
+    return [`The trace shows ${pluralize(result.incidentCount, 'incident')}, but not how the run ended.`];
   const main = selectMainIncidents(incidents, info);
   const others = incidents.filter((one) => !main.includes(one) && !isPlanned(one, info));
-  const also = [...new Set(others.flatMap(({ kind }) => OTHER_KINDS[kind] ?? []))];
+  const also = [
+    ...new Set(
+      [
+        ...others,
+        ...result.unlisted.filter((rows) => !isOutage(rows) && rows.kind !== main[0]?.kind),
+      ].flatMap(({ kind }) => OTHER_KINDS[kind] ?? []),
+    ),
+  ];
   const loop = selectClaims(
     main.filter(isAboutLeader).flatMap(({ claims }) => claims),
     'crash-loop',
@@ -71,6 +93,7 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   return [
     describeCount(result),
     also.length > 0 && `They include ${formatList(also)}.`,
+    result.waits.map((wait) => describeLongWait(wait, result)).find(Boolean) ?? false,
     describeEnd(result),
     loop !== undefined && `${loop.node} ${hedge('was in a crash loop', loop)}.`,
     isUntimed && `The ${isFromLogs ? 'logs do' : 'run does'} not show how long the outage lasted.`,
@@ -80,9 +103,31 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   ].filter((sentence) => sentence !== false);
 }
 
+/** Gives both times if clients waited for much longer than the cluster was unable to commit. */
+function describeLongWait(
+  wait: TimeInterval,
+  { info, elections, periods, stalls }: RunResult,
+): string | false {
+  if (!showsStalls(info.coverage) || wait.fromNs < getStartupEndNs(elections, info)) return false;
+  const waitNs = wait.toNs - wait.fromNs;
+  const outages = [...periods, ...stalls].filter(
+    ({ fromNs, toNs }) => fromNs < wait.toNs && (toNs ?? Infinity) > wait.fromNs,
+  );
+  const outageNs = sumDurationsNs(outages, info.durationNs);
+  if (waitNs - outageNs < Math.max(WINDOW_NS.clientRetry, outageNs / 4)) return false;
+  const waited = `No client operation was answered for ${formatDuration(waitNs)}`;
+  return outageNs === 0
+    ? `${waited} from ${formatRunTime(info, wait.fromNs)}, which does not count as an outage.`
+    : `${waited}, although that outage lasted only ${formatDuration(outageNs)}.`;
+}
+
+function getStartupEndNs([first]: RunResult['elections'], { protocol, coverage }: TraceInfo): number {
+  return first?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
+}
+
 function describeCount({ info, logs, incidents, incidentCount }: RunResult): string {
   const count = `${NUMBERS[incidentCount] ?? incidentCount} incident${incidentCount === 1 ? '' : 's'}`;
-  const timed = incidents.filter(({ time }) => time !== 'unknown');
+  const timed = incidents.filter(({ isTimed }) => isTimed);
   const [first, last] = [timed[0], timed.at(-1)];
   if (hasServerClocks(info.coverage) && incidentCount === 0) {
     const size = formatClusterSize(info, logs);
@@ -102,7 +147,7 @@ function formatSpan(fromNs: number, toNs: number, info: TraceInfo): string {
     (ns) => hasServerClocks(info.coverage) && toUtcTimestamp(info.startedAt, ns),
   );
   if (!from || !to)
-    return fromNs === toNs
+    return formatRunTime(info, fromNs) === formatRunTime(info, toNs)
       ? `at ${formatRunTime(info, fromNs)}`
       : `between ${formatRunTime(info, fromNs)} and ${formatRunTime(info, toNs)}`;
   const [day, clock] = [(iso: string) => DAY.format(new Date(iso)), (iso: string) => iso.slice(11, 16)];
@@ -129,7 +174,14 @@ function describeEnd({ info, incidents, claims }: RunResult): string | false {
   }
   if (open.recovered === 'no') return 'The cluster had not recovered by the end of the run.';
   if (isLive) return 'The cluster has not recovered yet.';
+  return describeUnknownEnd(open, info);
+}
+
+function describeUnknownEnd(open: Incident, info: TraceInfo): string {
+  const isFromLogs = hasServerClocks(info.coverage);
   const ends = isFromLogs ? 'the logs end' : 'the run ends';
+  if (endsWithStall(open))
+    return 'Writes stalled until the end of the trace, so it is unknown whether the cluster recovered.';
   if (isPlanned(open, info)) return `${capitalize(ends)} with the shutdown.`;
   const laterNs = info.durationNs - open.atNs;
   const isTimed = laterNs >= 1e9 && info.coverage.times !== 'none';

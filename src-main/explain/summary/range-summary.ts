@@ -1,6 +1,6 @@
 /** Turns the summary of one range into the summary of a run with many ranges. */
 import { computeGroupOutages } from '../../api/index.ts';
-import type { GroupOverview, GroupTally, IncidentSummary } from '../../api/index.ts';
+import type { GroupOutages, GroupOverview, GroupTally, IncidentSummary, Recovered } from '../../api/index.ts';
 import {
   describeOtherRangeProblems,
   describeOtherRanges,
@@ -24,10 +24,13 @@ export function widenToAllRanges(
 ): IncidentSummary {
   const { selected, nodes, groups } = overview;
   const outages = computeGroupOutages(overview);
-  const ofOutages = formatOutageHeadline(outages, tally.count);
+  const late = summary.incidents.find(({ kind, toNs }) => kind === 'no-leader' && toNs !== null);
+  const start = late ? `, after range ${selected} had waited ${late.row.noLeader} for its first leader` : '';
+  const ofOutages = `${formatOutageHeadline(outages, tally.count)}${start}`;
   const isOnlyViolated = violated.length > 0 && tally.violated.every((id) => id === selected);
   const headline = isOnlyViolated ? summary.headline : (formatViolationHeadline(tally) ?? ofOutages);
   const scope = `range ${selected}, which has replicas on ${formatList(groups[selected]?.members ?? [])}`;
+  const isOpenAtEnd = outages.outages.some(({ group, toNs }) => group === selected && toNs === null);
   const isClean = summary.checks?.ok === true && violated.length === 0;
   return {
     ...summary,
@@ -37,12 +40,13 @@ export function widenToAllRanges(
       ...describeOutages(outages),
       ...(isClean ? ['The checks found no violation in any range.'] : []),
       `The details below are about ${scope}.`,
+      ...(isOpenAtEnd ? ['They include the time in which clients still waited after the last step.'] : []),
     ].join(' '),
     alerts: [
       ...summary.alerts.map((text) => `Range ${selected}: ${text}`),
       ...describeOtherRangeProblems(tally),
     ],
-    recovered: outages.unrecovered > 0 ? 'no' : outages.affected > 0 ? 'yes' : summary.recovered,
+    recovered: judgeRangeRecovery(outages) ?? summary.recovered,
     summary: [
       `This run had ${pluralize(tally.count, 'range')} on ${pluralize(nodes.length, 'node')}, each with its own Raft group.`,
       `${ofOutages}.`,
@@ -51,4 +55,10 @@ export function widenToAllRanges(
       ...summary.summary,
     ],
   };
+}
+
+function judgeRangeRecovery({ unrecovered, affected, countsStalls }: GroupOutages): Recovered | undefined {
+  if (unrecovered > 0) return 'no';
+  if (!countsStalls) return 'unknown';
+  return affected > 0 ? 'yes' : undefined;
 }

@@ -1,7 +1,7 @@
 /** What the lab claims about an incident, and its causes. Every sentence of a summary is printed from these. */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { LeaderLoss } from '../../trace/model/elections/leader-loss.ts';
-import type { EventId, Nanoseconds, ServerWarningKind } from '../../trace/model/events.ts';
+import type { EventId, FaultId, Nanoseconds, ServerWarningKind } from '../../trace/model/events.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 
@@ -39,6 +39,8 @@ type ClaimedFact =
   | { readonly type: 'last-leader'; readonly node: NodeId; readonly atNs: Nanoseconds }
   /** No leader could commit at any time in this interval. The outage may have been longer. */
   | ({ readonly type: 'leaderless' } & During)
+  /** Writes waited for much longer than normal, and none was committed. `node` is the leader, if there was one. */
+  | ({ readonly type: 'writes-stalled'; readonly node: NodeId | null } & During)
   /** The trace shows no leader in this interval. Members whose logs are missing may have had one. */
   | ({ readonly type: 'no-leader-seen' } & During)
   | ({
@@ -97,6 +99,7 @@ export function selectClaims<Type extends IncidentClaim['type']>(
 export type IncidentKind =
   | 'leader-lost'
   | 'no-leader'
+  | 'writes-stalled'
   | 'space-alarm'
   | 'slow-syncs'
   | 'crash-loop'
@@ -142,8 +145,31 @@ export interface CauseEvidence {
   readonly sourceLines: readonly SourceLine[];
 }
 
+/**
+ * `began`: the incident began because of this cause, together with the others of that role. `prolonged`: the outage
+ * would have ended sooner without it. `alternative`: the evidence also fits this cause instead of an earlier one.
+ */
+type CauseRole = 'began' | 'prolonged' | 'alternative';
+
+/** The nodes whose absence alone caused an outage, because they left no quorum. */
+export interface LostMajority {
+  readonly nodes: readonly NodeId[];
+  readonly voters: number;
+  /** How many of `nodes` were paused or stalled, and not down. */
+  readonly paused: number;
+  /** True if further nodes were down, which made no difference. */
+  readonly hasMore: boolean;
+}
+
 export interface Cause {
+  readonly role: CauseRole;
+  /** The injected faults that this cause stands for. */
+  readonly injected: readonly FaultId[];
+  /** For a cause that prolonged an outage, how long it kept every member from being elected. */
+  readonly preventedElectionNs?: Nanoseconds;
   readonly kind: CauseKind;
+  /** Set for a cause of the kind `transfer` if the leader gave way because it was removed from the voters. */
+  readonly isRemoval?: true;
   /** The member at fault, or null if the evidence does not single one out. */
   readonly node: NodeId | null;
   /** `unknown` only if the kind is `unknown`. */

@@ -4,7 +4,7 @@ import type { MeasureCertainty } from '../../trace/model/coverage/certainty.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
-import type { Cause, IncidentClaim, IncidentKind } from './diagnosis.ts';
+import type { Cause, IncidentClaim, IncidentKind, LostMajority } from './diagnosis.ts';
 
 export interface IncidentEvidence {
   readonly id: EventId;
@@ -24,25 +24,32 @@ interface IncidentRow {
   readonly when: string;
   /** The time without a leader, such as `at least 6.0 s`, `none seen for 30.0 s` or `unknown`. Empty if no such time is claimed. */
   readonly noLeader: string;
+  /** Like `noLeader`, but including the time in which writes stalled. */
+  readonly outage: string;
   /** One sentence, such as `n1 stalled, and n2 took over.` */
   readonly what: string;
 }
 
-/** The loss of a leader with the faults that caused it, trouble without an election, or simultaneous faults. */
+/** An outage with the faults that caused it, trouble without an election, or simultaneous faults. */
 export interface Incident {
   /** The position among all incidents of the run, starting at 1. */
   readonly number: number;
   readonly kind: IncidentKind;
   /** What happened, in time order. */
   readonly claims: readonly IncidentClaim[];
-  /** Why it happened, most likely first. Never empty. */
+  /** What began it, and then what prolonged it. Never empty. */
   readonly causes: readonly Cause[];
+  /** All causes in a few words. `isRepetition` is true if `row.what` already says as much. */
+  readonly why: Pick<Cause, 'title' | 'certainty'> & { readonly isRepetition: boolean };
+  readonly lostMajority: LostMajority | null;
   readonly recovered: Recovered;
   readonly row: IncidentRow;
   readonly title: string;
   readonly atNs: Nanoseconds;
   /** When a leader could commit again or, if none was lost, when the trouble ended. Null if the trace does not show that. */
   readonly toNs: Nanoseconds | null;
+  /** False if the source has no timestamps, so that `atNs` gives only the order. */
+  readonly isTimed: boolean;
   /** The start in ISO 8601 format, for a run from server logs. */
   readonly utc: string | null;
   /** The start for display. It and the next four fields are text for people. */
@@ -54,6 +61,8 @@ export interface Incident {
   readonly lostLeader: NodeId | null;
   /** Null if no leader was lost. `ms` is null if the time is unknown. */
   readonly leaderless: { readonly ms: number | null; readonly certainty: MeasureCertainty } | null;
+  /** Like `leaderless`, but including the time in which writes stalled. Null if the incident is no outage. */
+  readonly outage: Incident['leaderless'];
   readonly faults: readonly (Pick<FaultRow, 'id' | 'type' | 'targets' | 'fromNs' | 'toNs'> & {
     readonly inferred: boolean;
   })[];

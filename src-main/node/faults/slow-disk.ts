@@ -1,7 +1,7 @@
 import type { Milliseconds, PersistRequest } from '../../consensus/replica.ts';
 import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
 import type { Disk, DurableStateSummary } from '../host/ports.ts';
-import { getQuantileForZScore, sampleStandardNormal } from './distribution.ts';
+import { getQuantileForZScore, sampleStandardNormal } from '../../trace/model/faults/distribution.ts';
 
 /** Returns the time by which a `slow-restore` fault delays the write that installs a snapshot, or 0. */
 export function getRestoreDelayMs(faults: readonly InjectedFault[]): Milliseconds {

@@ -1,5 +1,9 @@
 import type { DelayDistribution } from '../../trace/model/faults/fault.ts';
-import { getQuantileForZScore, estimateStandardDeviationMs, sampleStandardNormal } from './distribution.ts';
+import {
+  getQuantileForZScore,
+  estimateStandardDeviationMs,
+  sampleStandardNormal,
+} from '../../trace/model/faults/distribution.ts';
 
 /**
  * The time between random samples of the delay, as a multiple of the distribution's standard deviation. See

@@ -74,9 +74,9 @@ function renderIncidents(data: ReportData): Markup {
 }
 
 function renderCell(incident: Incident, column: IncidentColumn): Markup {
-  const [cause] = incident.causes;
-  if (column === 'why' && cause)
-    return html`<span><b>${cause.title}</b> <span class="muted">${formatCertainty(cause)}</span></span>`;
+  const { why } = incident;
+  if (column === 'why' && !why.isRepetition)
+    return html`<span><b>${why.title}</b> <span class="muted">${formatCertainty(why)}</span></span>`;
   const text = formatCell(incident, column);
   // A heading puts the incident into the outline of a PDF.
   if (column === 'what') return html`<h2>${text}</h2>`;
@@ -87,8 +87,8 @@ function renderIncident(incident: Incident, data: ReportData): Markup {
   const { number, atNs, cause, recovery, clients, effect, evidence } = incident;
   const closeUp = data.closeUps.get(number);
   return html`${listCauses(incident).map(
-      (one, at) =>
-        html`${at > 0 && html`<p><b>Another cause:</b> ${formatCause(one)}</p>`}${renderCause(one)}`,
+      (one) =>
+        html`${incident.causes.length > 1 && html`<p><b>${one.label}:</b> ${formatCause(one)}</p>`}${renderCause(one)}`,
     )}
     ${clients !== null && html`<p><b>Effect on clients:</b> ${effect}</p>`}
     ${closeUp !== undefined && renderLanePicture(closeUp, data, CLOSE_UP_PX)}

@@ -2,7 +2,7 @@
  * Applies faults to simulated nodes, and approximates connection faults, because the simulation has no real
  * connections.
  */
-import { getQuantileForZScore } from '../../node/faults/distribution.ts';
+import { getQuantileForZScore } from '../../trace/model/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import type { ScheduleVersion } from '../schedule/schedule.ts';

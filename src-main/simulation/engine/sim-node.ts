@@ -8,7 +8,7 @@ import {
 } from '../../consensus/protocols.ts';
 import type { ConfigurationEntry, ReplicaStatus, InspectableReplica } from '../../consensus/status.ts';
 import { CRASH_POINT_MATCHERS } from '../../node/faults/crash-points.ts';
-import { getQuantileForZScore, sampleStandardNormal } from '../../node/faults/distribution.ts';
+import { getQuantileForZScore, sampleStandardNormal } from '../../trace/model/faults/distribution.ts';
 import { InboundFaultFilters } from '../../node/faults/inbound-filters.ts';
 import { ClockWithFaults } from '../../node/faults/faulty-time.ts';
 import { getRestoreDelayMs } from '../../node/faults/slow-disk.ts';

@@ -2,14 +2,10 @@ import type { WriteTimes } from '../../checks/disks/audit-messages.ts';
 import { IncrementalRunChecker } from '../../checks/live/run-checks.ts';
 import type { ProtocolSettings } from '../../checks/model/rule.ts';
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import {
-  COMMIT_ABILITY_EVENT_KINDS,
-  CommitAbilityTracker,
-} from '../../trace/model/elections/commit-ability.ts';
+import { ELECTION_EVENT_KINDS, ElectionDetector } from '../../trace/model/elections/elections.ts';
 import {
   formatEventId,
   type EventHeader,
-  type EventKind,
   type EventPayload,
   type MessageId,
   type Nanoseconds,
@@ -23,9 +19,7 @@ export interface ObservedCall extends WriteTimes {
   readonly index: LogIndex | null;
 }
 
-const LEADER_KINDS: ReadonlySet<EventKind> = new Set([...COMMIT_ABILITY_EVENT_KINDS, 'sleep', 'wake']);
-
-/** Follows the events of one group, in place of the trace that is not written: its leader, its totals and its checks. */
+/** Follows the events of one group, in place of the trace that is not written: its outages, its totals and its checks. */
 export class GroupObserver {
   /** Absent if the group is not checked. */
   readonly checker: IncrementalRunChecker | undefined;
@@ -34,18 +28,23 @@ export class GroupObserver {
   readonly snapshotsInstalledNs: Nanoseconds[] = [];
   /** The number of messages sent. */
   sent = 0;
-  /** The leader that can commit. */
+  /** The leader that no fault blocks. */
   leader: NodeId | null = null;
   /** True if that leader sleeps. */
   isAsleep = false;
-  readonly #tracker = new CommitAbilityTracker();
+  readonly detector: ElectionDetector;
   readonly #undelivered = new Set<MessageId>();
   readonly #sleepers = new Set<NodeId>();
   readonly #open = new Map<OperationId, { readonly fromNs: Nanoseconds; readonly call: string }>();
   readonly #onChange: (leaderBefore: NodeId | null) => void;
 
   /** @param onChange Called when `leader` or `isAsleep` has changed. */
-  constructor(checked: ProtocolSettings | undefined, onChange: (leaderBefore: NodeId | null) => void) {
+  constructor(
+    checked: ProtocolSettings | undefined,
+    heartbeatNs: Nanoseconds,
+    onChange: (leaderBefore: NodeId | null) => void,
+  ) {
+    this.detector = new ElectionDetector(undefined, undefined, undefined, heartbeatNs);
     this.checker = checked && new IncrementalRunChecker(checked);
     this.#onChange = onChange;
   }
@@ -75,8 +74,8 @@ export class GroupObserver {
         if (payload.stage === 'installed') this.snapshotsInstalledNs.push(head.atNs);
         break;
       default:
-        if (LEADER_KINDS.has(payload.kind)) this.#followLeader(payload, head);
     }
+    if (ELECTION_EVENT_KINDS.has(payload.kind)) this.#followLeader(payload, head);
   }
 
   #complete(
@@ -92,9 +91,9 @@ export class GroupObserver {
   #followLeader(payload: EventPayload, head: EventHeader): void {
     if (payload.kind === 'sleep') this.#sleepers.add(head.source);
     if (payload.kind === 'wake' || payload.kind === 'node-started') this.#sleepers.delete(head.source);
-    this.#tracker.feed({ ...head, ...payload });
+    this.detector.feed(Object.assign({}, head, payload));
     const before = this.leader;
-    const { leader } = this.#tracker;
+    const { leader } = this.detector;
     const isAsleep = leader !== null && this.#sleepers.has(leader);
     if (leader === before && isAsleep === this.isAsleep) return;
     this.leader = leader;

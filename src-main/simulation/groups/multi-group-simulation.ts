@@ -17,6 +17,7 @@ import {
   type SimulatedScenarioSettings,
 } from '../../trace/model/events.ts';
 import { formatLinkName } from '../../trace/model/faults/links.ts';
+import { markOutages } from '../../trace/model/group-outages.ts';
 import { GROUP_CHANGES_MAX } from '../../trace/model/group-schema.ts';
 import type { GroupChange, GroupNodeChange, GroupOverview, GroupPlan } from '../../trace/model/groups.ts';
 import type { Zones } from '../../trace/model/zones.ts';
@@ -84,6 +85,9 @@ export class MultiGroupSimulation {
   readonly #changes: GroupChange[] = [];
   readonly #nodeChanges: GroupNodeChange[] = [];
   #endNs: Nanoseconds | undefined;
+  /** The number of waits in all groups that may turn out to be stalls. Each adds two changes. */
+  #longWaits = 0;
+  #finalChanges: GroupChange[] | undefined;
 
   /** @param schedule Gives the nodes, the options and the environment. Its clients and actions are not used. */
   constructor(schedule: Schedule, settings: MultiGroupSettings, zones: Zones | undefined) {
@@ -142,15 +146,21 @@ export class MultiGroupSimulation {
     const { id } = placement;
     const { isChecked, onGroupEvent } = this.#settings;
     const facts = isChecked ? ({ protocol: 'raft', ...this.options } as const) : undefined;
-    const observer: GroupObserver = new GroupObserver(facts, (leaderBefore) => {
-      const { leader, isAsleep } = observer;
-      this.unavailable += Number(leader === null) - Number(leaderBefore === null);
-      if (this.#endNs === undefined)
-        this.#changes.push({ group: id, atNs: this.timeline.nowNs, leader, isAsleep });
-    });
+    const observer: GroupObserver = new GroupObserver(
+      facts,
+      this.options.heartbeatMs * 1e6,
+      (leaderBefore) => {
+        const { leader, isAsleep } = observer;
+        this.unavailable += Number(leader === null) - Number(leaderBefore === null);
+        if (this.#endNs === undefined)
+          this.#changes.push({ group: id, atNs: this.timeline.nowNs, leader, isAsleep });
+      },
+    );
     const streams = new RandomStreams(deriveProcessSeed(seed, 'group', id));
     const group = new SimGroup(placement, shared, streams, (payload, head) => {
+      const { longWaits } = observer.detector;
       observer.take(payload, head);
+      this.#longWaits += observer.detector.longWaits - longWaits;
       onGroupEvent(id, payload, head);
     });
     return { group, observer };
@@ -197,6 +207,13 @@ export class MultiGroupSimulation {
   /** Ends the overview, because the run begins to shut down. */
   end(): void {
     this.#endNs ??= this.timeline.nowNs;
+    this.#finalChanges ??= this.#listChanges();
+  }
+
+  #listChanges(): GroupChange[] {
+    const { nowNs } = this.timeline;
+    const outages = this.groups.map(({ observer }) => observer.detector.outages(nowNs));
+    return markOutages(this.#changes, new Map(outages.entries()), nowNs);
   }
 
   get journal(): Pick<EventJournal, 'recordedNs' | 'hash'> {
@@ -213,7 +230,10 @@ export class MultiGroupSimulation {
 
   /** True if the run must end, because the next faults could add more changes than a trace can store. */
   get isOverviewFull(): boolean {
-    return Math.max(this.#changes.length, this.#nodeChanges.length) > GROUP_CHANGES_MAX - CHANGES_RESERVED;
+    return (
+      Math.max(this.#changes.length + 2 * this.#longWaits, this.#nodeChanges.length) >
+      GROUP_CHANGES_MAX - CHANGES_RESERVED
+    );
   }
 
   /** Returns the overview of the run so far, in which no group counts as checked. */
@@ -227,7 +247,8 @@ export class MultiGroupSimulation {
         members,
         violations: null,
       })),
-      changes: this.#changes,
+      countsStalls: true,
+      changes: this.#finalChanges ?? this.#listChanges(),
       nodeChanges: this.#nodeChanges,
       endNs: this.#endNs ?? this.timeline.nowNs,
     };

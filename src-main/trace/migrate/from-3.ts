@@ -11,7 +11,7 @@ export const SCHEMA_V3: readonly string[] = SCHEMA_V4.filter(
   (statement) => !statement.startsWith('CREATE TABLE leaderless'),
 );
 
-/** Creates the empty `leaderless` table. The later migration from version 6 fills it. */
+/** Creates the empty `leaderless` table. The later migration from version 8 fills it. */
 export function migrateFromVersion3(database: SqliteDatabase): void {
   database.exec(mapSchemaStatementsByName(SCHEMA_V4).get('leaderless') ?? '');
 }

@@ -6,8 +6,8 @@ import { SCHEMA_V2, migrateFromVersion2 } from './from-2.ts';
 import { SCHEMA_V3, migrateFromVersion3 } from './from-3.ts';
 import { SCHEMA_V4, migrateFromVersion4 } from './from-4.ts';
 import { SCHEMA_V5, migrateFromVersion5 } from './from-5.ts';
-import { migrateFromVersion6 } from './from-6.ts';
 import { SCHEMA_V7, migrateFromVersion7 } from './from-7.ts';
+import { SCHEMA_V8, migrateFromVersion8 } from './from-8.ts';
 import { SCHEMA_V1 } from './version-1.ts';
 
 /** The schema of each version. A file's statements must match exactly. */
@@ -19,6 +19,7 @@ const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [5, SCHEMA_V5],
   [6, SCHEMA_V7],
   [7, SCHEMA_V7],
+  [8, SCHEMA_V8],
   [SCHEMA_VERSION, SCHEMA_STATEMENTS],
 ]);
 
@@ -29,8 +30,9 @@ const MIGRATIONS: ReadonlyMap<number, { step: (database: SqliteDatabase) => void
   [3, { step: migrateFromVersion3, to: 4 }],
   [4, { step: migrateFromVersion4, to: 5 }],
   [5, { step: migrateFromVersion5, to: 6 }],
-  [6, { step: migrateFromVersion6, to: 7 }],
+  [6, { step: migrateFromVersion7, to: 8 }],
   [7, { step: migrateFromVersion7, to: 8 }],
+  [8, { step: migrateFromVersion8, to: 9 }],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */

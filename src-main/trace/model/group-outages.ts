@@ -1,8 +1,9 @@
 /** Computes when the ranges of a run with many Raft groups were unavailable. This module does no I/O. */
 import type { Nanoseconds } from './events.ts';
-import type { GroupOverview } from './groups.ts';
+import type { GroupChange, GroupOverview } from './groups.ts';
+import type { OutageRow } from './queries/rows.ts';
 
-/** A period in which one range had no leader that could commit. */
+/** A period in which one range could not commit. */
 interface GroupOutage {
   readonly group: number;
   readonly fromNs: Nanoseconds;
@@ -18,7 +19,7 @@ export interface UnavailableStep {
   readonly count: number;
 }
 
-export interface GroupOutages {
+export interface GroupOutages extends Pick<GroupOverview, 'countsStalls'> {
   /** Ordered by start time, then by group. */
   readonly outages: readonly GroupOutage[];
   /** In time order, starting at time 0. */
@@ -54,6 +55,7 @@ export function computeGroupOutages(overview: GroupOverview): GroupOutages {
   );
   const unrecovered = outages.filter(({ toNs }) => toNs === null).length;
   return {
+    countsStalls: overview.countsStalls,
     outages,
     steps,
     peak,
@@ -63,6 +65,43 @@ export function computeGroupOutages(overview: GroupOverview): GroupOutages {
     longest,
     lastRecoveryMs: unrecovered > 0 ? null : (longest?.durationNs ?? 0) / 1e6,
   };
+}
+
+/**
+ * Returns the changes with no leader during each outage. An outage is known only afterwards, because a stall or a
+ * silence must last for some time before it counts.
+ *
+ * @param outages By group.
+ */
+export function markOutages(
+  changes: readonly GroupChange[],
+  outages: ReadonlyMap<number, readonly OutageRow[]>,
+  endNs: Nanoseconds,
+): GroupChange[] {
+  return [...Map.groupBy(changes, ({ group }) => group)]
+    .flatMap(([group, own]) => markGroupOutages(own, outages.get(group) ?? []))
+    .filter(({ atNs }) => atNs <= endNs)
+    .sort((a, b) => a.atNs - b.atNs);
+}
+
+function markGroupOutages(changes: readonly GroupChange[], outages: readonly OutageRow[]): GroupChange[] {
+  const edgesNs = outages.flatMap(({ fromNs, toNs }) => [fromNs, toNs ?? fromNs]);
+  const timesNs = [...changes.map(({ atNs }) => atNs), ...edgesNs].sort((a, b) => a - b);
+  // The first leader ends the start-up, even if it is lost at once.
+  const marked = changes.slice(0, 1);
+  let [changeIndex, outageIndex] = [-1, 0];
+  for (const atNs of timesNs) {
+    while ((changes[changeIndex + 1]?.atNs ?? Infinity) <= atNs) changeIndex++;
+    while ((outages[outageIndex]?.toNs ?? Infinity) <= atNs) outageIndex++;
+    const [change, last] = [changes[changeIndex], marked.at(-1)];
+    if (change === undefined || last === undefined) continue;
+    const isOut = (outages[outageIndex]?.fromNs ?? Infinity) <= atNs;
+    // Replies that are in flight still commit entries just after a fault has blocked the leader.
+    if (!isOut && change.leader === null && outages.length > 0) continue;
+    const state = isOut ? { ...change, leader: null, isAsleep: false } : change;
+    if (state.leader !== last.leader || state.isAsleep !== last.isAsleep) marked.push({ ...state, atNs });
+  }
+  return marked;
 }
 
 function findOutages({ groups, changes, endNs }: GroupOverview): GroupOutage[] {

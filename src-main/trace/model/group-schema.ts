@@ -77,6 +77,7 @@ const parseFields = record<GroupOverview>({
   ),
   nodeChanges: list(record({ node, atNs: count, status }), 0, GROUP_CHANGES_MAX),
   endNs: count,
+  countsStalls: (value) => value === true,
 });
 
 /**

@@ -58,6 +58,8 @@ export interface GroupOverview {
   readonly nodeChanges: readonly GroupNodeChange[];
   /** The time at which the run began to shut down. */
   readonly endNs: Nanoseconds;
+  /** False for a run from before trace version 9, whose ranges counted as available while no fault blocked their leaders. */
+  readonly countsStalls: boolean;
 }
 
 /** Which group a trace holds, and what the run's checks found in all groups. */

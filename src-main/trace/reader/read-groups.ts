@@ -14,6 +14,7 @@ export function readGroupOverview(database: SqliteDatabase): GroupOverview | nul
   if (groups === undefined) return null;
   return parseGroupOverview({
     ...groups,
+    countsStalls: select(database, "SELECT 1 FROM coverage WHERE aspect = 'rangeStalls'", 1).length > 0,
     changes: select(
       database,
       'SELECT group_id AS "group", at_ns AS atNs, leader, asleep FROM group_change ORDER BY key',

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import type { ElectionRow, LeaderlessPeriodRow } from '../model/queries/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
 import { STATE_CHANGING_EVENT_KINDS, upgradeStoredState } from '../model/state/reducer.ts';
 import type { ClusterState } from '../model/state/state.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
@@ -128,6 +128,13 @@ export function readLeaderlessPeriods(database: SqliteDatabase, limit: number): 
       FROM leaderless ORDER BY from_ns LIMIT ?`,
     )
     .all(limit) as LeaderlessPeriodRow[];
+}
+
+/** Reads up to `limit` outages, in order. */
+export function readOutages(database: SqliteDatabase, limit: number): OutageRow[] {
+  return database
+    .prepare('SELECT kind, from_ns AS fromNs, to_ns AS toNs FROM outage ORDER BY from_ns LIMIT ?')
+    .all(limit) as OutageRow[];
 }
 
 /**

@@ -1,6 +1,8 @@
-/** Maintains the `election` and `leaderless` tables from the election detector's results. */
+/** Maintains the `election`, `leaderless` and `outage` tables from the election detector's results. */
+import { isDeepStrictEqual } from 'node:util';
 import { readCoverageTable } from '../coverage-rows.ts';
-import type { Coverage } from '../model/coverage/coverage.ts';
+import { correctOlderImport } from '../migrate/older-imports.ts';
+import { hasServerClocks, type Coverage } from '../model/coverage/coverage.ts';
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { ElectionDetector, getElectionEventKinds } from '../model/elections/elections.ts';
@@ -8,9 +10,9 @@ import { STEADY_STATE_EVENT_KINDS } from '../model/elections/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections/elections.ts';
 import { readHeartbeatNs } from '../model/state/pending-entries.ts';
 import { readQuorums, type QuorumSizes } from '../model/elections/quorums.ts';
-import type { ElectionRow, LeaderlessPeriodRow } from '../model/queries/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
-import { readElections, readEventsOfKinds, readLeaderlessPeriods } from '../reader/rows.ts';
+import { readElections, readEventsOfKinds, readLeaderlessPeriods, readOutages } from '../reader/rows.ts';
 import { readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
@@ -42,6 +44,9 @@ export class ElectionTableWriter {
   readonly #detecting = new ThrottledTask(() => this.#recompute());
   #written: ElectionRow[] = [];
   #writtenPeriods: LeaderlessPeriodRow[] = [];
+  #writtenOutages: OutageRow[] | undefined;
+  /** The time of the latest event of any kind. */
+  #nowNs: Nanoseconds = 0;
   readonly #database: SqliteDatabase;
   readonly #write: SqliteStatement;
   readonly #removeAbove: SqliteStatement;
@@ -83,7 +88,14 @@ export class ElectionTableWriter {
     return this.#detector.leaderless();
   }
 
+  /** Returns the outages so far, in order. */
+  outages(): OutageRow[] {
+    this.#correct();
+    return this.#detector.outages(this.#nowNs);
+  }
+
   feed(event: TraceEvent): void {
+    this.#nowNs = Math.max(this.#nowNs, event.atNs);
     if (!this.#kinds.has(event.kind)) return;
     if (this.#last !== undefined && compareEvents(event, this.#last) < 0)
       this.#lateNs = Math.min(this.#lateNs, event.atNs);
@@ -98,6 +110,7 @@ export class ElectionTableWriter {
     if (rows !== this.#written) this.#writeRows(rows, rows.length - CHANGING_ROWS);
     const periods = this.#detector.leaderless();
     if (periods !== this.#writtenPeriods) this.#writePeriods(periods, periods.length - CHANGING_ROWS);
+    this.#writeOutages(this.#detector.outages(this.#nowNs));
   }
 
   /** Writes the final rows before the trace is closed, recomputing them if any event arrived out of order. */
@@ -107,6 +120,8 @@ export class ElectionTableWriter {
     else if (this.#lateNs < Infinity) this.#detecting.run();
     this.#writeRows(this.#detector.elections(), 0);
     this.#writePeriods(this.#detector.leaderless(), 0);
+    this.#writeOutages(this.#detector.outages(this.#nowNs));
+    if (hasServerClocks(this.#coverage)) correctOlderImport(this.#database);
   }
 
   /**
@@ -126,6 +141,7 @@ export class ElectionTableWriter {
     return {
       elections: elections.filter(({ electedNs }) => electedNs < beforeNs),
       leaderless: readLeaderlessPeriods(this.#database, Number.MAX_SAFE_INTEGER),
+      outages: readOutages(this.#database, Number.MAX_SAFE_INTEGER),
       beforeNs,
     };
   }
@@ -166,6 +182,19 @@ export class ElectionTableWriter {
     for (const { fromNs, toNs, leader, endedBy, election } of changing)
       this.#insertPeriod.run(fromNs, toNs, leader, endedBy, election);
     this.#writtenPeriods = periods;
+  }
+
+  /** Rewrites the outages from the first one that has changed. Any row can change when the normal latency does. */
+  #writeOutages(outages: OutageRow[]): void {
+    const written = this.#writtenOutages;
+    if (outages === written) return;
+    this.#writtenOutages = outages;
+    let same = 0;
+    while (same < outages.length && isDeepStrictEqual(outages[same], written?.[same])) same++;
+    if (same === outages.length && same === written?.length) return;
+    this.#database.prepare('DELETE FROM outage WHERE from_ns > ?').run(outages[same - 1]?.fromNs ?? -1);
+    const insert = this.#database.prepare('INSERT INTO outage (from_ns, to_ns, kind) VALUES (?, ?, ?)');
+    for (const { fromNs, toNs, kind } of outages.slice(same)) insert.run(fromNs, toNs, kind);
   }
 
   /** Finalizes the elections that ended before `beforeNs` and frees their data. */

@@ -175,6 +175,7 @@ class Recorder {
       ...this.#view.snapshot(recording.newestNs, recording.reachedNs),
       elections: recording.elections.rows().slice(-ELECTIONS_MAX),
       leaderless: recording.elections.leaderless().slice(-ELECTIONS_MAX),
+      outage: recording.elections.outages().at(-1),
       events: recording.events,
       messages: recording.messages,
       reachedNs: recording.reachedNs,

@@ -55,20 +55,14 @@ type DescribedWarning = Pick<
   'source' | 'about' | 'times' | 'forNs' | 'worstNs' | 'peer' | 'noRoute' | 'error'
 >;
 
-export function describeServerWarning({
-  source,
-  about,
-  times,
-  forNs,
-  worstNs,
-  peer,
-  noRoute,
-  error,
-}: DescribedWarning): string {
+export function describeServerWarning(
+  { source, about, times, forNs, worstNs, peer, noRoute, error }: DescribedWarning,
+  verb: 'reports' | 'reported' = 'reports',
+): string {
   const [one, several] = noRoute ? NO_ROUTE_WORDS : WORDS[about];
   const what = times === 1 ? one : `${times} ${several}`;
   const whom = peer === undefined ? '' : ` ${PEER_WORDS[about] ?? 'from'} ${peer}`;
   const during = times === 1 || forNs < 1e9 ? '' : ` within ${formatDuration(forNs)}`;
   const worst = worstNs === undefined ? '' : `, ${times === 1 ? '' : 'at worst '}${formatDuration(worstNs)}`;
-  return `${source} reports ${what}${whom}${during}${worst}${error === undefined ? '' : ` (${error})`}`;
+  return `${source} ${verb} ${what}${whom}${during}${worst}${error === undefined ? '' : ` (${error})`}`;
 }

@@ -3,7 +3,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { LiveSnapshot, TraceQueryFunction } from '../../../src-main/api/index.ts';
 import { replaceUnprintable } from '../../../src-main/api/index.ts';
-import { describeIncidentAt } from '../../../src-main/explain/summary/describe-claims.ts';
+import { describeIncidentAt } from '../../../src-main/explain/summary/row-sentence.ts';
 import { loadIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -116,11 +116,12 @@ export const useIncidentsStore = defineStore('incidents', () => {
   return { loaded, knownUntilNs, error, incidents, current, next, sentence, bindQuery, reload, goTo, step };
 });
 
-/** Returns a text that changes whenever a leader, a fault or the status of a node does. */
-function getIncidentsKey({ elections, leaderless, state }: LiveSnapshot): string {
+/** Returns a text that changes whenever a leader, an outage, a fault or the status of a node does. */
+function getIncidentsKey({ elections, leaderless, outage, state }: LiveSnapshot): string {
   return JSON.stringify([
     elections.at(-1)?.number,
     leaderless.at(-1),
+    outage,
     state.faults.map(({ id }) => id),
     state.nodes.map(({ status, role, term }) => (role === 'leader' ? [status, term] : status)),
   ]);

@@ -20,9 +20,18 @@ export function placeIncidents(
   const down = segments.filter(({ status }) => status !== 'running' && status !== 'starting');
   return incidents.map((incident, at) => {
     const { atNs, toNs, claims } = incident;
-    const node = selectClaims(claims, 'node-down').find(({ fromNs }) => fromNs === atNs)?.node;
     const untilNs = Math.min(atNs + DOWN_WITHIN_NS, toNs ?? Infinity, incidents[at + 1]?.atNs ?? Infinity);
-    const exit = down.find((one) => one.node === node && one.fromNs >= atNs && one.fromNs < untilNs);
-    return { ...incident, shownNs: exit?.fromNs ?? atNs };
+    // A quorum is lost only with the last of the nodes that went down together.
+    const exitsNs = selectClaims(claims, 'node-down')
+      .filter(({ fromNs, timing }) => fromNs === atNs || timing === 'trigger')
+      .flatMap(
+        ({ node }) =>
+          down.find((one) => one.node === node && one.fromNs >= atNs && one.fromNs < untilNs)?.fromNs ?? [],
+      );
+    // The views show a stalled leader as running until another member notices the stall.
+    const stalledNs = selectClaims(claims, 'leader-lost').find(
+      ({ outage }) => outage === 'stalled',
+    )?.reportedNs;
+    return { ...incident, shownNs: Math.max(atNs, stalledNs ?? 0, ...exitsNs) };
   });
 }

@@ -37,8 +37,8 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
 <template>
   <div class="mb-2.5 ml-7 grid grid-cols-1 gap-1.5 border-l-2 border-line pl-3.5">
     <template v-for="(cause, place) in listCauses(incident)" :key="place">
-      <p v-if="place > 0" class="mt-1.5">
-        <b class="font-semibold">Another cause:</b> {{ formatCause(cause) }}
+      <p v-if="incident.causes.length > 1" class="mt-1.5">
+        <b class="font-semibold">{{ cause.label }}:</b> {{ formatCause(cause) }}
       </p>
       <ul v-if="cause.evidence.length > 0" :class="EVIDENCE">
         <EvidenceLine

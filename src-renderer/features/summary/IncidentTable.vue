@@ -16,7 +16,7 @@ const props = defineProps<{ summary: IncidentSummary; info: TraceInfo }>();
 const store = useSummaryStore();
 const table = computed(() => layoutIncidentTable(props.summary, props.info));
 const ROW = 'grid grid-cols-(--columns) items-baseline gap-x-4 py-2';
-const LOOKS = { when: 'mono', noLeader: 'font-semibold', what: '', why: '' };
+const LOOKS = { when: 'mono', outage: 'font-semibold', what: '', why: '' };
 </script>
 
 <template>
@@ -42,9 +42,9 @@ const LOOKS = { when: 'mono', noLeader: 'font-semibold', what: '', why: '' };
         </span>
         <span v-for="{ name, heading } in table.columns" :key="name" :class="LOOKS[name]">
           <span class="sr-only">{{ heading }}: </span>
-          <span v-if="name === 'why' && incident.causes[0]" data-testid="cell">
-            <b class="font-semibold">{{ incident.causes[0].title }}</b>
-            <span class="text-t2">{{ ` ${formatCertainty(incident.causes[0])}` }}</span>
+          <span v-if="name === 'why' && !incident.why.isRepetition" data-testid="cell">
+            <b class="font-semibold">{{ incident.why.title }}</b>
+            <span class="text-t2">{{ ` ${formatCertainty(incident.why)}` }}</span>
           </span>
           <span v-else data-testid="cell"><NamedText :text="formatCell(incident, name)" /></span>
         </span>

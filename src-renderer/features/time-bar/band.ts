@@ -6,7 +6,7 @@ import type { RunIncidents } from '../../../src-main/explain/summary/load-incide
 /** `leaderless` means that no leader could commit, and `no-leader-seen` only that the trace shows none. */
 type BandState =
   | { readonly kind: 'leader'; readonly node: NodeId; readonly term: number }
-  | { readonly kind: 'starting' | 'leaderless' | 'no-leader-seen' };
+  | { readonly kind: 'starting' | 'leaderless' | 'no-leader-seen' | 'stall' };
 
 /** `toNs` is Infinity for a period that lasts until the end of the run. */
 export type BandPeriod = BandState & { readonly fromNs: number; readonly toNs: number };
@@ -20,12 +20,13 @@ export function buildBand(
   { run, incidents }: Pick<RunIncidents, 'run' | 'incidents'>,
   words: ProtocolVocabulary,
 ): BandPeriod[] {
-  if (!words.isLed) return [];
   const toPeriod = (state: BandState, span: { fromNs: number; toNs: number | null }): BandPeriod => ({
     ...state,
     fromNs: span.fromNs,
     toNs: span.toNs ?? Infinity,
   });
+  const stalls = run.stalls.map((stall) => toPeriod({ kind: 'stall' }, stall));
+  if (!words.isLed) return stalls;
   const leaders = segments
     .filter(({ role, status }) => role === 'leader' && status === 'running')
     .map((one) => toPeriod({ kind: 'leader', node: one.node, term: one.term }, one));
@@ -34,6 +35,7 @@ export function buildBand(
   return flatten([
     ...(run.info.coverage.roles === 'full' ? [toPeriod({ kind: 'starting' }, startup)] : []),
     ...leaders,
+    ...stalls,
     ...claims.map((claim) => toPeriod({ kind: claim.type }, claim)),
     // Not every incident is listed, but every outage is drawn.
     ...run.periods.map((period) => toPeriod({ kind: 'leaderless' }, period)),
@@ -41,7 +43,7 @@ export function buildBand(
 }
 
 function getRank(period: BandPeriod): number {
-  return ['starting', 'leader', 'no-leader-seen', 'leaderless'].indexOf(period.kind);
+  return ['starting', 'leader', 'stall', 'no-leader-seen', 'leaderless'].indexOf(period.kind);
 }
 
 /** Keeps the period of the highest rank at each time. */
@@ -72,7 +74,10 @@ export function findBandPeriod(band: readonly BandPeriod[], atNs: number): BandP
 
 export function describeBandState(state: BandState, words: ProtocolVocabulary): string {
   if (state.kind === 'leader') return `${state.node} is ${words.roleIn('leader', state.term)}`;
-  return { starting: 'No leader yet', leaderless: 'No working leader', 'no-leader-seen': 'No leader seen' }[
-    state.kind
-  ];
+  return {
+    stall: 'Writes stalled',
+    starting: 'No leader yet',
+    leaderless: 'No working leader',
+    'no-leader-seen': 'No leader seen',
+  }[state.kind];
 }

@@ -2,7 +2,7 @@
 import type { Incident } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../../src-main/explain/drawing/palette.ts';
 import type { Tick } from '../../../src-main/explain/drawing/ticks.ts';
-import { isAboutLeader } from '../../../src-main/explain/summary/describe-claims.ts';
+import { isOutage } from '../../../src-main/explain/summary/describe-claims.ts';
 import type { BandPeriod } from './band.ts';
 import type { ThroughputPoint } from './throughput.ts';
 
@@ -44,7 +44,7 @@ export function drawTimeBar(
   context.restore();
   // The band does not show how long the other incidents last.
   context.fillStyle = palette.fault;
-  for (const { atNs, toNs } of drawing.incidents.filter((one) => !isAboutLeader(one)))
+  for (const { atNs, toNs } of drawing.incidents.filter((one) => !isOutage(one)))
     context.fillRect(toX(atNs), BAND_TOP_PX - 3, toX(toNs ?? endNs) - toX(atNs), 1.5);
   context.font = palette.mono(12);
   context.fillStyle = palette.t3;

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { replaceUnprintable } from '../../../src-main/api/index.ts';
-import { describeIncidentAt } from '../../../src-main/explain/summary/describe-claims.ts';
+import { describeIncidentAt } from '../../../src-main/explain/summary/row-sentence.ts';
 import { getRuleName } from '../../../src-main/explain/wording/verdicts.ts';
 import { getSelectionForFinding } from '../../../src-main/explain/findings/check-rows.ts';
 import { useCursorStore } from '../../stores/cursor.ts';

@@ -31,6 +31,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     keyMoments: [{}],
     groups: [{}],
     leaderless: [{}],
+    outages: [{}],
     faults: [{}],
     findings: [{}],
     latencies: [{}],

@@ -10,8 +10,9 @@ function incident(number: number, node: string, text = 'One sync of its log took
     number,
     kind: 'leader-lost',
     claims: [{ type: 'leaderless', fromNs: 0, toNs: number === 77 ? 9_000 : number }],
-    row: { when: '05:46:19', noLeader: '6.0 s', what: `${node} stalled, and b took over.` },
-    causes: [{ ...cause, evidence }],
+    row: { when: '05:46:19', outage: '6.0 s', what: `${node} stalled, and b took over.` },
+    why: cause,
+    causes: [{ ...cause, role: 'began', injected: [], evidence }],
   };
 }
 

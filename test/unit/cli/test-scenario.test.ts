@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../src-main/cli/output.ts';
 import { createTestScenario } from '../../../src-main/cli/programs/test-scenario.ts';
-import { getQuantileForZScore } from '../../../src-main/node/faults/distribution.ts';
+import { getQuantileForZScore } from '../../../src-main/trace/model/faults/distribution.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { evaluateExpectation } from '../../../src-main/scenarios/expectations.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';

@@ -1,6 +1,9 @@
 /** Compares samples of each distribution, drawn as both engines draw a disk delay, with its known quantiles. */
 import { expect, it } from 'vitest';
-import { getQuantileForZScore, sampleStandardNormal } from '../../../src-main/node/faults/distribution.ts';
+import {
+  getQuantileForZScore,
+  sampleStandardNormal,
+} from '../../../src-main/trace/model/faults/distribution.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { distributionSchema } from '../../../src-main/scenarios/language/amounts.ts';
 

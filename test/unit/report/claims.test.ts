@@ -1,10 +1,12 @@
 /** Tests what the summary claims about each kind of trouble in server logs, and what it must not claim. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import type { IncidentSummary } from '../../../src-main/formats/model/incidents.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { election, IDS, start, type Happened } from '../server-logs/written-logs.ts';
 
@@ -152,7 +154,7 @@ const CASES: Record<string, { story: Happened[]; claims: string[][]; headline: R
         'leader-elected ada 22',
       ],
     ],
-    headline: /disruptive member, eve/,
+    headline: /disruptive election by eve/,
   },
   'a sync of the leader that is logged long after the election': {
     story: [...HEALTHY, ...election(22_000, 'bob', 'eve', ['ada'], 3), slowSync(30_000, 'ada', '10s')],
@@ -400,15 +402,12 @@ describe('the claims about server logs', () => {
   });
 
   it('do not trust an open period in a trace that does not say what its logs cover', async () => {
-    const trace = openTrace(await importLogs([...HEALTHY, ...losesQuorum(20_000), ...idle(50_000)]));
-    const leaderless = [{ leader: 'ada', fromNs: 20e9, toNs: null, endedBy: null, election: null }];
-    const summary = await loadSummary((name, params) => {
-      const answer = name === 'leaderless' ? { leaderless } : trace.query(name, params);
-      const withoutLogs = JSON.stringify(answer, (key, value) =>
-        key === 'logs' && Array.isArray(value) ? undefined : value,
-      );
-      return Promise.resolve(JSON.parse(withoutLogs));
-    }, null).finally(() => trace.close());
+    const file = await importLogs([...HEALTHY, ...losesQuorum(20_000), ...idle(50_000)]);
+    const database = openDatabase(file);
+    database.exec(`UPDATE event SET body = json_remove(body, '$.logs') WHERE kind = 'run-started';
+      DROP TABLE outage; PRAGMA user_version = 8`);
+    database.close();
+    const summary = await summarize(file);
     expect(listClaims(summary)).toEqual([
       ['leader-lost, recovered unknown', 'leader-lost ada lost-quorum 20', 'no-leader-seen 20-end'],
     ]);
@@ -419,5 +418,70 @@ describe('the claims about server logs', () => {
     const { outcome, recovered, claims } = await summarize(await importLogs(story));
     expect([recovered, claims]).toEqual(['unknown', []]);
     expect(outcome).toMatch(/unknown whether.*ada and bob/);
+  });
+});
+
+describe('the outages in server logs', () => {
+  it('name a follower that was already down, and the scenario repeats its crash', async () => {
+    const file = await importLogs([
+      ...HEALTHY,
+      panics(20_000, 'eve'),
+      panics(25_000, 'ada'),
+      ...['ada', 'eve'].flatMap((name) => start(40_000, name, 2, 9)),
+      ...election(41_000, 'bob', 'ada', ['eve'], 3),
+      ...idle(60_000),
+    ]);
+    const { headline, incidents } = await summarize(file);
+    expect(headline).toMatch(/because 2 of 3 nodes were down \(ada and eve\)$/);
+    expect(incidents[1].causes.map(({ node, role }) => `${node} ${role}`)).toEqual([
+      'ada began',
+      'eve prolonged',
+    ]);
+    const scenario = folder.file('yaml');
+    await callCli('diagnose', file, '--scenario', scenario);
+    expect(readFileSync(scenario, 'utf8').match(/kill: n\d/g)).toEqual(['kill: n3', 'kill: n1']);
+  });
+
+  it('date a stall from its late heartbeats', async () => {
+    const late = {
+      level: 'warn',
+      to: 'b2',
+      'heartbeat-interval': '100ms',
+      'expected-duration': '200ms',
+      'exceeded-duration': '7s',
+    };
+    const { incidents } = await summarize(
+      await importLogs([
+        ...HEALTHY,
+        [21_999, 'bob', 'raft.node: b2 lost leader a1 at term 3'],
+        ...election(22_000, 'bob', 'eve', [], 3),
+        [
+          27_000,
+          'ada',
+          'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
+          late,
+        ],
+        [27_001, 'ada', 'a1 became follower at term 3'],
+        ...idle(60_000),
+      ]),
+    );
+    expect(incidents[0].row).toMatchObject({
+      when: expect.stringMatching(/^before 10:00:2[01]$/),
+      outage: expect.stringMatching(/^at least 2\.0/),
+    });
+  });
+
+  it('are all added up, although only 200 are listed', async () => {
+    const story = Array.from({ length: 230 }, (_, index): Happened[] => {
+      const atMs = 20_000 + 10_000 * index;
+      return [
+        [atMs, 'ada', 'a1 stepped down to follower since quorum is not active', { level: 'warn' }],
+        [atMs, 'ada', `a1 became follower at term ${index + 2}`],
+        ...election(atMs + 3_000, 'ada', 'bob', ['eve'], index + 3),
+      ];
+    });
+    const { headline, incidents } = await summarize(await importLogs([...HEALTHY, ...story.flat()]));
+    expect(headline).toMatch(/no leader for at least 11 min 3\d s/);
+    expect([incidents.length, incidents.at(-1).number]).toEqual([200, 230]);
   });
 });

@@ -107,7 +107,7 @@ describe('the incidents of a lab run', () => {
     expect(incidents).toMatchObject([
       { kind: 'no-leader', recovered: 'no', faults: [{ type: 'partition' }] },
     ]);
-    expect(headline).toMatch(/no leader.*network/);
+    expect(headline).toMatch(/no leader.*partition/);
     const info = withTrace(file, (trace) => trace.query('info', {}));
     expect(incidents[0].leaderless).toEqual({ ms: info.durationNs / 1e6, certainty: 'exact' });
     const result = { info, incidents, incidentCount: 1, claims: [], verdict: null, programErrors: 0 };
@@ -132,9 +132,13 @@ describe('the incidents of a lab run', () => {
   });
 
   it.each([
-    ['during the first election', {}, 'network'],
-    ['after many failed elections', { after: '2s' }, 'unknown'],
-  ])('judge a partition that begins %s', async (_, delay, kind) => {
+    ['during the first election', {}, [{ kind: 'network' }]],
+    [
+      'after many failed elections',
+      { after: '2s' },
+      [{ kind: 'unknown' }, { kind: 'network', role: 'prolonged' }],
+    ],
+  ])('judge a partition that begins %s', async (_, delay, causes) => {
     // With equal timeouts, every election is a split vote.
     const options = { electionTimeoutMs: { min: 200, max: 200 } };
     const cut = { partition: { groups: [['n1'], ['n2'], ['n3']] } };
@@ -143,7 +147,7 @@ describe('the incidents of a lab run', () => {
       steps: [{ wait: 'n1 is candidate' }, { ...delay, ...cut }, end],
     });
     const { incidents } = await report(folder, file);
-    expect(incidents).toMatchObject([{ kind: 'no-leader', causes: [{ kind }] }]);
+    expect(incidents).toMatchObject([{ kind: 'no-leader', causes }]);
   });
 
   it('are absent from a calm run, as are the sections that would be empty', async () => {
@@ -199,7 +203,7 @@ describe('grouping', () => {
 
   it('joins two losses only if the leader between them hardly lasted', () => {
     const sizes = (...periods: ReturnType<typeof period>[]) =>
-      findIncidents(periods, [], FULL_COVERAGE).map((one) => one.periods.length);
+      findIncidents({ periods, stalls: [], faults: [] }, FULL_COVERAGE).map((one) => one.periods.length);
     expect(sizes(period(0, 500), period(510, 900))).toEqual([2]);
     expect(sizes(period(0, 5), period(500, 505))).toEqual([1, 1]);
     expect(sizes(period(0, 9_000), period(11_000, 11_500))).toEqual([1, 1]);
@@ -207,7 +211,9 @@ describe('grouping', () => {
 
   it('takes as a cause only a fault that blocks, begins with the loss and is on the same clock', () => {
     const triggers = (one: ReturnType<typeof fault>, coverage = FULL_COVERAGE) =>
-      findIncidents([period(5_000, 5_500)], [one], coverage).flatMap((rows) => rows.triggers);
+      findIncidents({ periods: [period(5_000, 5_500)], stalls: [], faults: [one] }, coverage).flatMap(
+        (rows) => rows.triggers,
+      );
     expect(triggers(fault('kill', 5_000))).toHaveLength(1);
     expect(triggers(fault('kill', 3_000))).toEqual([]);
     expect(triggers(fault('delay', 5_000))).toEqual([]);

@@ -33,12 +33,18 @@ function incident(number: number, atNs: number, forNs: number, more: object = {}
     kind: 'leader-lost',
     faults: [],
     causes: [slowDisk],
+    why: slowDisk,
+    isTimed: true,
     claims: [{ type: 'leaderless', fromNs: atNs, toNs }],
-    row: { when: '10:00:00', noLeader: '3.0 s', what: 'ada stalled.' },
+    row: { when: '10:00:00', outage: '3.0 s', what: 'ada stalled.' },
     ...more,
   };
 }
-const withoutOutage = { claims: [], row: { when: '10:00:00', noLeader: '', what: 'ada synced slowly.' } };
+const withoutOutage = {
+  outage: null,
+  claims: [],
+  row: { when: '10:00:00', outage: '', what: 'ada synced slowly.' },
+};
 
 const segment = (node: string, role: string, fromNs: number, toNs: number, status = 'running') => ({
   node,
@@ -71,7 +77,7 @@ describe('the picture of a summary', () => {
     expect(shaded).toMatchObject([{ width: 3 }]);
     expect(shaded[0].x + shaded[0].width).toBeLessThanOrEqual(WIDTH);
     expect(texts).toEqual(expect.arrayContaining(['7', '2 May', '3 May']));
-    expect(renderTextTimeline(picture, info)).toMatch(/^incident +\| *7 *\|\nno leader \| *! *\|$/m);
+    expect(renderTextTimeline(picture, info)).toMatch(/^incident +\| *7 *\|\noutage +\| *! *\|$/m);
     expect(draw(await loadCloseUp(trace(), info, one)).shaded[0].width).toBeGreaterThan(WIDTH / 4);
   });
 
@@ -145,21 +151,24 @@ describe('the table of incidents', () => {
 
   it('states a cause that all rows share only once', () => {
     expect(layout(first)).toEqual([ALL, '']);
-    expect(layout(first, { ...second, causes: [{ ...slowDisk, certainty: 'logged' }] })).toEqual([ALL, '']);
+    expect(layout(first, { ...second, why: { ...slowDisk, certainty: 'logged' } })).toEqual([ALL, '']);
     expect(layout(first, second)).toEqual([
       'When (UTC),No leader,What happened',
       expect.stringContaining('Slow disk on ada (likely)'),
     ]);
-    expect(layout({ ...first, causes: [unknown] }, { ...second, causes: [unknown] })[1]).toMatch(
-      /is unknown/,
-    );
+    expect(layout({ ...first, why: unknown }, { ...second, why: unknown })[1]).toMatch(/is unknown/);
   });
 
   it('drops a column only if no row has a value for it', () => {
-    const row = { when: 'unknown', noLeader: 'unknown', what: 'ada was killed.' };
-    expect(layout({ ...first, row })[0]).toBe('What happened,Why');
+    const row = { when: 'unknown', outage: 'unknown', what: 'ada was killed.' };
+    expect(layout({ ...first, isTimed: false, claims: [], row })[0]).toBe('What happened,Why');
     expect(layout({ ...first, ...withoutOutage })[0]).toBe('When (UTC),What happened,Why');
-    expect(layout({ ...first, row, causes: [unknown] }, second)[0]).toBe(ALL);
+    expect(layout({ ...first, isTimed: false, claims: [], row, why: unknown }, second)[0]).toBe(ALL);
+  });
+
+  it('drops “Why” if it would only repeat what happened', () => {
+    const obvious = { ...first, why: { ...slowDisk, isRepetition: true } };
+    expect(layout(obvious, obvious)).toEqual(['When (UTC),No leader,What happened', '']);
   });
 
   it('says if some incidents are not listed', () => {

@@ -145,8 +145,26 @@ describe('a clean range', () => {
 
   it('passes if all ranges are clean, and its summary has the outage of another range', async () => {
     const summary = await summarize(await edit('UPDATE raft_group SET violations = 0'));
-    expect(summary).toMatchObject({ alerts: [], checks: { ok: true }, recovered: 'yes' });
-    expect(summary.headline).toMatch(/^1 of 6 ranges was unavailable for up to 5\.79\ss$/);
+    expect(summary).toMatchObject({ alerts: [], checks: { ok: true }, recovered: 'unknown' });
+    // The stored trace is of version 8, which did not record the stalls of the other ranges.
+    expect(summary.outcome).toContain('Run its scenario again');
+    expect(summary.headline).toMatch(/^At least 1 of 6 ranges was unavailable.* 5\.78 s/);
     expect(summary.outcome).toContain('no violation in any range. The details below are about range 2');
+  });
+});
+
+describe('a stored run in which the disk of a leader hangs', () => {
+  it.each([
+    ['v9.qlab.gz', /^2 of 2 ranges were unavailable and did not recover$/],
+    ['v8-hung-disk.qlab.gz', /^At least 1 of 2 ranges was unavailable and did not recover$/],
+  ])('has its stall in %s', async (name, headline) => {
+    const stored = await folder.unpacked(`${GOLDEN}/${name}`);
+    expect(withTrace(stored, (trace) => trace.query('outages', {}).outages)).toMatchObject([
+      { kind: 'stall', toNs: null },
+    ]);
+    expect(await summarize(stored)).toMatchObject({
+      headline: expect.stringMatching(headline),
+      recovered: 'no',
+    });
   });
 });

@@ -256,8 +256,8 @@ describe('a trace whose leader stalled on its disk', () => {
       const trace = openTrace(out);
       // Version 6 stored a detection time of 0.
       expect(trace.query('elections', {}).elections[1]).toMatchObject({
-        lostNs: 395_237_382,
-        detectionMs: 119.478331,
+        lostNs: 357_466_193,
+        detectionMs: 157.24952,
       });
       trace.close();
       expectSqlToAgree(out);

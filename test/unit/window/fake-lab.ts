@@ -162,6 +162,7 @@ export class FakeLab implements BackendConnection {
     this.on('listSystems', () => ({ systems: [{ id: 'lab', name: 'Quorum Lab', notes: [] }] }));
     this.onQuery('elections', () => ({ elections: [] }));
     this.onQuery('leaderless', () => ({ leaderless: [] }));
+    this.onQuery('outages', () => ({ outages: [] }));
     this.onQuery('keyMoments', () => ({
       leaderLost: null,
       recovered: null,

@@ -38,6 +38,7 @@ function createOverview(
       isAsleep: false,
     })),
     nodeChanges: [{ node: 'n1', atNs: 5 * SECOND, status: 'down' }],
+    countsStalls: true,
     endNs: 20 * SECOND,
   };
 }

@@ -87,6 +87,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     lanes: { segments: [] },
     event: null,
     leaderless: { leaderless: [] },
+    outages: { outages: [] },
     keyMoments: { unanswered: null },
     clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
     events: { events: [] },

@@ -151,6 +151,11 @@ export function hasImportedHistory({ clients, commits, subject }: Coverage): boo
   return clients !== 'none' && commits === 'none' && subject === undefined;
 }
 
+/** True if the lab ran the cluster and its clients, so that the trace shows when writes waited in vain. */
+export function showsStalls(coverage: Coverage): boolean {
+  return coverage.clients === 'full' && coverage.times === 'exact' && !hasImportedHistory(coverage);
+}
+
 /** Whether the trace is a client history: it records operations, and nothing about the servers. */
 export function isClientHistory({ clients, roles, messages }: Coverage): boolean {
   return clients !== 'none' && roles === 'none' && messages === 'none';

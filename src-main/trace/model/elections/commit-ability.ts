@@ -6,6 +6,7 @@ import type { Configuration, LogIndex, NodeId, Term } from '../../../consensus/r
 import { canCommit } from './can-commit.ts';
 import type { EventKind, TraceEvent } from '../events.ts';
 import { LinkCuts } from './link-cuts.ts';
+import { formsQuorum } from './quorums.ts';
 
 /** The kinds of events that can change which leader can commit. All of them are infrequent. */
 export const COMMIT_ABILITY_EVENT_KINDS = [
@@ -76,6 +77,22 @@ export class CommitAbilityTracker {
   /** True if the node has the leader role, whether or not it can commit. */
   leads(node: NodeId): boolean {
     return this.#members.get(node)?.isLeader ?? false;
+  }
+
+  /** True if any running node can exchange messages with a quorum, whatever its role and term. */
+  get hasAnyQuorum(): boolean {
+    const running = [...this.#members].filter(([, { isUp, isPaused }]) => isUp && !isPaused);
+    const termIfRunning = (node: NodeId): Term | undefined =>
+      running.some(([id]) => id === node) ? 0 : undefined;
+    const cluster = { termIfRunning, faults: this.#cuts.active, nodes: this.#nodes, quorum: this.#quorum };
+    return running.some(([node, { configuration }]) => canCommit(node, { ...cluster, configuration }));
+  }
+
+  /** True if the leader and the followers that satisfy the test form a quorum. */
+  hasQuorum(leader: NodeId, isIncluded: (follower: NodeId) => boolean): boolean {
+    const own = this.#members.get(leader)?.configuration;
+    const configuration = own?.voters.length ? own : { voters: this.#nodes, outgoing: [] };
+    return formsQuorum(configuration, this.#quorum, (node) => node === leader || isIncluded(node));
   }
 
   feed(event: TraceEvent): void {

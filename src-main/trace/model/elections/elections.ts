@@ -3,8 +3,10 @@
  * with equivalent SQL, in the documentation of the trace format. This module does no I/O.
  */
 import type { Configuration, NodeId, Term } from '../../../consensus/replica.ts';
+import { OutageTracker } from '../outages/outage-tracker.ts';
+import { WriteWaitTracker } from '../outages/write-waits.ts';
 import { AcknowledgementTracker } from '../state/acknowledgements.ts';
-import { FULL_COVERAGE, hasServerClocks, type Coverage } from '../coverage/coverage.ts';
+import { FULL_COVERAGE, hasServerClocks, showsStalls, type Coverage } from '../coverage/coverage.ts';
 import { formatEventId } from '../events.ts';
 import type { EventHeader, EventId, EventKind, Nanoseconds, TraceEvent } from '../events.ts';
 import {
@@ -15,12 +17,13 @@ import {
 import { LeaderlessPeriods } from './leaderless-periods.ts';
 import { LOGGED_LEADERLESS_EVENT_KINDS, LoggedLeaderlessTracker } from './logged-leaderless.ts';
 import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type QuorumSizes } from './quorums.ts';
-import type { ElectionRow, LeaderlessPeriodRow } from '../queries/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../queries/rows.ts';
 
 /** The kinds of events that the election detector processes. */
 export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...LEADERLESS_TIME_EVENT_KINDS,
   'tally',
+  'run-stopped',
 ]);
 
 /** Returns the kinds of events that the election detector needs for a trace. */
@@ -82,6 +85,7 @@ interface Leadership {
 export interface StoredElectionRows {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
+  readonly outages?: readonly OutageRow[];
   /**
    * The time up to which the stored rows are complete. Elections and leaderless periods that started earlier
    * are taken from these rows instead of being recomputed.
@@ -146,9 +150,11 @@ export class ElectionDetector {
   #quorumUpNs: Nanoseconds | null = null;
   #rows: ElectionRow[] | undefined;
   readonly #periods: LeaderlessPeriods;
+  readonly #waits: WriteWaitTracker;
+  readonly #outages: OutageTracker;
 
   constructor(
-    { elections, leaderless, beforeNs }: StoredElectionRows = NO_STORED_ROWS,
+    { elections, leaderless, outages = [], beforeNs }: StoredElectionRows = NO_STORED_ROWS,
     quorums: QuorumSizes = MAJORITY_QUORUMS,
     coverage: Coverage = FULL_COVERAGE,
     heartbeatNs: Nanoseconds = Infinity,
@@ -158,6 +164,23 @@ export class ElectionDetector {
     this.#leaderless = new LeaderlessTimeTracker(quorums.accept, heartbeatNs);
     this.#finalized = new Map(elections.map((row) => [row.term, row]));
     this.#periods = new LeaderlessPeriods(leaderless, beforeNs);
+    this.#waits = new WriteWaitTracker(this.#leaderless, heartbeatNs);
+    this.#outages = new OutageTracker(this.#waits, outages, beforeNs);
+  }
+
+  /** The leader that no fault blocks, or null if there is none. */
+  get leader(): NodeId | null {
+    return this.#leaderless.leader;
+  }
+
+  /** The number of waits for a commit that were long enough to be stalls. */
+  get longWaits(): number {
+    return this.#waits.ended.length;
+  }
+
+  /** True once a leader was elected or a write was answered. There are no outages before that. */
+  get hasStarted(): boolean {
+    return this.#waits.hasStarted;
   }
 
   feed(event: TraceEvent): void {
@@ -224,6 +247,7 @@ export class ElectionDetector {
     }
     // A pending write prolongs a leaderless period until the next commit, which the trace may never show.
     if (event.kind !== 'invoke' || commits !== 'none') this.#leaderless.feed(event);
+    if (showsStalls(this.#coverage)) this.#waits.feed(event);
   }
 
   /** Returns the elections in term order. The same array is returned until something changes. */
@@ -254,6 +278,16 @@ export class ElectionDetector {
     }
     const newest = this.#leaderships.findLast(({ term }) => term === elections.at(-1)?.term);
     return this.#periods.rows(elections, this.#leaderless, newest !== undefined && isCommitPending(newest));
+  }
+
+  /**
+   * Returns the times in which the cluster could not commit, in order.
+   *
+   * @param nowNs The current time, if it is later than the last event. A cluster that hangs records few events.
+   */
+  outages(nowNs: Nanoseconds = 0): OutageRow[] {
+    this.#waits.advanceTo(nowNs);
+    return this.#outages.rows(this.leaderless());
   }
 
   /**

@@ -9,14 +9,18 @@ import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-abili
 import type { EventKind, FaultId, Nanoseconds, TraceEvent } from '../events.ts';
 import { PendingEntryTracker } from '../state/pending-entries.ts';
 import type { LeaderlessPeriodRow } from '../queries/rows.ts';
+import { QuorumContactTracker } from './quorum-contacts.ts';
 
-/** The kinds of events that occur in steady state: client operations, appends and commits. */
+/** The kinds of events that occur in steady state: client operations, messages, appends and commits. */
 export const STEADY_STATE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'append',
   'accept',
   'commit',
   'invoke',
   'complete',
+  'apply',
+  'request',
+  'deliver',
 ]);
 
 /**
@@ -29,6 +33,8 @@ export const LEADERLESS_TIME_EVENT_KINDS: readonly EventKind[] = [
   'release',
   'transfer',
   'forgotten',
+  'sleep',
+  'wake',
 ];
 
 /** The kinds of events after which delayed replies can reach the leader. */
@@ -61,6 +67,7 @@ export class LeaderlessTimeTracker {
    * quorum.
    */
   #isReleased = false;
+  readonly #contacts: QuorumContactTracker;
   readonly #entries: PendingEntryTracker;
   /** The writes that clients are waiting for, with their start times, oldest first. */
   readonly #waiting = new Map<OperationId, Nanoseconds>();
@@ -82,6 +89,26 @@ export class LeaderlessTimeTracker {
     this.#heartbeatNs = heartbeatNs;
     this.#entries = new PendingEntryTracker(heartbeatNs);
     this.#ability = new CommitAbilityTracker(quorum);
+    this.#contacts = new QuorumContactTracker(this.#ability, heartbeatNs);
+  }
+
+  /** The leader that no fault blocks, or null if there is none. It may still be too slow to commit. */
+  get leader(): NodeId | null {
+    return this.#ability.leader;
+  }
+
+  /** True if `leader` has created an entry that it has not committed. */
+  get hasPendingEntry(): boolean {
+    return this.leader !== null && this.#entries.hasPending(this.leader);
+  }
+
+  get hasAnyQuorum(): boolean {
+    return this.#ability.hasAnyQuorum;
+  }
+
+  /** When the latest leader last heard from a quorum, if it has. */
+  get contactNs(): Nanoseconds | undefined {
+    return this.#contacts.lastNs;
   }
 
   /**
@@ -109,7 +136,12 @@ export class LeaderlessTimeTracker {
   }
 
   feed(event: TraceEvent): void {
+    this.#contacts.feed(event);
     switch (event.kind) {
+      case 'apply':
+      case 'request':
+      case 'deliver':
+        return;
       case 'invoke':
         if (event.call !== 'get') this.#waiting.set(event.operation, event.atNs);
         return;
@@ -156,18 +188,21 @@ export class LeaderlessTimeTracker {
       return;
     }
     this.#entries.restartWait(now, event.atNs);
+    this.#contacts.prove(event.atNs);
     if (now === this.#lost) this.#regain(now, event.atNs);
     else this.#sinceNs = null;
   }
 
   /**
    * Returns the time from which a leader could no longer commit. A slow disk or a slow link does not block it
-   * outright, so its loss shows only when it steps down or is deposed. The loss then dates from the start of
-   * the stall.
+   * outright, so its loss shows only when it steps down or is deposed. The loss then dates from its last
+   * contact with a quorum, or from the start of a stall in which heartbeats continued.
    */
   #findLossNs(leader: NodeId | null, { kind, atNs }: TraceEvent): Nanoseconds {
     if (leader === null || (kind !== 'role' && kind !== 'term')) return atNs;
-    return this.#entries.findStallStartNs(leader, atNs) ?? this.#findDiskStallStartNs(leader, atNs) ?? atNs;
+    const stalledNs =
+      this.#entries.findStallStartNs(leader, atNs) ?? this.#findDiskStallStartNs(leader, atNs);
+    return Math.min(stalledNs ?? atNs, this.#contacts.findSilenceStartNs(atNs) ?? atNs);
   }
 
   /** An etcd leader sends nothing while it syncs, so only its waiting clients show that it has entries to commit. */

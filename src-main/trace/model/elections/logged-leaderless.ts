@@ -37,6 +37,8 @@ interface Leadership {
   hasEnded: boolean;
   /** True if the leader was cut off or stalled, so that it may have received messages long after they were sent. */
   wasCutOff: boolean;
+  /** Set if the leader's whole process stalled. */
+  hasStalled?: true;
 }
 
 interface Loss {
@@ -141,6 +143,8 @@ export class LoggedLeaderlessTracker {
       case 'process-exited':
       case 'process-paused':
         this.#takeDown(event.node, atNs);
+        if (event.kind === 'process-paused' && this.#leadership?.leader === event.node)
+          this.#leadership.hasStalled = true;
         break;
       case 'configuration':
         this.#configuration = event.configuration;
@@ -211,15 +215,27 @@ export class LoggedLeaderlessTracker {
     if (this.#leadership?.leader === node) this.#leadership.hasEnded = true;
   }
 
-  /** A leader commits nothing while it syncs. If it is lost during a sync, the loss dates from its start. */
   #warn(warning: ServerWarning): void {
-    const { source, about, peer, times } = warning;
+    const { source, about, peer, times, forNs, worstNs = 0 } = warning;
     const { fromNs, toNs } = getWarningInterval(warning);
     if (about === 'peer-refused' && peer !== undefined) this.#members.noteRefusal(peer, toNs);
+    const losses = [...this.#recent, ...(this.#loss ? [this.#loss] : [])].filter(
+      ({ of }) => of.leader === source,
+    );
     // The leader may have committed between the syncs of a burst.
-    if (about !== 'slow-disk' || times > 1) return;
-    for (const loss of [...this.#recent, ...(this.#loss ? [this.#loss] : [])]) {
-      if (loss.of.leader !== source || loss.fromNs <= fromNs || toNs < loss.fromNs) continue;
+    if (about === 'slow-disk' && times === 1) this.#dateBack(losses, { fromNs, toNs });
+    // The longest delay of a burst covers this interval, whichever of its lines gave that delay.
+    if (about === 'slow-heartbeat')
+      this.#dateBack(
+        losses.filter(({ of }) => of.hasStalled),
+        { fromNs: toNs - worstNs, toNs: toNs - forNs },
+      );
+  }
+
+  /** A leader commits nothing while it syncs or stalls. If it is lost meanwhile, the loss dates from the start. */
+  #dateBack(losses: readonly Loss[], { fromNs, toNs }: TimeInterval): void {
+    for (const loss of losses) {
+      if (loss.fromNs <= fromNs || toNs < loss.fromNs) continue;
       loss.fromNs = Math.max(fromNs, loss.of.electedNs);
       loss.of.wasCutOff = true;
       delete loss.roundedNs;

@@ -21,6 +21,7 @@ import type {
   FaultRow,
   FindingRow,
   LeaderlessPeriodRow,
+  OutageRow,
   MessageDetail,
   MessageRow,
   OperationRow,
@@ -226,6 +227,7 @@ interface TraceQueries {
   clientImpact: ClientImpact;
   /** Returns every period in which no leader could commit, in order. */
   leaderless: { leaderless: LeaderlessPeriodRow[] };
+  outages: { outages: OutageRow[] };
   /**
    * Returns the basic Paxos ballots that overlap the time range. If there are more than `limit`, the query
    * returns the first ones or, if `buckets` is set, only the counts per time bucket (in `crowds`). `total`

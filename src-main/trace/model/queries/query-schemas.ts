@@ -102,6 +102,7 @@ export const querySchemas = {
   groups: nothing,
   clientImpact: z.strictObject(span),
   leaderless: nothing,
+  outages: nothing,
   ballots: z.strictObject({ ...span, limit: rows, buckets: buckets.optional() }),
   faults: nothing,
   findings: nothing,

@@ -124,6 +124,15 @@ export interface LeaderlessPeriodRow {
   election: number | null;
 }
 
+/** A time in which the cluster could not commit. Outages do not overlap, but one can begin where another ends. */
+export interface OutageRow {
+  /** `leaderless`: no leader could commit. `stall`: writes waited for much longer than normal, and none was committed. */
+  kind: 'leaderless' | 'stall';
+  fromNs: Nanoseconds;
+  /** Null while the outage lasts. */
+  toNs: Nanoseconds | null;
+}
+
 export interface FaultRow {
   id: FaultId;
   type: string;

@@ -7,6 +7,7 @@ import type {
   EventDetail,
   FindingRow,
   LeaderlessPeriodRow,
+  OutageRow,
   MessageRow,
   OperationRow,
 } from '../queries/rows.ts';
@@ -63,6 +64,8 @@ export interface LiveSnapshot {
   elections: ElectionRow[];
   /** Up to 20 of the latest leaderless periods, newest last. */
   leaderless: LeaderlessPeriodRow[];
+  /** The latest outage, if there has been one. */
+  outage?: OutageRow | undefined;
   events: number;
   messages: number;
   /** All events up to this time have been written to the trace. */

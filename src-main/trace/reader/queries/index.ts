@@ -29,6 +29,7 @@ import {
   queryFindings,
   queryTraceInfo,
   queryLeaderlessPeriods,
+  queryOutages,
   queryTotals,
 } from './overview.ts';
 import { getClusterStateAt } from './state-at.ts';
@@ -57,6 +58,7 @@ export const queryHandlers: {
   groups: ({ database }) => readGroupOverview(database),
   clientImpact: queryClientImpact,
   leaderless: queryLeaderlessPeriods,
+  outages: queryOutages,
   faults: queryFaults,
   findings: queryFindings,
   operations: queryOperations,

@@ -5,12 +5,18 @@ import { parseForkPoint } from '../../model/commands/parse-recorded-command.ts';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols/protocols.ts';
 import type { ForkSourceRun, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
-import type { ElectionRow, FaultRow, FindingRow, LeaderlessPeriodRow } from '../../model/queries/rows.ts';
+import type {
+  ElectionRow,
+  FaultRow,
+  FindingRow,
+  LeaderlessPeriodRow,
+  OutageRow,
+} from '../../model/queries/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildOversizedValueCondition } from '../value-size.ts';
-import { readElections, readLeaderlessPeriods } from '../rows.ts';
+import { readElections, readLeaderlessPeriods, readOutages } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { countBallots } from './paxos/ballots.ts';
 import { readAllNodes } from './state-at.ts';
@@ -187,6 +193,10 @@ export function queryElections({ database }: QueryableTrace): { elections: Elect
 
 export function queryLeaderlessPeriods({ database }: QueryableTrace): { leaderless: LeaderlessPeriodRow[] } {
   return { leaderless: readLeaderlessPeriods(database, ELECTIONS_MAX) };
+}
+
+export function queryOutages({ database }: QueryableTrace): { outages: OutageRow[] } {
+  return { outages: readOutages(database, ELECTIONS_MAX) };
 }
 
 export function queryFaults(trace: QueryableTrace): { faults: FaultRow[] } {

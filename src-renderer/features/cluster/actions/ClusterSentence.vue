@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { selectClaims } from '../../../../src-main/api/index.ts';
 import type { ElectionRow } from '../../../../src-main/api/index.ts';
-import { isAboutLeader } from '../../../../src-main/explain/summary/describe-claims.ts';
+import { isAboutLeader, isOutage } from '../../../../src-main/explain/summary/describe-claims.ts';
 import { findCompetingProposers } from '../../../../src-main/explain/wording/ballots.ts';
 import { describeClusterState } from '../../../../src-main/explain/wording/cluster-state.ts';
 import { formatList } from '../../../../src-main/explain/wording/format.ts';
@@ -101,9 +101,9 @@ const statement = computed<Statement>(() => {
     };
   const contest = describeContest();
   if (contest) return contest;
-  // An incident that did not cost a leader leaves open whether the cluster works.
+  // An incident that is no outage leaves open whether the cluster works.
   const { current, sentence } = incidents;
-  const state = current && isAboutLeader(current) ? null : describeClusterState(displayed, run.info);
+  const state = current && isOutage(current) ? null : describeClusterState(displayed, run.info);
   return { text: [sentence, state].filter((part) => part !== null).join(' '), links: listElectionLinks() };
 });
 

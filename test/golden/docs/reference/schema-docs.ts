@@ -163,6 +163,14 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       event: 'the event in which the node became leader',
     },
   },
+  outage: {
+    says: 'One row per [outage](outages.md). Rows do not overlap, but one can begin where another ends.',
+    columns: {
+      from_ns: '',
+      to_ns: 'null while the outage lasts',
+      kind: '`leaderless` if no leader could commit, or `stall` if writes waited and none was committed',
+    },
+  },
   leaderless: {
     says: 'One row per period in which no leader could commit.',
     columns: {

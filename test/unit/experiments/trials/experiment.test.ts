@@ -142,7 +142,7 @@ describe('an experiment', () => {
       'an unknown measure',
       lines('grid: { nodes: [3] }', 'measures: [speed]'),
       '10:12',
-      'unknown measure "speed"; available measures: leaderless, election',
+      'unknown measure "speed"; available measures: unavailable, leaderless',
     ],
     [
       'a measure that the scenario cannot produce',

@@ -163,8 +163,8 @@ it(
         const { messagesPerLeaderChange, ...fromSql } = read(trace, (database) =>
           readMeasuresFromTrace(database, [...COLLECTED, 'messagesPerLeaderChange']),
         );
-        // SQL cannot see that a step failed, after which a trial reports no number of leader changes.
-        if (failure !== null) fromSql['leaderChanges'] = null;
+        // SQL cannot see that a step failed, after which a trial reports no totals.
+        if (failure !== null) Object.assign(fromSql, { leaderChanges: null, unavailable: null });
         expect(rounded(fromSql), text).toEqual(rounded(readings));
         expect(rounded(readings), text).toMatchObject(rounded(read(trace, readFromTables)) as object);
         const { changeMessages } = withTrace(trace, (opened) => opened.query('costs', {}));
@@ -173,7 +173,9 @@ it(
       }
       const isBackdated = read(file, (database) =>
         database
-          .prepare("SELECT 1 FROM election JOIN event ON at_ns = lost_ns AND kind IN ('append', 'accept')")
+          .prepare(
+            "SELECT 1 FROM election JOIN event ON at_ns = lost_ns AND (kind IN ('append', 'accept', 'deliver') OR body ->> '$.type' IN ('delay', 'slow-disk'))",
+          )
           .get(),
       );
       const kindOf = (value: unknown): string =>

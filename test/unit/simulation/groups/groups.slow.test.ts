@@ -69,7 +69,7 @@ describe('1,000 groups on nine nodes', () => {
         writeGroupScenario(`${CLUSTER}, quiescence: ${quiescence}`, [
           'after: 5s, kill: n3',
           'wait: a leader',
-          'kill: n7',
+          'after: 100ms, kill: n7',
           'after: 9s, end: run',
         ]),
         { onGroupEvent: census.take },
@@ -158,7 +158,9 @@ describe('the result of a run', () => {
     );
     expect(result).toMatchObject({ ok: true, operations: totals.operations, messages: totals.messages });
     expect(result.groups!.lastRecoveryMs).toBeCloseTo(
-      result.elections[1]!.detectionMs + result.elections[1]!.campaignMs,
+      result.elections[1]!.detectionMs +
+        result.elections[1]!.campaignMs +
+        result.elections[1]!.firstCommitMs!,
       1,
     );
   });
@@ -182,8 +184,8 @@ describe('the result of a run', () => {
     expect(result.expectations.map(({ met }) => met)).toEqual([true, false, true, false, true, true]);
     expect(result.nodes).toBe(7);
     expect(totals.operations.acknowledged).toBeLessThan(50);
-    const { detectionMs, campaignMs } = result.elections.at(-1)!;
-    expect(result.groups!.lastRecoveryMs).toBeCloseTo(detectionMs + campaignMs, 1);
+    const { detectionMs, campaignMs, firstCommitMs } = result.elections.at(-1)!;
+    expect(result.groups!.lastRecoveryMs).toBeCloseTo(detectionMs + campaignMs + firstCommitMs!, 1);
   });
 
   it('keeps the recorded group if the run is interrupted', async () => {

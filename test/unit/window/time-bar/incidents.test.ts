@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { effectScope } from 'vue';
 import { formatDuration, getVocabulary } from '../../../../src-main/api/index.ts';
 import type { QueryName, RunSummary, TraceQueryFunction } from '../../../../src-main/api/index.ts';
-import { describeIncidentAt } from '../../../../src-main/explain/summary/describe-claims.ts';
+import { describeIncidentAt } from '../../../../src-main/explain/summary/row-sentence.ts';
 import { loadIncidents } from '../../../../src-main/explain/summary/load-incidents.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { queryHandlers } from '../../../../src-main/trace/reader/queries/index.ts';
@@ -184,6 +184,16 @@ describe('an incident', () => {
       fromNs: one.fromNs + 5e6,
     }));
     expect(placeIncidents(incidents, late).map(({ shownNs, atNs }) => shownNs - atNs)).toEqual([0, 5e6]);
+  });
+
+  it('is shown once all the nodes that cost the quorum are down', () => {
+    const down = [
+      { node: 'b', fromNs: 1e9 },
+      { node: 'c', fromNs: 1.004e9 },
+    ];
+    const claims = down.map((one) => ({ ...one, type: 'node-down', timing: 'trigger' }));
+    const segments = down.map((one) => ({ ...one, status: 'killed' }));
+    expect(placeIncidents([{ atNs: 1e9, toNs: null, claims }], segments)[0].shownNs).toBe(1.004e9);
   });
 
   it('in server logs does not name the next leader before its election, and leaves unknown time grey', async () => {

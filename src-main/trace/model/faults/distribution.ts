@@ -1,6 +1,6 @@
 /** Samples durations from a `DelayDistribution`. */
-import type { DelayDistribution } from '../../trace/model/faults/fault.ts';
-import { getLatencyBetweenRegions } from '../../trace/model/faults/regions.ts';
+import type { DelayDistribution } from './fault.ts';
+import { getLatencyBetweenRegions } from './regions.ts';
 
 /** The exponential and Pareto distributions are capped at this multiple of their parameter. */
 const TIMES_MAX = 100;

@@ -1,11 +1,23 @@
 /**
- * Migrates a trace from version 6, which has the same tables as version 7. Its elections counted from the
- * time at which a stalled leader lost its role, and not from the start of the stall.
+ * Migrates a trace from version 8, which had no `outage` table, and did not date the loss of a leader from its last
+ * contact with a quorum.
  */
 import { markElectionsOutdated } from '../coverage-rows.ts';
+import { replaceGroupChanges } from '../group-rows.ts';
+import { markOutages } from '../model/group-outages.ts';
+import { GROUP_CHANGES_MAX } from '../model/group-schema.ts';
+import type { GroupOverview } from '../model/groups.ts';
 import { MALFORMED_ROW_CONDITIONS } from '../reader/malformed-rows.ts';
+import { readGroupOverview } from '../reader/read-groups.ts';
+import { readOutages } from '../reader/rows.ts';
 import { ElectionTableWriter } from '../recorder/election-rows.ts';
+import { getExpectedSchemaObjects, SCHEMA_STATEMENTS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+
+/** The schema of version 8, exactly as every trace of that version stores it. */
+export const SCHEMA_V8: readonly string[] = SCHEMA_STATEMENTS.filter(
+  (statement) => !statement.startsWith('CREATE TABLE outage'),
+);
 
 const lacks = (path: string, type: string): string => `json_type(body, '$.${path}') IS NOT '${type}'`;
 const hasWrong = (path: string, type: string): string => `json_type(body, '$.${path}') <> '${type}'`;
@@ -23,13 +35,14 @@ const IS_INCOMPLETE_EVENT = `body ->> '$.kind' IS NOT kind OR CASE kind
 END`;
 
 /**
- * Recomputes the elections and leaderless periods, except in discarded time ranges, whose events are gone. A
+ * Recomputes the elections, leaderless periods and outages, except in discarded time ranges, whose events are gone. A
  * damaged trace keeps its stored rows and is marked, so that it still opens and verification can report the
  * damage.
  *
  * @throws If the computation fails although the trace is not damaged.
  */
-export function migrateFromVersion6(database: SqliteDatabase): void {
+export function migrateFromVersion8(database: SqliteDatabase): void {
+  database.exec(getExpectedSchemaObjects().get('outage') ?? '');
   try {
     database.transaction(() => new ElectionTableWriter(database, { deferDetection: true }).finish())();
   } catch (error) {
@@ -38,6 +51,20 @@ export function migrateFromVersion6(database: SqliteDatabase): void {
     if (isFileError || !isDamaged(database)) throw error;
     markElectionsOutdated(database);
   }
+  correctSelectedRange(database);
+}
+
+/** A trace has the events of only one range, so the outages of the other ranges cannot be recomputed. */
+function correctSelectedRange(database: SqliteDatabase): void {
+  let overview: GroupOverview | null;
+  try {
+    overview = readGroupOverview(database);
+  } catch {
+    return; // Verification reports the damaged overview.
+  }
+  if (overview === null) return;
+  const outages = new Map([[overview.selected, readOutages(database, GROUP_CHANGES_MAX)]]);
+  replaceGroupChanges(database, markOutages(overview.changes, outages, overview.endNs));
 }
 
 function isDamaged(database: SqliteDatabase): boolean {

@@ -1,0 +1,31 @@
+/** Recognises an outage whose only cause is that too many nodes were down. */
+import type { LostMajority, NodeId } from '../../api/index.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { isNodeDown, type Impairment } from './impairments.ts';
+import type { QuorumModel } from './quorum-model.ts';
+
+/**
+ * Returns null unless all the blamed faults took nodes down, and together left no quorum.
+ *
+ * @param all The impairments during the outage, including those that made no difference.
+ */
+export function findLostMajority(
+  blamed: readonly Impairment[],
+  all: readonly Impairment[],
+  model: QuorumModel,
+): LostMajority | null {
+  const listNodes = (impairments: readonly Impairment[]): NodeId[] =>
+    model.members.filter((node) => impairments.some(({ fault }) => fault.targets.includes(node)));
+  const fromNs = Math.max(...blamed.map((impairment) => impairment.fromNs));
+  const toNs = Math.min(...blamed.map((impairment) => impairment.toNs));
+  const nodes = listNodes(blamed).sort(compareNodeIds);
+  if (nodes.length < 2 || toNs <= fromNs || !blamed.every(isNodeDown)) return null;
+  if (model.election()(blamed, 'usualNs') < Infinity) return null;
+  const down = all.filter((other) => isNodeDown(other) && other.fromNs < toNs && other.toNs > fromNs);
+  return {
+    nodes,
+    voters: model.members.length,
+    paused: listNodes(blamed.filter(({ fault }) => fault.type === 'pause')).length,
+    hasMore: listNodes(down).length > nodes.length,
+  };
+}

@@ -1,0 +1,84 @@
+/** Finds in server logs the members whose absence left no quorum during an outage. */
+import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
+import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
+import { getFaultEffect } from './fault-kinds.ts';
+import type { Impairment } from './impairments.ts';
+import type { LogEvidence } from './log-evidence.ts';
+import { findLostMajority } from './lost-majority.ts';
+import { getVoters, listImpairments, listPhases, type OutagePhase } from './outage-phases.ts';
+import { explainOutage } from './process-causes.ts';
+import { QuorumModel } from './quorum-model.ts';
+import { readRunTimers } from './run-timers.ts';
+import { findObstacle, findSmallestSet, splitAtChanges, type Obstacle } from './smallest-set.ts';
+import type { Explanation, Suspect } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
+
+/** Adds the members that prevented an election to the suspects that began an outage. */
+export async function addMissingQuorum(
+  ask: TraceQueryFunction,
+  logs: LogEvidence,
+  incident: ClaimedIncident,
+  began: readonly Suspect[],
+): Promise<Explanation> {
+  const { run } = logs;
+  const phases = listPhases(incident, run);
+  const [first] = phases;
+  const unchanged = { suspects: began, lostMajority: null };
+  if (first === undefined || run.info.coverage.clusterSize !== undefined) return unchanged;
+  const range = { fromNs: first.fromNs, toNs: phases.at(-1)?.toNs ?? first.toNs };
+  const faults = run.faults.filter((fault) => getFaultEffect(fault) === 'down');
+  const down = listImpairments(faults, range, readRunTimers(run.info));
+  if (down.every(({ fault }) => fault.targets.every((node) => node === first.leader))) return unchanged;
+  const voters = getVoters(await ask('stateAt', { atNs: Math.round(first.fromNs) }), first.leader, run);
+  const model = new QuorumModel(voters, run.info.options, listCutOffLeader(first, began));
+  const obstacles = phases.flatMap((phase) => findTimesWithoutQuorum(phase, down, model));
+  const named = down.filter(({ fault }) => began.some(({ node }) => fault.targets.includes(node ?? '')));
+  const unexplained = obstacles
+    .filter((obstacle) => !obstacle.isCausedBy(named))
+    .map((obstacle): Obstacle => ({
+      ...obstacle,
+      isCausedBy: (some) => obstacle.isCausedBy([...named, ...some]),
+    }));
+  const added = findSmallestSet(unexplained);
+  const prolonged = added.flatMap((impairment) => blameAbsence(logs, impairment, unexplained));
+  const blamed = [...named, ...added];
+  const isOnlyCause = began.every(({ node }) =>
+    named.some(({ fault }) => fault.targets.includes(node ?? '')),
+  );
+  return {
+    suspects: [...began, ...prolonged],
+    lostMajority: isOnlyCause ? findLostMajority(blamed, down, model) : null,
+  };
+}
+
+/** Logs do not show when a partition or a slow disk ended. If no leader followed for long, it probably had not. */
+function listCutOffLeader({ leader, fromNs, toNs }: OutagePhase, [cause]: readonly Suspect[]): NodeId[] {
+  const isCutOff = cause?.node === leader && (cause.kind === 'network' || cause.kind === 'slow-disk');
+  return leader !== null && isCutOff && toNs - fromNs > WINDOW_NS.election ? [leader] : [];
+}
+
+/** A member that was back before any follower could time out delayed no election. */
+function findTimesWithoutQuorum(
+  phase: OutagePhase,
+  down: readonly Impairment[],
+  model: QuorumModel,
+): Obstacle[] {
+  const test = {
+    getDelayNs: model.election(),
+    estimate: 'usualNs',
+    harmfulNs: Infinity,
+    enoughNs: Infinity,
+  } as const;
+  return splitAtChanges(down, phase)
+    .filter(({ toNs }) => toNs > phase.fromNs + WINDOW_NS.electionTimeout)
+    .flatMap((interval) => findObstacle(down, interval, test) ?? []);
+}
+
+function blameAbsence(logs: LogEvidence, impairment: Impairment, obstacles: readonly Obstacle[]): Suspect[] {
+  const preventedElectionNs = getTotalDurationNs(
+    obstacles.filter(({ active }) => active.includes(impairment)),
+  );
+  return impairment.fault.targets
+    .flatMap((node) => explainOutage(logs, node, impairment.fromNs).slice(0, 1))
+    .map((suspect) => ({ ...suspect, role: 'prolonged', preventedElectionNs }));
+}

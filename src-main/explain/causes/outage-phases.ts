@@ -1,0 +1,110 @@
+/** Loads the phases of an outage, and the faults that were in effect around them. */
+import { selectClaims } from '../../api/index.ts';
+import type {
+  ClaimedIncident,
+  ClusterState,
+  EventKind,
+  FaultRow,
+  Nanoseconds,
+  NodeId,
+  TraceEvent,
+  TraceQueryFunction,
+} from '../../api/index.ts';
+import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { getFaultEffect } from './fault-kinds.ts';
+import { toImpairment, type Impairment } from './impairments.ts';
+import type { DiagnosedRun } from './log-evidence.ts';
+import type { Voters } from './quorum-model.ts';
+import type { RunTimers } from './run-timers.ts';
+import { WINDOW_NS } from './time-windows.ts';
+
+/** One leaderless period or one stall. */
+export interface OutagePhase extends TimeInterval {
+  readonly isStall: boolean;
+  /** True if it lasts until the end of the trace. */
+  readonly isOpen: boolean;
+  /** The leader at its start, or null if there had been none. */
+  readonly leader: NodeId | null;
+  readonly leaderSinceNs: Nanoseconds;
+  /** The last leader that was elected during the phase, if any. */
+  readonly successor: { readonly leader: NodeId; readonly electedNs: Nanoseconds } | undefined;
+}
+
+/** The limits on the phases and faults that are examined for one incident. */
+const PHASES_MAX = 12;
+const FAULTS_MAX = 64;
+/** These faults end the process only at its next write. */
+const DELAYED_TYPES: readonly string[] = ['full-disk', 'failing-sync', 'power-loss'];
+
+/** Returns the first phase and the longest of the others, in time order. */
+export function listPhases({ claims }: ClaimedIncident, { info, elections }: DiagnosedRun): OutagePhase[] {
+  const [first, ...others] = selectClaims(claims, 'leaderless', 'writes-stalled').map((claim) => ({
+    fromNs: claim.fromNs,
+    toNs: claim.toNs ?? Math.max(info.durationNs, claim.fromNs + 1),
+    isOpen: claim.toNs === null,
+    isStall: claim.type === 'writes-stalled',
+  }));
+  // Logs may show the loss of a leader without proving any time without one.
+  const lostNs = selectClaims(claims, 'leader-lost')[0]?.atNs;
+  const start =
+    first ?? (lostNs !== undefined && { fromNs: lostNs, toNs: lostNs + 1, isOpen: false, isStall: false });
+  if (!start) return [];
+  const longest = others.sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs)).slice(0, PHASES_MAX - 1);
+  return [start, ...longest.sort((a, b) => a.fromNs - b.fromNs)].map((phase) => {
+    const won = elections.findLast(({ electedNs }) => electedNs < phase.fromNs + Number(phase.isStall));
+    const last = elections.findLast(({ electedNs }) => electedNs <= phase.toNs);
+    return {
+      ...phase,
+      leader: won?.leader ?? null,
+      leaderSinceNs: won?.electedNs ?? 0,
+      successor: last === won ? undefined : last,
+    };
+  });
+}
+
+/** Returns the configuration of the leader, or of any node if there is no leader. */
+export function getVoters(state: ClusterState, leader: NodeId | null, { info }: DiagnosedRun): Voters {
+  const configuration = state.nodes.find(({ id }) => id === (leader ?? id))?.configuration?.configuration;
+  return configuration?.voters.length ? configuration : { voters: info.nodes, outgoing: [] };
+}
+
+/** Returns the effects of the faults that overlap an interval. */
+export function listImpairments(
+  faults: readonly FaultRow[],
+  range: TimeInterval,
+  timers: RunTimers,
+): Impairment[] {
+  return faults
+    .filter(({ fromNs }) => fromNs <= range.toNs)
+    .flatMap((fault) => toImpairment(fault, timers) ?? [])
+    .filter(({ toNs }) => toNs >= range.fromNs)
+    .slice(0, FAULTS_MAX);
+}
+
+/** Narrows a fault that waits for an event, such as a write or a snapshot, to the time in which it had an effect. */
+export async function narrowToEffect(ask: TraceQueryFunction, impairment: Impairment): Promise<Impairment> {
+  const { fault } = impairment;
+  if (impairment.part === 'restore') return narrowToRestore(ask, impairment);
+  if (getFaultEffect(fault) !== 'down' || fault.targets.length === 0) return impairment;
+  const findNext = async (kind: EventKind, fromNs: Nanoseconds): Promise<TraceEvent | undefined> => {
+    const filter = { kinds: [kind], nodes: fault.targets };
+    return (await ask('events', { fromNs, toNs: Number.MAX_SAFE_INTEGER, limit: 1, filter })).events[0]
+      ?.event;
+  };
+  if (DELAYED_TYPES.includes(fault.type) || 'point' in fault.parameters) {
+    const exitNs = (await findNext('process-exited', fault.fromNs))?.atNs ?? Infinity;
+    if (exitNs > impairment.toNs) return { ...impairment, fromNs: Infinity };
+    const toNs = (await findNext('node-started', exitNs))?.atNs ?? Infinity;
+    return { ...impairment, fromNs: Math.max(exitNs - WINDOW_NS.faultApplied, fault.fromNs), toNs };
+  }
+  if (fault.toNs !== null) return impairment;
+  // A nemesis may record no end of a fault, although the member has run again since.
+  return { ...impairment, toNs: (await findNext('node-started', fault.fromNs + 1))?.atNs ?? Infinity };
+}
+
+async function narrowToRestore(ask: TraceQueryFunction, impairment: Impairment): Promise<Impairment> {
+  const { fromNs, targets } = impairment.fault;
+  const filter = { kinds: ['deliver' as const], types: ['InstallSnapshot'], sources: targets };
+  const { events } = await ask('events', { fromNs, toNs: Number.MAX_SAFE_INTEGER, limit: 1, filter });
+  return { ...impairment, fromNs: events[0]?.event.atNs ?? Infinity };
+}

@@ -1,0 +1,102 @@
+/** The time windows of the rules in `explain/summary` and `explain/causes`, each with its reason. */
+
+export const SECOND = 1e9;
+const MILLISECOND = 1e6;
+
+export const WINDOW_NS = {
+  // The precision of times.
+  /** The events of one log line are a few nanoseconds apart. */
+  sameLine: 1_000,
+  /** The lines that a member writes about one event are at most this far apart. */
+  sameEvent: 10 * MILLISECOND,
+  /** Recorded faults whose times differ by less than this are simultaneous, and share a sentence. */
+  simultaneous: 50 * MILLISECOND,
+  /** A line and the reaction to it, on the same member or on a peer, can be this far apart in either order. */
+  reaction: 100 * MILLISECOND,
+  /** The error of the common clock, and of a time that a line gives in whole seconds. */
+  clockError: SECOND,
+
+  // Recorded faults.
+  /** A real fault takes effect, and the supervisor sees an exit or a start, within this time. */
+  faultApplied: 100 * MILLISECOND,
+  /** A fault that only slows a node shows with the next write or heartbeat, within this time. */
+  faultShows: SECOND,
+  /** Server logs reveal a fault when a peer notices it, so simultaneous faults can be this far apart. */
+  faultNoticed: SECOND,
+  /** The events from this long before and after an incident are loaded. No rule looks further. */
+  loaded: 60 * SECOND,
+
+  // Elections.
+  /** The longest election timeout of etcd, which is assumed if a run does not state its own. */
+  electionTimeout: 2 * SECOND,
+  /** An election that began earlier than this before a loss is not part of it. */
+  election: 5 * SECOND,
+  /** The followers of a lost leader start their elections within this time. It is Consul's longest timeout. */
+  allTimeOut: 10 * SECOND,
+  /** A cluster that works for less than this has not recovered, unless a new fault stops it. */
+  stable: SECOND,
+  /** A leader that was replaced hears from its successor within this time of the first message that it receives. */
+  hearsSuccessor: 250 * MILLISECOND,
+  /** A leader that is deposed within this time won a stale term. That ends an outage, and is no disruption. */
+  staleWin: 250 * MILLISECOND,
+  /** A leader learns of an election up to this long after the delay that provoked it. */
+  learnsOfElection: 2.5 * SECOND,
+  /** A transfer that takes longer than this is an outage. */
+  handover: SECOND,
+  /** A shorter delay of a member does not make another one time out. */
+  harmfulDelay: 500 * MILLISECOND,
+  /** A lower bound under this is only the election, and would make the outage look far shorter than it was. */
+  usefulBound: 100 * MILLISECOND,
+
+  // Processes.
+  /** The lines of one failure, and the exit itself, can be this far apart in either order. */
+  sameFailure: SECOND,
+  /** A process can still log for this long after it has closed its ports. */
+  lastLines: 500 * MILLISECOND,
+  /** A line that explains an exit is logged at most this long before it. An inferred exit is dated late. */
+  explainsExit: 10 * SECOND,
+  /** A server that gives up its leadership while it shuts down or fails ends within this time. */
+  exitAfterLoss: 10 * SECOND,
+  /** A shutdown that the logs outlast by this much is an outage. */
+  shutdown: 3 * SECOND,
+  /** A process in a crash loop runs for at most this long between two crashes. */
+  loopUptime: 60 * SECOND,
+  /** A member that wakes from a pause logs its expired timers and connections within this time. */
+  wakes: 500 * MILLISECOND,
+
+  // Connections.
+  /** etcd may report a refusal only at its next probe, which it sends every 5 s, and repeats an old error until then. */
+  probe: 6 * SECOND,
+  /** etcd needs about 5 s to time out a stream, and hashicorp/raft 10 s to time out a call. */
+  connectionTimeout: 12 * SECOND,
+  /** The two ends of a broken link time out within this time of each other. */
+  mutualTimeout: SECOND,
+
+  // Warnings.
+  /** Warnings from this long before a loss show how the trouble grew. */
+  buildUp: 10 * SECOND,
+  /** Servers report the consequences of an incident up to this long before and after it. */
+  consequences: 15 * SECOND,
+  /** A leader may report a missing member for this long before that member returns and deposes it. */
+  missingMember: 30 * SECOND,
+  /** A follower whose trouble began earlier than this before a loss did not trigger it. */
+  trigger: 15 * SECOND,
+  /** A burst of warnings is recorded a little after its last line. */
+  burstRecorded: 3 * SECOND,
+  /** Signs of the same trouble that are further apart than this belong to different incidents. */
+  troubleGap: 60 * SECOND,
+
+  // Start-up.
+  /** A cluster that is starting may take this long to find its peers and elect its first leader. */
+  startup: 15 * SECOND,
+  /** The members still log start-up warnings for this long after the first election. */
+  settles: 2 * SECOND,
+  /** Logs without INFO lines show no start, so this much of their beginning is taken for one. */
+  terseStartup: 3 * SECOND,
+
+  // Clients.
+  /** The shortest client downtime that is reported. Shorter waits are normal. */
+  clientDowntime: 100 * MILLISECOND,
+  /** Clients normally find a new leader within this time. */
+  clientRetry: SECOND,
+} as const;

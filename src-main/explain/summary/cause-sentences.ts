@@ -1,0 +1,196 @@
+/** Puts the causes of incidents into words: the "because" of the headline, and the "Why" of a row. */
+import { formatDuration, selectClaims } from '../../api/index.ts';
+import type {
+  Cause,
+  CauseKind,
+  Incident,
+  LostMajority,
+  NodeId,
+  ServerWarningKind,
+  TraceInfo,
+} from '../../api/index.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import { formatFaultTitle } from '../wording/faults.ts';
+import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import { formatFaultsHeading } from './fault-sentences.ts';
+import type { RunRows } from './find-incidents.ts';
+import { sumOutageTime } from './leaderless-time.ts';
+
+type Explained = Pick<Incident, 'kind' | 'claims' | 'causes' | 'lostMajority'>;
+
+/** The noun for one member, the words that join its name, and the noun for any members. */
+const NOUNS: Readonly<Record<CauseKind, readonly [one: string, joint: string | null, any: string]>> = {
+  'slow-disk': ['a slow disk', ' on ', 'slow disks'],
+  overloaded: ['an overload or stall', ' of ', 'overloaded or stalled members'],
+  network: ['a network fault', ' at ', 'a network fault'],
+  restart: ['an outage', ' of ', 'node outages'],
+  'out-of-memory': ['a lack of memory', ' on ', 'a lack of memory'],
+  'out-of-space': ['a lack of space', ' on ', 'a lack of space'],
+  clock: ['a wrong clock', ' on ', 'wrong clocks'],
+  transfer: ['a leadership transfer', null, 'leadership transfers'],
+  misconfiguration: ['a misconfiguration', ' of ', 'a misconfiguration'],
+  'disruptive-member': ['a disruptive election', ' by ', 'disruptive members'],
+  unknown: ['an unknown cause', null, 'an unknown cause'],
+};
+const PARTITION_NOUNS = ['a partition', ' of ', 'a partition'] as const;
+const REMOVAL_NOUNS = ['the removal', ' of ', 'removals of the leader'] as const;
+const PAUSE_NOUNS = ['a pause', ' of ', 'pauses'] as const;
+
+const ERROR_PHRASES: Readonly<Partial<Record<ServerWarningKind, string>>> = {
+  'cluster-mismatch': 'a cluster ID mismatch',
+  certificate: 'a certificate error',
+};
+const TITLES_MAX = 2;
+
+/** Returns the causes that all had a part, without those that are only alternatives. */
+function selectJoint({ causes }: Explained): Cause[] {
+  return causes.filter(({ role }) => role !== 'alternative');
+}
+
+function formatLostMajority({ nodes, voters, paused, hasMore }: LostMajority): string {
+  const state = paused === 0 ? 'down' : paused === nodes.length ? 'paused' : 'down or paused';
+  return `${hasMore ? 'at least ' : ''}${nodes.length} of ${voters} nodes were ${state}`;
+}
+
+/** Sums up the causes of an incident for its row. */
+export function summarizeCauses(incident: Explained): Incident['why'] {
+  const { lostMajority } = incident;
+  const causes = selectJoint(incident);
+  const isLogged = causes.every(({ certainty }) => certainty === 'logged');
+  const isUnknown = causes.every(({ kind }) => kind === 'unknown');
+  const titles = causes.map(({ title }) => title);
+  const more = titles.length - TITLES_MAX;
+  return {
+    title: lostMajority
+      ? `${capitalize(formatLostMajority(lostMajority))}: ${formatList(lostMajority.nodes)}`
+      : [...titles.slice(0, TITLES_MAX), ...(more > 0 ? [pluralize(more, 'more cause')] : [])].join(' + '),
+    certainty: isLogged ? 'logged' : isUnknown ? 'unknown' : 'likely',
+    isRepetition: isSelfExplanatory(incident),
+  };
+}
+
+/** True if the sentence about what happened names the only cause, such as the crash of the leader. */
+function isSelfExplanatory({ kind, claims, causes: [cause, other] }: Explained): boolean {
+  if (cause === undefined || other !== undefined) return false;
+  if (kind === 'fault' && cause.injected.length > 0) return true;
+  const [loss] = selectClaims(claims, 'leader-lost');
+  if (cause.kind === 'transfer') return loss?.how === 'transferred';
+  const down = selectClaims(claims, 'node-down').find(({ node }) => node === cause.node);
+  const isSubject = loss ? loss.how === 'went-down' && loss.node === cause.node : kind === 'fault';
+  return isSubject && down !== undefined && down.error === undefined && isProcessCause(cause);
+}
+
+function isProcessCause({ kind }: Cause): boolean {
+  return kind === 'restart' || kind === 'overloaded';
+}
+
+/**
+ * Returns the clause that names the causes of most of the time that the incidents took.
+ *
+ * @param subject The member that the sentence is already about, and that is not named again.
+ */
+export function formatBecause(incidents: readonly Incident[], run: RunRows, subject?: NodeId): string {
+  const main = selectDominant(incidents, run.info);
+  const causes = main.flatMap(selectJoint).filter(({ kind }) => kind !== 'unknown');
+  const isAll = main.length === incidents.length;
+  if (causes.length === 0 && !isAll) return ', mostly for unknown reasons';
+  if (causes.length === 0) return `, for ${incidents.length > 1 ? 'unknown reasons' : 'an unknown reason'}`;
+  if (weigh(main, run.info) * 2 <= weigh(incidents, run.info)) return ', for several reasons';
+  const isLikely = causes.some(({ certainty }) => certainty !== 'logged');
+  const [only, other] = main;
+  const because = `because ${only && !other ? formatReason(only, run, subject) : `of ${formatKinds(causes, run)}`}`;
+  if (isAll) return `, ${isLikely ? 'probably ' : ''}${because}`;
+  return isLikely ? `, probably ${because}, among other reasons` : `, mostly ${because}`;
+}
+
+function weigh(incidents: readonly Incident[], info: TraceInfo): number {
+  return incidents.reduce((sum, { claims }) => {
+    const { ns, unseenNs, certainty } = sumOutageTime(claims, info);
+    // An outage whose length is unknown has lasted for about an election timeout.
+    return sum + Math.max(ns + unseenNs, certainty === 'exact' ? 1 : WINDOW_NS.handover);
+  }, 0);
+}
+
+/** Groups the incidents by the kinds of their causes, and returns the group that took the most time. */
+function selectDominant(incidents: readonly Incident[], info: TraceInfo): Incident[] {
+  const groups = Map.groupBy(incidents, (incident) =>
+    selectJoint(incident)
+      .map(({ kind }) => kind)
+      .join(),
+  );
+  return [...groups.values()].sort((a, b) => weigh(b, info) - weigh(a, info))[0] ?? [];
+}
+
+/** Returns what follows `because` for one incident. */
+function formatReason(incident: Incident, run: RunRows, subject: NodeId | undefined): string {
+  const { lostMajority, causes } = incident;
+  if (lostMajority) return `${formatLostMajority(lostMajority)} (${formatList(lostMajority.nodes)})`;
+  const began = causes.filter(({ role }) => role === 'began');
+  const prolonged = causes.filter(({ role }) => role === 'prolonged');
+  const start = formatSpecificStart(incident, began, run) ?? `of ${formatNouns(began, run, subject)}`;
+  if (prolonged.length === 0) return start;
+  // Causes that acted one after another have no common duration.
+  const [ns, otherNs] = new Set(prolonged.map(({ preventedElectionNs = 0 }) => preventedElectionNs));
+  const effect =
+    ns && otherNs === undefined ? `prevented an election for ${formatDuration(ns)}` : 'prolonged the outage';
+  return `${start}, and ${formatNouns(prolonged, run)} then ${effect}`;
+}
+
+/** Returns a clause such as `n1 was killed`, if the claims say more about the only cause than its kind does. */
+function formatSpecificStart(
+  { claims }: Incident,
+  began: readonly Cause[],
+  run: RunRows,
+): string | undefined {
+  // A transfer at shutdown is part of that shutdown.
+  const [cause, other] = began.filter(({ kind }, index) => index === 0 || kind !== 'transfer');
+  if (cause === undefined || other !== undefined) return undefined;
+  const down = selectClaims(claims, 'node-down').filter(
+    ({ node, timing }) => timing === 'trigger' && node === (cause.node ?? node),
+  );
+  const fault = run.faults.find(({ id }) => cause.injected.includes(id));
+  const isSame = fault === undefined || down.some(({ evidence }) => evidence.includes(fault.event));
+  // The sentence already says `probably`.
+  if (isSame && isProcessCause(cause) && down.length > 0 && down[0]?.how !== 'stalled')
+    return formatFaultsHeading(down.map((claim) => ({ ...claim, certainty: 'logged' })));
+  if (cause.kind === 'restart' && fault) return `of the fault “${formatFaultTitle(fault)}”`;
+  const [error] = selectClaims(claims, 'warnings').flatMap(({ about }) => ERROR_PHRASES[about] ?? []);
+  return cause.kind === 'misconfiguration' && error ? `of ${error}` : undefined;
+}
+
+/** Groups causes by their nouns, each with its members. */
+function groupByNoun(
+  causes: readonly Cause[],
+  { faults }: RunRows,
+): [(typeof NOUNS)[CauseKind], (NodeId | null)[]][] {
+  const groups = Map.groupBy(causes, ({ kind, injected, isRemoval }) => {
+    if (isRemoval) return REMOVAL_NOUNS;
+    const [type, other] = new Set(
+      faults.filter(({ id }) => injected.includes(id)).map((fault) => fault.type),
+    );
+    if (other === undefined && type === 'partition') return PARTITION_NOUNS;
+    return other === undefined && type === 'pause' ? PAUSE_NOUNS : NOUNS[kind];
+  });
+  return [...groups].map(([nouns, alike]) => [nouns, [...new Set(alike.map(({ node }) => node))]]);
+}
+
+/** Returns a phrase such as `a slow disk on n2 and n3, and a partition`. */
+function formatNouns(causes: readonly Cause[], run: RunRows, subject?: NodeId): string {
+  const phrases = groupByNoun(causes, run).map(([[one, joint, any], members]) => {
+    const nodes = members.filter((node) => node !== null).sort();
+    if (nodes.length < members.length) return any;
+    return joint === null || nodes.every((node) => node === subject)
+      ? one
+      : `${one}${joint}${formatList(nodes)}`;
+  });
+  return formatList(phrases);
+}
+
+/** Names the kinds of cause that several incidents share, and the member if it was always the same. */
+function formatKinds(causes: readonly Cause[], run: RunRows): string {
+  return formatList(
+    groupByNoun(causes, run).map(([[one, joint, any], [node, other]]) =>
+      node && joint && other === undefined ? `${one}${joint}${node}` : any,
+    ),
+  );
+}

@@ -1,0 +1,168 @@
+/** Derives the claim about how a leader was lost. */
+import { createLeaderLossQuery, hasServerClocks, isInferredFault } from '../../api/index.ts';
+import type {
+  ClaimCertainty,
+  ClaimOf,
+  ElectionRow,
+  FaultRow,
+  IncidentClaim,
+  LeaderlessPeriodRow,
+  TraceEvent,
+  TraceQueryFunction,
+} from '../../api/index.ts';
+import { findLeaderLoss } from '../../trace/model/elections/leader-loss.ts';
+import { formatEventId } from '../../trace/model/events.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import { isInferredStall } from './fault-sentences.ts';
+import { hasTakenDown, type RunRows } from './find-incidents.ts';
+
+export const EVIDENCE_MAX = 8;
+
+const OUTAGES = new Map<string, ClaimOf<'node-down'>['how']>([
+  ['kill', 'killed'],
+  ['stop', 'stopped'],
+  ['crash', 'crashed'],
+  ['pause', 'paused'],
+]);
+
+type LossClaim = ClaimOf<'leader-lost'>;
+
+/** What the rules below know about one loss. */
+interface LossFacts {
+  readonly period: LeaderlessPeriodRow;
+  readonly triggers: readonly FaultRow[];
+  readonly next: ElectionRow | undefined;
+  /** True if the trace has every event and fault. */
+  readonly isRecorded: boolean;
+  /** The leader's own event that shows the loss. */
+  readonly event: TraceEvent | undefined;
+  /** The claim that follows from that event alone. */
+  readonly reported: LossClaim;
+  readonly base: Pick<LossClaim, 'type' | 'node' | 'atNs'>;
+}
+
+export async function claimLoss(
+  ask: TraceQueryFunction,
+  period: LeaderlessPeriodRow,
+  triggers: readonly FaultRow[],
+  run: RunRows,
+): Promise<LossClaim | undefined> {
+  const { leader: node, fromNs: atNs } = period;
+  if (node === null) return undefined;
+  const won = findWonElection(period, run);
+  const next = run.elections.find(({ number }) => number === period.election);
+  const events = won ? await loadLeaderEvents(ask, period, won, run) : [];
+  const { loss, event } = findLeaderLoss(node, won?.term, events, next);
+  const base = { type: 'leader-lost', node, atNs } as const;
+  const isDatedByPeriod = loss.how === 'transferred' || loss.how === 'went-down';
+  const reported: LossClaim = {
+    ...base,
+    ...loss,
+    atNs: isDatedByPeriod ? atNs : Math.min(atNs, loss.reportedNs ?? atNs),
+    certainty: loss.how === 'unknown' ? 'likely' : getCertainty(event),
+    evidence: event ? [formatEventId(event)] : [next, won].flatMap((election) => election?.event ?? []),
+  };
+  const isRecorded = !hasServerClocks(run.info.coverage) && run.info.coverage.faults === 'full';
+  const facts = { period, triggers, next, isRecorded, event, reported, base };
+  return (
+    claimTransfer(facts) ??
+    claimOwnFault(facts) ??
+    claimPromptReport(facts) ??
+    claimBlockedQuorum(facts) ??
+    claimSilentLoss(facts)
+  );
+}
+
+/** Leaves out the events of other interruptions, from which this leader recovered. */
+async function loadLeaderEvents(
+  ask: TraceQueryFunction,
+  period: LeaderlessPeriodRow,
+  won: ElectionRow,
+  run: RunRows,
+): Promise<TraceEvent[]> {
+  const previous = run.periods[run.periods.indexOf(period) - 1];
+  const recoveredNs = previous?.election === null ? (previous.toNs ?? 0) : 0;
+  const query = createLeaderLossQuery(won, run.info.durationNs);
+  const { events } = await ask('events', { ...query, fromNs: Math.max(query.fromNs, recoveredNs) });
+  const untilNs = period.election === null && period.endedBy !== 'unknown' ? period.toNs : null;
+  return events.map(({ event }) => event).filter(({ atNs }) => atNs <= (untilNs ?? Infinity));
+}
+
+function citeFaults(faults: readonly FaultRow[]): Pick<IncidentClaim, 'certainty' | 'evidence'> {
+  return {
+    certainty: faults.some(isInferredFault) ? 'likely' : 'logged',
+    evidence: faults.slice(0, EVIDENCE_MAX).map((fault) => fault.event),
+  };
+}
+
+/** The leader transferred its leadership, and was not killed before it could finish. */
+function claimTransfer({ reported, triggers, period, isRecorded }: LossFacts): LossClaim | undefined {
+  const wasKilled =
+    isRecorded && triggers.some((fault) => hasTakenDown(fault, period) && fault.type !== 'stop');
+  return reported.how === 'transferred' && !wasKilled ? reported : undefined;
+}
+
+/** A fault took the leader down. If that fault was read from the logs, the leader's own event says more. */
+function claimOwnFault({ reported, triggers, period, isRecorded, base }: LossFacts): LossClaim | undefined {
+  const own = triggers.filter((fault) => hasTakenDown(fault, period));
+  const [first] = own;
+  if (first === undefined) return undefined;
+  const isFromLogs =
+    !isRecorded && (first.type === 'crash' || first.type === 'stop' || isInferredFault(first));
+  if (isFromLogs && reported.how === 'went-down') return reported;
+  const outage = getOutage(first);
+  return {
+    ...base,
+    how: 'went-down',
+    ...(outage && outage !== 'went-down' && { outage }),
+    ...citeFaults(own),
+  };
+}
+
+/** The leader reported its loss at once, or stepped down later because of a stalled disk, while it had a quorum. */
+function claimPromptReport({ reported, triggers, event, base }: LossFacts): LossClaim | undefined {
+  const slackNs = reported.how === 'went-down' && triggers.length === 0 ? WINDOW_NS.faultApplied : 0;
+  const isPrompt = (reported.reportedNs ?? Infinity) <= base.atNs + slackNs;
+  return isPrompt || (event?.kind === 'role' && event.reasonCode === 'disk-stalled') ? reported : undefined;
+}
+
+/** Faults on other nodes or on links began with the loss, before any election. */
+function claimBlockedQuorum({ triggers, next, base }: LossFacts): LossClaim | undefined {
+  const wasOusted = next !== undefined && next.firstCandidacyNs < base.atNs;
+  return triggers.length > 0 && !wasOusted
+    ? { ...base, how: 'lost-quorum', ...citeFaults(triggers) }
+    : undefined;
+}
+
+/** A recording has every event, so a leader that did nothing itself was cut off from its followers' support. */
+function claimSilentLoss({ reported, isRecorded, next, base }: LossFacts): LossClaim {
+  if (!isRecorded) return reported;
+  const proven = { ...base, certainty: 'logged', evidence: reported.evidence } as const;
+  if (next !== undefined && next.firstCandidacyNs <= base.atNs) return { ...proven, how: 'deposed' };
+  const hasSteppedDown = reported.how === 'stepped-down' || reported.how === 'lost-quorum';
+  return { ...(hasSteppedDown && reported), ...proven, how: 'lost-quorum' };
+}
+
+export function getCertainty(event: TraceEvent | undefined): ClaimCertainty {
+  return event?.via === 'derived' ? 'likely' : 'logged';
+}
+
+export function findWonElection(
+  period: LeaderlessPeriodRow,
+  { elections }: RunRows,
+): ElectionRow | undefined {
+  return elections.findLast(
+    ({ leader, electedNs }) => leader === period.leader && electedNs <= period.fromNs,
+  );
+}
+
+/** Returns undefined for a fault that is not a plain outage. A kill at a failpoint takes effect only later. */
+export function getOutage(fault: FaultRow): ClaimOf<'node-down'>['how'] | undefined {
+  if (fault.targets.length === 0 || 'point' in fault.parameters) return undefined;
+  if (isUntold(fault, 'reason')) return 'went-down';
+  return isInferredStall(fault) ? 'stalled' : OUTAGES.get(fault.type);
+}
+
+export function isUntold({ parameters }: FaultRow, what: 'reason' | 'time' | 'delay'): boolean {
+  return 'untold' in parameters && Array.isArray(parameters.untold) && parameters.untold.includes(what);
+}

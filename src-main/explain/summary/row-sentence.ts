@@ -1,0 +1,195 @@
+/** Prints the sentence of an incident's row, for the whole incident or as it applies at one time. */
+import { formatDuration, hasServerClocks, selectClaims } from '../../api/index.ts';
+import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { formatList } from '../wording/format.ts';
+import {
+  formatFaultLength,
+  hedge,
+  isTimed,
+  quoteError,
+  selectFaults,
+  type FaultClaim,
+} from './fault-sentences.ts';
+import {
+  formatLossVerb,
+  formatTroubleHeading,
+  getIncidentTitle,
+  TROUBLE_TYPES,
+  type Claimed,
+} from './incident-title.ts';
+import { formatKnownTime, sumOutageTime } from './leaderless-time.ts';
+
+/**
+ * Returns the sentence of an incident's row as it applies at `atNs`. Before the incident is over, the sentence
+ * does not anticipate its end. Afterwards it also says how long the failover took.
+ */
+export function describeIncidentAt(incident: Incident, atNs: number, info: TraceInfo): string {
+  const { kind, claims, toNs, row, title } = incident;
+  const [loss] = selectClaims(claims, 'leader-lost');
+  if (toNs !== null && atNs >= toNs)
+    return (loss && describeFinishedFailover(incident, loss, info)) ?? row.what;
+  const phases = selectClaims(claims, 'leaderless', 'writes-stalled');
+  const phase = phases.findLast(({ fromNs }) => fromNs <= atNs) ?? phases[0];
+  if (phase?.type === 'writes-stalled')
+    return `Writes are stalled${phase.node === null ? '' : `, although ${phase.node} is the leader`}.`;
+  if (loss) return describeLossAt(incident, loss, { fromNs: phase?.fromNs ?? 0, toNs: atNs }, info);
+  return toNs === null ? row.what : `${title}${kind === 'no-leader' ? ' so far' : ''}.`;
+}
+
+function describeFinishedFailover({ claims }: Claimed, loss: LossClaim, info: TraceInfo): string | undefined {
+  const time = formatKnownTime(sumOutageTime(claims, info));
+  const elected = selectClaims(claims, 'leader-elected').at(-1);
+  const hasStall = claims.some(({ type }) => type === 'writes-stalled');
+  if (!elected || !time || hasStall || loss.how === 'transferred' || loss.how === 'replaced')
+    return undefined;
+  return `${describeSuccession(loss, elected, claims)} after ${time}.`;
+}
+
+/** @param soFar From the start of the current leaderless period until the time that is described. */
+function describeLossAt(
+  { claims, toNs }: Claimed,
+  loss: LossClaim,
+  soFar: TimeInterval,
+  info: TraceInfo,
+): string {
+  const elected = selectClaims(claims, 'leader-elected').findLast(
+    ({ atNs }) => soFar.fromNs <= atNs && atNs <= soFar.toNs,
+  );
+  if (elected) return `${describeSuccession(loss, elected, claims)}.`;
+  if (loss.how === 'transferred')
+    return `${loss.node} is ${hedge('transferring', loss)} leadership to ${loss.successor}.`;
+  const lost = loss.how === 'replaced' ? `${loss.node} is being replaced` : describeLostLeader(loss, claims);
+  return `${lost}, and ${hasServerClocks(info.coverage) ? 'the logs show no new leader' : 'no leader has taken over'}${toNs === null ? '' : ' yet'}.`;
+}
+
+type LossClaim = ClaimOf<'leader-lost'>;
+
+/** Returns how the leader's own shutdown in this incident is worded, or false if there was none. */
+function describeStop(loss: ClaimOf<'leader-lost'>, claims: readonly IncidentClaim[]): string | false {
+  const faults = selectFaults(claims, 'trigger', 'meanwhile');
+  const own = selectClaims(faults, 'node-down').find(({ node }) => node === loss.node);
+  return own?.how === 'stopped' && (own.toNs === null ? 'was stopped' : 'was restarted');
+}
+
+/** Returns a clause such as `n1 was killed`. */
+function describeLostLeader(loss: ClaimOf<'leader-lost'>, claims: readonly IncidentClaim[]): string {
+  const loop = selectClaims(claims, 'crash-loop').find(({ node }) => node === loss.node);
+  if (loss.how === 'went-down' && loop) return formatTroubleHeading(loop);
+  return `${loss.node} ${(loss.how === 'went-down' && describeStop(loss, claims)) || formatLossVerb(loss)}`;
+}
+
+/** Returns the text of an incident's row, without its last full stop. */
+export function describeCourse(incident: Claimed, info: TraceInfo): string {
+  const { kind, claims } = incident;
+  const [loss] = selectClaims(claims, 'leader-lost');
+  if (loss) return [describeFailover(incident, loss, info), ...describeSetbacks(claims, info)].join('. ');
+  if (kind === 'writes-stalled') return describeStalls(claims);
+  if (kind === 'no-leader') return describeFailedElections(claims);
+  const [fault, ...others] = selectFaults(claims, 'trigger', 'meanwhile');
+  return kind === 'fault' && fault
+    ? describeFaults(incident, fault, others.length === 0, info)
+    : describeTroubles(incident);
+}
+
+function describeFailover({ claims, toNs }: Claimed, loss: LossClaim, info: TraceInfo): string {
+  const elected = selectClaims(claims, 'leader-elected').at(-1);
+  const isOpen =
+    toNs === null && !selectClaims(claims, 'writes-stalled').some((stall) => stall.toNs === null);
+  if (!isOpen || loss.how === 'transferred' || (loss.how === 'replaced' && elected))
+    return describeSuccession(loss, elected, claims);
+  const end = hasServerClocks(info.coverage) ? 'the logs show no new leader' : 'no leader took over';
+  return `${describeLostLeader(loss, claims)}, and ${end}`;
+}
+
+function describeSuccession(
+  loss: LossClaim,
+  elected: ClaimOf<'leader-elected'> | undefined,
+  claims: readonly IncidentClaim[],
+): string {
+  const stop = describeStop(loss, claims);
+  if (loss.how === 'transferred')
+    return `${loss.node} ${hedge('transferred leadership', loss)} to ${loss.successor}${stop ? ` and ${stop}` : ''}`;
+  const lost = describeLostLeader(loss, claims);
+  if (!elected) return `${lost} for a while, and remained the leader`;
+  if (elected.forced) return `${lost}, and an operator forced ${elected.node} to form a new cluster`;
+  if (elected.node === loss.node) return `${lost}, and was elected again`;
+  return loss.how === 'replaced'
+    ? `${elected.node} replaced ${loss.node} as leader`
+    : `${lost}, and ${elected.node} took over`;
+}
+
+/** Describes what added to a plain failover: leaders that were lost again at once, and stalls. */
+function describeSetbacks(claims: readonly IncidentClaim[], info: TraceInfo): string[] {
+  const [first, ...later] = selectClaims(claims, 'leader-elected');
+  const last = later.at(-1);
+  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), info.durationNs);
+  if (stalledNs > 0) return [`Writes also stalled for ${formatDuration(stalledNs)}`];
+  if (first === undefined || last === undefined || info.coverage.times === 'none') return [];
+  const elections = later.length === 1 ? 'A second election' : `${later.length} more elections`;
+  return [`${elections} added ${formatDuration(last.atNs - first.atNs)}`];
+}
+
+function describeStalls(claims: readonly IncidentClaim[]): string {
+  const stalls = selectClaims(claims, 'writes-stalled');
+  const node = stalls[0]?.node;
+  return `Writes stalled${stalls.length > 1 ? ` ${stalls.length} times` : ''}${node ? `, although ${node} remained the leader` : ''}`;
+}
+
+function findError(claims: readonly IncidentClaim[]): string | undefined {
+  return claims.map((claim) => ('error' in claim ? claim.error : undefined)).find(Boolean);
+}
+
+function quoteFirstError(claims: readonly IncidentClaim[]): string {
+  return quoteError(
+    findError([
+      ...selectFaults(claims, 'trigger', 'meanwhile'),
+      ...selectClaims(claims, ...TROUBLE_TYPES).slice(0, 1),
+    ]),
+  );
+}
+
+function describeFailedElections(claims: readonly IncidentClaim[]): string {
+  const troubles = selectClaims(claims, ...TROUBLE_TYPES);
+  // That a request found no leader is the least that an error can say.
+  const specific = troubles.filter((claim) => claim.type !== 'warnings' || claim.about !== 'no-leader');
+  const error = quoteError(findError([...specific, ...troubles]), '. The error was ');
+  const elected = selectClaims(claims, 'leader-elected').at(-1);
+  return `${describeSignOfNoLeader(claims)}${elected ? ` before ${elected.node} won` : ''}${error}`;
+}
+
+function describeSignOfNoLeader(claims: readonly IncidentClaim[]): string {
+  const [contact] = selectClaims(claims, 'lost-contact');
+  if (contact) return formatTroubleHeading(contact);
+  const series = selectClaims(claims, 'failed-elections');
+  const times = series.reduce((sum, claim) => sum + claim.times, 0);
+  if (times === 0) return 'Requests found no leader';
+  // A member's last election may still have been in progress.
+  return times > series.length
+    ? `${times} elections failed`
+    : `${formatList(series.map(({ node }) => node ?? ''))} started an election`;
+}
+
+function describeFaults(incident: Claimed, first: FaultClaim, isAlone: boolean, info: TraceInfo): string {
+  const { heading } = getIncidentTitle(incident);
+  const hasEnded = isAlone && first.toNs !== null;
+  const length = hasEnded && isTimed(first, info) ? formatFaultLength(first, formatDuration) : undefined;
+  if (first.type === 'fault-active') return `Fault: ${heading}${length ? `, ${length}` : ''}`;
+  const what = first.how === 'stopped' && hasEnded ? `${first.node} was restarted` : heading;
+  const isDown = first.how !== 'paused' && first.how !== 'stalled';
+  const suffix = isDown ? ` (down ${length})` : ` ${length}`;
+  return `${what}${length ? suffix : ''}${quoteFirstError(incident.claims)}`;
+}
+
+function describeTroubles(incident: Claimed): string {
+  const { kind, claims, toNs } = incident;
+  const { heading } = getIncidentTitle(incident);
+  const troubles = selectClaims(claims, ...TROUBLE_TYPES);
+  const [first] = troubles;
+  const ns = (toNs ?? 0) - Math.min(...troubles.map(({ fromNs }) => fromNs));
+  if (kind === 'space-alarm')
+    return `${heading}, so writes were refused${toNs === null ? '' : ` for ${formatDuration(ns)}`}`;
+  const isRepeated = first !== undefined && first.times > 1 && (first.type !== 'warnings' || !first.worstNs);
+  return `${heading}${isRepeated && ns >= 1e9 ? ` within ${formatDuration(ns)}` : ''}${quoteFirstError(claims)}`;
+}
