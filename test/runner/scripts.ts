@@ -50,6 +50,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/groups.ts'],
     isSeeded: true,
   },
+  outages: {
+    summary: 'checks outages and their causes by running generated faults again in subsets',
+    run: ['test/campaigns/outages.ts'],
+    isSeeded: true,
+  },
   twins: {
     summary: 'compares two routes to one answer on generated runs',
     run: ['test/campaigns/twins.ts'],

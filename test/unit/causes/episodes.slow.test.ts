@@ -1,0 +1,43 @@
+/** A few seeds of `npm run campaign -- outages`. */
+import { expect, it } from 'vitest';
+import { FAULT_SCHEMAS } from '../../../src-main/scenarios/language/faults.ts';
+import { generateEpisode, listDecoys, listSevereFaults, toScenario } from '../../outages/generate-episode.ts';
+import { findFalseOutage } from '../../outages/healthy-runs.ts';
+import { judgeEpisode } from '../../outages/judge-episode.ts';
+import { diagnoseScenario } from '../../outages/simulate-scenario.ts';
+import { Random } from '../../twins/random.ts';
+
+it.each([32, 48, 50])('the diagnosis of episode %i agrees with the experiment', async (seed) => {
+  expect(await judgeEpisode(await generateEpisode(seed))).toEqual({ hasOutage: true });
+});
+
+it.each([2, 4, 8])('healthy run %i has no outage', async (seed) => {
+  expect(await findFalseOutage(seed)).toBeUndefined();
+});
+
+it('the judge rejects a wrong cause, a missing outage and a false recovery', async () => {
+  const faults = [
+    { atMs: 3_000, step: { delay: { on: 'all', by: '1ms' } }, isDecoy: true },
+    { atMs: 3_010, step: { partition: { links: 'all' } }, isDecoy: false },
+  ];
+  const episode = { ...(await generateEpisode(7)), faults };
+  const right = await diagnoseScenario(toScenario(episode, faults), episode.seed);
+  const causes = [{ certainty: 'logged', injected: [right.faults[0]!.id] }];
+  const incidents = right.summary.incidents.map((incident) => ({ ...incident, causes }));
+  const wrong = { ...right, outages: [], summary: { ...right.summary, incidents, recovered: 'yes' } };
+  const mistake = expect.any(String);
+  expect(await judgeEpisode(episode, wrong)).toMatchObject({
+    causes: mistake,
+    certainty: mistake,
+    recovery: mistake,
+    length: mistake,
+  });
+});
+
+it('the episodes draw from every fault of the simulation', () => {
+  const drawn = [listSevereFaults, listDecoys]
+    .flatMap((list) => list('n1', new Random(1)))
+    .flatMap(Object.keys);
+  const others = Object.keys(FAULT_SCHEMAS).filter((name) => !drawn.includes(name));
+  expect(others.sort()).toEqual(['bitRot', 'failingSync', 'fault', 'fullDisk', 'staleDisk']);
+});

@@ -1,0 +1,220 @@
+/** Simulates slow and overlapping faults, and checks the outage and the causes that the summary reports. */
+import { describe, expect, it } from 'vitest';
+import { listCauses as listShownCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
+import { requiresTrace } from '../../../src-main/experiments/measures/measures.ts';
+import { runSimulatedTrial } from '../../../src-main/experiments/trials/simulated-trial.ts';
+import { diagnoseScenario } from '../../outages/simulate-scenario.ts';
+
+/** Makes n1 the leader, and runs the steps for `seconds`. */
+function toScenario(cluster: object, steps: object[], seconds = 6, clients = 4) {
+  const isLed = !('groups' in cluster) && !('protocol' in cluster);
+  return {
+    cluster: { nodes: 3, profile: 'etcd', awaitLeader: !isLed, ...cluster },
+    workload: { clients, ...(clients > 0 && { perSecond: 10 }) },
+    patience: '1s',
+    steps: [
+      ...(isLed ? [{ campaign: 'n1' }, { wait: 'n1 is leader' }] : []),
+      { after: '1s', say: 'Begin' },
+      ...steps,
+      { after: `${seconds}s`, end: 'run' },
+    ],
+  };
+}
+
+async function run(...scenario: Parameters<typeof toScenario>) {
+  const { summary, outages } = await diagnoseScenario(toScenario(...scenario), 1);
+  const incident = summary.incidents.findLast(({ outage }) => outage !== null)!;
+  const causes = incident?.causes.map(({ title, role, certainty }) => `${title}, ${role}, ${certainty}`);
+  return { ...summary, outages, incident, causes };
+}
+
+const hang = (node: string) => ({ slowDisk: { node, write: '60s' } });
+
+describe('an outage', () => {
+  it.each([
+    ['a hung disk', { profile: 'nomad' }, hang('n1'), 'Slow disk on n1'],
+    [
+      'a leader that commits through its followers',
+      { profile: 'cockroachdb' },
+      hang('n1'),
+      'Slow disk on n1',
+    ],
+    ['a stalled state machine', {}, { slowApply: 'n1' }, 'Stalled state machine on n1'],
+  ])('includes %s, although the leader stays', async (_, cluster, step, cause) => {
+    const { headline, recovered, outages, incident, causes } = await run(cluster, [step]);
+    expect(headline).toMatch(/could not commit writes for [67]\.\d+ s/);
+    expect([recovered, incident.kind, causes]).toEqual(['no', 'writes-stalled', [`${cause}, began, likely`]]);
+    expect(outages).toMatchObject([{ kind: 'stall', toNs: null }]);
+  });
+
+  it('is not over after a failover, if the next leader hangs', async () => {
+    const { recovered, outcome } = await run(
+      { profile: 'nomad' },
+      [
+        { kill: 'n1', for: '4s' },
+        { after: '6s', ...hang('leader') },
+      ],
+      2,
+    );
+    expect([recovered, outcome]).toEqual(['no', expect.stringContaining('had not recovered')]);
+  });
+
+  it.each([4, 0])('dates a frozen leader from its last contact, with %i clients', async (clients) => {
+    const stall = { cpuStall: { node: 'n1', busy: '3s', every: '3100ms' }, for: '4s' };
+    const { incident, causes } = await run({}, [stall], 7, clients);
+    expect(incident.leaderless!.ms).toBeGreaterThan(900);
+    expect(causes).toEqual(['CPU stalls on n1, began, likely']);
+  });
+
+  it('is reported beside the wait of clients that were stuck for much longer', async () => {
+    const cluster = { options: { clientSessions: false } };
+    const scenario = { ...toScenario(cluster, [{ pause: 'n1' }], 9), patience: '7s' };
+    const { summary } = await diagnoseScenario(scenario, 1);
+    expect(summary.outcome).toMatch(
+      /answered for 7\.\d+ s, although that outage lasted only (1\.\d+ s|9\d\d ms)/,
+    );
+  });
+
+  it('does not become normal by lasting for most of the run', async () => {
+    const { incident, recovered } = await run(
+      { profile: 'nomad' },
+      [{ slowDisk: { node: 'all', write: '2s' } }],
+      30,
+    );
+    expect(recovered).not.toBe('yes');
+    expect(incident.outage!.ms).toBeGreaterThan(29_000);
+  });
+
+  it('is not over just because the last slow write was answered', async () => {
+    const scenario = toScenario({ profile: 'nomad' }, [{ slowDisk: { node: 'n1', write: '900ms' } }], 4, 1);
+    expect((await diagnoseScenario({ ...scenario, patience: '10s' }, 1)).summary.recovered).toBe('unknown');
+  });
+
+  it('does not end with an unrelated fault after the clients have given up', async () => {
+    const drift = { after: '3s', clockDrift: { node: 'n3', rate: 1.001 }, for: '1s' };
+    const steps = [{ kill: 'n1' }, { kill: 'n2' }, { workload: { clients: 0 } }, drift];
+    expect((await run({ protocol: 'basic-paxos' }, steps, 3, 1)).recovered).toBe('no');
+  });
+
+  it('is found without a leader, in basic Paxos', async () => {
+    const { headline, recovered } = await run(
+      { protocol: 'basic-paxos' },
+      [{ kill: 'n1' }, { kill: 'n2' }],
+      3,
+      1,
+    );
+    expect([headline, recovered]).toEqual([
+      expect.stringMatching(/could not commit.*2 of 3 nodes were down/),
+      'no',
+    ]);
+  });
+
+  it.each([
+    ['one hung disk', [hang('leader')], /^[12] of 3 ranges w\w+ unavailable and did not recover/],
+    ['hung disks everywhere', [hang('all')], /^3 of 3 ranges were unavailable and did not recover/],
+    ['a silent node', [{ delay: { on: 'from leader', by: '30s' } }], /unavailable for up to [1-4]\.\d+ s$/],
+  ])('of ranges includes %s', async (_, steps, headline) => {
+    expect((await run({ nodes: 5, groups: 3, profile: 'cockroachdb' }, steps, 6, 20)).headline).toMatch(
+      headline,
+    );
+  });
+
+  it.each<[string, object[], number]>([
+    [
+      'evenly slow links beside a harmless fault',
+      [{ delay: { on: 'all', by: '200ms' } }, { slowDisk: { node: 'all', write: '200ms' } }, { kill: 'n3' }],
+      1,
+    ],
+    ['an idle cluster with a hung disk', [hang('n1')], 0],
+    ['evenly slow disks', [{ slowDisk: { node: 'all', write: '700ms' } }], 4],
+    [
+      'a client that waits for a paused follower',
+      [{ pause: 'n2' }, { put: { key: 'x', value: '1', node: 'n2', only: true, outcome: 'unknown' } }],
+      0,
+    ],
+  ])('is not claimed for %s', async (_, steps, clients) => {
+    expect((await run({ profile: 'nomad' }, steps, 10, clients)).outages).toEqual([]);
+  });
+});
+
+describe('the causes of an outage', () => {
+  it.each([
+    [[{ remove: ['n1'] }], /because of the removal of n1$/],
+    [
+      [{ pause: 'n2' }, { transfer: 'n2', within: '2s', timesOut: true }],
+      /a leadership transfer and a pause of n2$/,
+    ],
+    [
+      [{ kill: 'n2' }, { after: '1s', remove: ['n3'], awaited: false }],
+      /a misconfiguration and an outage of n2$/,
+    ],
+    [[{ slowApply: 'n1' }, { after: '2s', kill: 'n1' }], /because of an overload or stall of n1$/],
+  ])('name the commands and faults of %j in their order', async (steps, headline) => {
+    expect((await run({}, steps, 4)).headline).toMatch(headline);
+  });
+
+  it('include what prevented an election', async () => {
+    const cut = { after: '400ms', partition: { groups: [['n1'], ['n2'], ['n3']] }, for: '8s' };
+    const { headline, causes } = await run({}, [{ kill: 'n1', for: '300ms' }, cut], 12);
+    expect(headline).toMatch(
+      /because n1 was killed, and a partition then prevented an election for 8\.00 s$/,
+    );
+    expect(causes).toEqual(['Kill of n1, began, logged', 'Partition, prolonged, logged']);
+  });
+
+  it.each([
+    [['n3', 'n4', 'n5'], 'because 3 of 5 nodes were down (n3, n4 and n5)'],
+    [['n2', 'n3', 'n1'], 'because 3 of 5 nodes were down (n1, n2 and n3)'],
+    [['n2', 'n3', 'n4', 'n5'], 'because at least 3 of 5 nodes were down (n2, n3 and n4)'],
+    [['n2', 'n1'], 'because n1 was killed'],
+  ])('count the nodes that were down after the kills of %j', async (nodes, reason) => {
+    const { headline } = await run(
+      { nodes: 5 },
+      nodes.map((kill) => ({ after: '500ms', kill })),
+      4,
+    );
+    expect(headline.slice(-reason.length)).toBe(reason);
+  });
+
+  it.each([
+    [
+      [{ slowDisk: { node: 'n1', write: '4s' } }, { after: '10ms', delay: { on: 'all', by: '1ms' } }],
+      'Slow disk on n1, began, likely',
+    ],
+    [[{ partition: { isolate: 'n1' } }, { kill: 'n5' }], 'Partition of n1, began, logged'],
+  ])('leave out the fault that made no difference in %j', async (steps, cause) => {
+    const { causes, incident } = await run({ nodes: 5 }, steps, 4);
+    expect(causes).toEqual([cause]);
+    expect(incident.title).not.toMatch(/n5|more/);
+    expect(listShownCauses(incident).map(({ check }) => check)).toEqual(['']);
+  });
+});
+
+describe('the measure unavailable', () => {
+  it.each([
+    ['no fault', {}, [], 0, 0],
+    ['a hung disk', { profile: 'nomad' }, [hang('n1')], 5_800, 6_000],
+    [
+      'two outages',
+      {},
+      [
+        { pause: 'n1', for: '300ms' },
+        { after: '1s', pause: 'n1', for: '300ms' },
+      ],
+      600,
+      620,
+    ],
+    ['ranges without a quorum', { groups: 3 }, [{ kill: 'all' }], 5_990, 6_001],
+  ])('needs no trace, and measures %s', async (_, cluster, steps, least, most) => {
+    const fields = { format: 'quorum-lab/experiment', version: 1, title: 'T', measures: ['unavailable'] };
+    const experiment = parseExperiment(
+      'e.yaml',
+      JSON.stringify({ ...fields, scenario: toScenario(cluster, steps) }),
+    );
+    const { unavailable } = (await runSimulatedTrial(experiment, { point: 0, number: 1 })).readings;
+    expect(requiresTrace(experiment.measures)).toBe(false);
+    expect(unavailable).toBeGreaterThanOrEqual(least);
+    expect(unavailable).toBeLessThanOrEqual(most);
+  });
+});
