@@ -60,8 +60,11 @@ export async function explainRecordedOutage(
     selectClaims(incident.claims, 'leader-lost')[0],
     prolongations,
   );
-  const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
-  const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
+  const onsets = [onset ?? [], findLaterOnsets(phases)].flat();
+  const obstacles = [...onsets, ...prolongations];
+  const blamed = findSmallestSet([...onsets, ...prolongations.filter(isNoticeable)]).sort(
+    (a, b) => a.fromNs - b.fromNs,
+  );
   const began = onset ? findSmallestSet([onset], blamed) : [];
   const blame = (impairment: Impairment): Suspect[] => {
     const fault = faults.get(impairment);
@@ -92,6 +95,11 @@ export async function explainRecordedOutage(
     lostMajority:
       needed.length + suspects.length === 0 ? findLostMajority(blamed, first.impairments, first.model) : null,
   };
+}
+
+/** The moment between two simultaneous faults needs no cause of its own. */
+function isNoticeable({ fromNs, toNs }: Obstacle): boolean {
+  return toNs - fromNs >= WINDOW_NS.simultaneous;
 }
 
 const UNEXPLAINED_LENGTH: Suspect = {

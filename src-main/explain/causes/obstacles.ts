@@ -241,12 +241,17 @@ function findStuckLeader(
 ): Prolongation | undefined {
   const leader = findUnchallengedLeader(phase, handover, interval);
   if (leader === undefined) return undefined;
-  const obstacle = findObstacle(
-    phase.impairments,
-    interval,
-    toTest(phase, getLeaderDelay(phase, leader), estimate),
-  );
+  const test = toTest(phase, getLeaderDelay(phase, leader), estimate);
+  const obstacle = findObstacle(phase.impairments, interval, test) ?? findLateResend(phase, interval);
   return obstacle && { ...obstacle, preventsElection: false };
+}
+
+/** A stall outlasted its cause, because the leader's clock held back the heartbeat that resends lost entries. */
+function findLateResend(phase: PhaseContext, interval: TimeInterval): Obstacle | undefined {
+  const { leader, isStall, impairments, model } = phase;
+  if (leader === null || !isStall || interval.toNs - interval.fromNs < STALL_NS_MIN) return undefined;
+  const late = impairments.filter(({ part }) => part === 'late-timers');
+  return findObstacle(late, interval, toTest(phase, model.heartbeat(leader), 'usualNs'));
 }
 
 /** Returns null for a stall without a leader, and undefined while an election is in progress. */
