@@ -186,7 +186,7 @@ describe('quorum-lab trace', () => {
     const later = path.join(given, 'later.qlab');
     copyFileSync(good, later);
     const database = new Database(later);
-    database.pragma('user_version = 9');
+    database.pragma('user_version = 99');
     database.close();
     await refuses(
       ['trace', 'info', later, '--json'],
