@@ -2,12 +2,12 @@
  * Takes screenshots of every view of recorded runs for visual review. Also checks that nothing is clipped and
  * that axe finds no serious problems.
  */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
-import { afterAll, beforeAll, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { withRateLimit } from '../cluster/harness/scenario-folder.ts';
 import { itInCampaign } from '../support/full-size.ts';
@@ -54,6 +54,19 @@ async function recordAndKill(trace: string): Promise<void> {
     });
     lab.once('exit', () => resolve());
   });
+  // The window has another data folder, so it cannot recover this run. Any command with the same folder does.
+  await vi.waitFor(
+    () => {
+      const info = JSON.parse(
+        execFileSync(process.execPath, [cli, 'trace', 'info', trace, '--json'], {
+          encoding: 'utf8',
+          stdio: 'pipe',
+        }),
+      );
+      expect([info.status, info.isMissingEvents]).toEqual(['truncated', undefined]);
+    },
+    { timeout: WAIT_MS },
+  );
 }
 
 /** Drops a file that is not a trace, and checks the error that the window shows. */
