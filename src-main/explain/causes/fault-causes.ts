@@ -60,11 +60,8 @@ export async function explainRecordedOutage(
     selectClaims(incident.claims, 'leader-lost')[0],
     prolongations,
   );
-  const onsets = [onset ?? [], findLaterOnsets(phases)].flat();
-  const obstacles = [...onsets, ...prolongations];
-  const blamed = findSmallestSet([...onsets, ...prolongations.filter(isNoticeable)]).sort(
-    (a, b) => a.fromNs - b.fromNs,
-  );
+  const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
+  const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
   const began = onset ? findSmallestSet([onset], blamed) : [];
   const blame = (impairment: Impairment): Suspect[] => {
     const fault = faults.get(impairment);
@@ -97,11 +94,6 @@ export async function explainRecordedOutage(
   };
 }
 
-/** The moment between two simultaneous faults needs no cause of its own. */
-function isNoticeable({ fromNs, toNs }: Obstacle): boolean {
-  return toNs - fromNs >= WINDOW_NS.simultaneous;
-}
-
 const UNEXPLAINED_LENGTH: Suspect = {
   ...createUnknown(
     'Why the elections failed, on the Timeline. No fault kept a quorum from electing a leader for that long.',
@@ -117,14 +109,12 @@ function findStart(
   const onset = findOnset(phase);
   if (phase.isStall) return onset ? { suspects: [], onset } : explainPendingTransfer(phase);
   // No leader was ever elected, so the outage began with whatever prevented the first elections.
-  if (loss === undefined)
-    return {
-      suspects: [],
-      onset:
-        prolongations.find(
-          ({ fromNs }) => fromNs <= phase.fromNs + AFTERMATH_TIMEOUTS * phase.timers.maxNs,
-        ) ?? onset,
-    };
+  if (loss === undefined) {
+    const first = prolongations.find(
+      ({ fromNs }) => fromNs <= phase.fromNs + AFTERMATH_TIMEOUTS * phase.timers.maxNs,
+    );
+    return { suspects: [], onset: first ? { ...first, weight: 1 } : onset };
+  }
   if (loss.how === 'went-down' && onset?.isCertain) return { suspects: [], onset };
   const command = explainPlainExit(phase, loss) ?? explainByCommand(phase, loss);
   if (command) return { suspects: [command] };

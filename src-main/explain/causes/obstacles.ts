@@ -40,6 +40,7 @@ export function findOnset(phase: PhaseContext): Onset | undefined {
     findImpairedLeader(phase, 'usualNs') ??
     findDisruptiveFollower(phase, 'usualNs') ??
     findWrongLeaderClock(phase) ??
+    findSlowCandidate(phase) ??
     findImpairedLeader(phase, 'worstNs') ??
     findDisruptiveFollower(phase, 'worstNs') ??
     findAftermath(phase)
@@ -53,7 +54,9 @@ function toTest(phase: PhaseContext, getDelayNs: DelayFunction, estimate: Estima
     getDelayNs,
     estimate,
     harmfulNs,
-    enoughNs: isStall ? Math.max(toNs - fromNs, STALL_NS_MIN) : timers.maxNs,
+    enoughNs: isStall
+      ? Math.min(Math.max(toNs - fromNs, STALL_NS_MIN), WINDOW_NS.stallingDelay)
+      : timers.maxNs,
   };
 }
 
@@ -127,6 +130,20 @@ function findDisruptiveFollower(phase: PhaseContext, estimate: Estimate): Onset 
   return undefined;
 }
 
+/** A candidate's disk was slower than its timeout, so it kept raising its term although a leader had been elected. */
+function findSlowCandidate(phase: PhaseContext): Onset | undefined {
+  const repeated = phase.events.findLast(
+    (event) =>
+      event.kind === 'role' &&
+      event.from === 'candidate' &&
+      event.to === 'candidate' &&
+      event.atNs <= phase.fromNs,
+  );
+  if (repeated === undefined || phase.leader === null || phase.isStall) return undefined;
+  const obstacle = findAtStart(phase, toTest(phase, phase.model.candidacy(repeated.source), 'usualNs'));
+  return obstacle && { ...obstacle, candidacies: [repeated] };
+}
+
 /** A fault had just ended, and the timers that it had let run down expired, or a follower still had to catch up. */
 function findAftermath(phase: PhaseContext): Obstacle | undefined {
   const { leader, fromNs, impairments, model, timers } = phase;
@@ -159,9 +176,17 @@ export function findProlongations(phase: PhaseContext): Prolongation[] {
           findStuckLeader(phase, handover, interval, estimate) ??
           [],
       )
-      .filter((obstacle) => !isRefuted(phase, obstacle));
+      .filter((obstacle) => !isRefuted(phase, obstacle))
+      .map((obstacle) => ({ ...obstacle, weight: weigh(phase, obstacle) }));
   const found = find('usualNs');
   return isTooLong(phase, found) ? find('worstNs') : found;
+}
+
+/** The random timeouts hide a brief obstacle to an election. One that has not ended may last for any time. */
+function weigh(phase: PhaseContext, { fromNs, toNs, preventsElection }: Prolongation): number {
+  if (phase.isOpen && toNs === phase.toNs) return 1;
+  const hiddenNs = preventsElection ? Math.min(phase.timers.minNs, WINDOW_NS.stable) : WINDOW_NS.simultaneous;
+  return (toNs - fromNs) / hiddenNs;
 }
 
 /** An estimated delay was wrong if the cluster recovered within an election timeout of its start. */
@@ -224,12 +249,22 @@ function findMissingQuorum(
   const { successor, impairments, model, timers } = phase;
   if (interval.fromNs >= (successor?.electedNs ?? Infinity)) return undefined;
   const test = { getDelayNs: model.election(), estimate, harmfulNs: timers.minNs, enoughNs: timers.maxNs };
-  const obstacle = findObstacle(impairments, interval, test);
+  const obstacle = findObstacle(impairments, interval, test) ?? findLateCandidate(phase, interval, test);
   if (obstacle === undefined || isLeaderStillHeard(phase, handover, obstacle)) return undefined;
   if (isElectionOverdue(phase, handover, interval)) return { ...obstacle, preventsElection: true };
   // The random timeouts might have taken as long without these faults.
   const isProbable = obstacle.isCertain && wasElectionTried(phase, handover, obstacle);
   return isProbable ? { ...obstacle, isCertain: false, preventsElection: true } : undefined;
+}
+
+/** A quorum was connected for long and elected no leader, because the member with the newest log had a slow clock. */
+function findLateCandidate(
+  phase: PhaseContext,
+  interval: TimeInterval,
+  test: DelayTest,
+): Obstacle | undefined {
+  if (interval.toNs - interval.fromNs < FAILOVER_TIMEOUTS * phase.timers.maxNs) return undefined;
+  return findObstacle(phase.impairments, interval, { ...test, getDelayNs: phase.model.restrictedElection() });
 }
 
 /** A leader could not commit, and no other node was about to replace it. */

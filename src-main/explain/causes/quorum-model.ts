@@ -79,6 +79,11 @@ export class QuorumModel {
     return this.#fastestMember([this.#isOn('checkQuorum') ? STICKY_ELECTION : ELECTION, REPLICATION]);
   }
 
+  /** Like `election`, if the other members' logs are too old for them to win, so that each timer is needed. */
+  restrictedElection(): DelayFunction {
+    return this.#fastestMember([STICKY_ELECTION, REPLICATION]);
+  }
+
   /** The delay until any member answers a write, in a cluster without a known leader. */
   proposal(): DelayFunction {
     return this.#fastestMember([{ ...ELECTION, ownParts: [] }, WRITE]);
@@ -89,6 +94,11 @@ export class QuorumModel {
     return (impairments, estimate) =>
       sum(impairments, estimate, isOnNode(follower, ['process', 'early-timers'])) +
       sum(impairments, estimate, isOnLink(leader, follower, REPLICATION.requests));
+  }
+
+  /** How long a candidate needs to store its own term or ballot. */
+  candidacy(node: NodeId): DelayFunction {
+    return (impairments, estimate) => sum(impairments, estimate, isOnNode(node, ['disk']));
   }
 
   #isOn(option: string): boolean {

@@ -9,6 +9,8 @@ export interface Obstacle extends TimeInterval {
   readonly active: readonly Impairment[];
   /** True if the faults blocked the cluster outright, so that their effect is no estimate. */
   readonly isCertain: boolean;
+  /** Obstacles whose weights add up to less than 1 are too brief to need a cause. */
+  readonly weight: number;
   /** True if some of the impairments cause this obstacle without the others. */
   isCausedBy(impairments: readonly Impairment[]): boolean;
   /** True if they also block the cluster outright. */
@@ -48,6 +50,7 @@ export function findObstacle(
     toNs,
     active,
     isCertain: delayNs === Infinity && estimate === 'usualNs',
+    weight: 1,
     isCausedBy: (some) => getOwnNs(some) >= neededNs,
     isBlockedBy: (some) => getOwnNs(some) === Infinity,
   };
@@ -66,7 +69,7 @@ export function splitAtChanges(
 }
 
 /**
- * Returns impairments that cause all the obstacles, and of which none can be left out. Of several such sets, it
+ * Returns impairments that cause the obstacles, and of which none can be left out. Of several such sets, it
  * prefers faults that block outright, then those that explain the most on their own, then those that had not been
  * healed, and then the earlier ones.
  *
@@ -93,7 +96,8 @@ export function findSmallestSet(
   let kept = [...among];
   for (const { impairment } of weakestFirst) {
     const rest = kept.filter((other) => other !== impairment);
-    if (obstacles.every((obstacle) => obstacle.isCausedBy(rest))) kept = rest;
+    const unexplained = obstacles.filter((obstacle) => !obstacle.isCausedBy(rest));
+    if (unexplained.reduce((sum, { weight }) => sum + weight, 0) < 1) kept = rest;
   }
   return kept;
 }

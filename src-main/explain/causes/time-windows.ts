@@ -21,6 +21,8 @@ export const WINDOW_NS = {
   faultApplied: 100 * MILLISECOND,
   /** A fault that only slows a node shows with the next write or heartbeat, within this time. */
   faultShows: SECOND,
+  /** If each write is delayed by this much, one stall follows another, so a longer delay adds no outage. */
+  stallingDelay: 2 * SECOND,
   /** Server logs reveal a fault when a peer notices it, so simultaneous faults can be this far apart. */
   faultNoticed: SECOND,
   /** The events from this long before and after an incident are loaded. No rule looks further. */

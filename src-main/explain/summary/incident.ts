@@ -41,7 +41,7 @@ export async function describeIncident(
     causes,
     why: summarizeCauses(incident),
     lostMajority,
-    recovered: mayStallAgain(incident, run) ? 'unknown' : judgeRecovery(incident, info),
+    recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, info),
     row: { when, noLeader, outage, what },
     ...texts,
     atNs,
@@ -143,16 +143,21 @@ function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): strin
   return scale.writeDay(0) === scale.writeDay(info.durationNs) ? time : `${scale.writeDay(dayNs)} ${time}`;
 }
 
-/** One commit just before the trace ends is no recovery while the fault that stalled the writes is still active. */
-function mayStallAgain(
+/** One commit just before the trace ends is no recovery while the fault behind a recurring outage is still active. */
+function mayRecur(
   { claims, causes, toNs }: Pick<Incident, 'claims' | 'causes' | 'toNs'>,
   { info, faults }: RunRows,
 ): boolean {
   if (toNs === null || info.durationNs - toNs >= WINDOW_NS.stable) return false;
-  const isActive = faults.some(
-    (fault) => fault.toNs === null && causes.some(({ injected }) => injected.includes(fault.id)),
+  const endsWithStall = selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
+  const hasRecurred = selectClaims(claims, 'leaderless').length > 1;
+  // A leader that was down or cut off outright is not lost a second time.
+  const recurring = causes.filter(
+    ({ certainty }) => endsWithStall || (hasRecurred && certainty !== 'logged'),
   );
-  return isActive && selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
+  return faults.some(
+    (fault) => fault.toNs === null && recurring.some(({ injected }) => injected.includes(fault.id)),
+  );
 }
 
 function judgeRecovery({ kind, toNs, claims, faults }: ClaimedIncident, info: TraceInfo): Recovered {

@@ -40,15 +40,19 @@ function endsWithStall({ claims, toNs }: Incident): boolean {
   return selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
 }
 
+function endsWithRelapse({ claims, toNs }: Incident): boolean {
+  return toNs !== null && selectClaims(claims, 'leaderless').length > 1;
+}
+
 /** Returns the last incident that stopped writes, if the trace does not show that they could resume. */
 function findUnresolved({
   incidents,
   claims,
 }: Pick<RunResult, 'incidents' | 'claims'>): Incident | undefined {
   const last = incidents.findLast(isOutage);
-  // A leader ends a time without one, but it does not end a stall.
+  // A leader ends a time without one, but not a stall or a series of lost leaders.
   const isLed = selectClaims(claims, 'last-leader').length > 0;
-  const outage = isLed && !(last && endsWithStall(last)) ? undefined : last;
+  const outage = isLed && !(last && (endsWithStall(last) || endsWithRelapse(last))) ? undefined : last;
   return incidents.findLast(
     (one) => (one === outage || one.kind === 'space-alarm') && one.recovered !== 'yes',
   );
@@ -182,6 +186,8 @@ function describeUnknownEnd(open: Incident, info: TraceInfo): string {
   const ends = isFromLogs ? 'the logs end' : 'the run ends';
   if (endsWithStall(open))
     return 'Writes stalled until the end of the trace, so it is unknown whether the cluster recovered.';
+  if (endsWithRelapse(open))
+    return 'Leaders were lost repeatedly until the end of the trace, so it is unknown whether the cluster recovered.';
   if (isPlanned(open, info)) return `${capitalize(ends)} with the shutdown.`;
   const laterNs = info.durationNs - open.atNs;
   const isTimed = laterNs >= 1e9 && info.coverage.times !== 'none';

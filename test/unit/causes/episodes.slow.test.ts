@@ -7,9 +7,12 @@ import { judgeEpisode } from '../../outages/judge-episode.ts';
 import { diagnoseScenario } from '../../outages/simulate-scenario.ts';
 import { Random } from '../../twins/random.ts';
 
-it.each([32, 48, 50])('the diagnosis of episode %i agrees with the experiment', async (seed) => {
-  expect(await judgeEpisode(await generateEpisode(seed))).toEqual({ hasOutage: true });
-});
+it.each([32, 50, 2018, 2103, 900029, 900124])(
+  'the diagnosis of episode %i agrees with the experiment',
+  async (seed) => {
+    expect(await judgeEpisode(await generateEpisode(seed))).toEqual({ hasOutage: true });
+  },
+);
 
 it.each([2, 4, 8])('healthy run %i has no outage', async (seed) => {
   expect(await findFalseOutage(seed)).toBeUndefined();
