@@ -12,7 +12,7 @@ interface Effect {
   readonly part: 'process' | 'disk' | 'apply' | 'restore' | 'link' | 'late-timers' | 'early-timers';
   /** The usual delay. Infinity if the fault blocks the part outright. */
   readonly usualNs: Nanoseconds;
-  /** The delay that is possible with bad luck, or under a load or in a state that the estimate does not know. */
+  /** The delay that is possible in the worst case, or under a load or in a state that the estimate does not know. */
   readonly worstNs: Nanoseconds;
   /** How long after the start of the fault its effect begins. */
   readonly startsAfterNs?: Nanoseconds;
@@ -30,7 +30,7 @@ const ENDLESS_NS = 3_600 * SECOND;
 /** The percentiles of the usual and the worst delay, as standard normal values. */
 const [USUAL_Z, WORST_Z] = [0.5, 4];
 /** A series of lost messages that is less probable than this is not expected to happen. */
-const BAD_LUCK = 0.01;
+const NEGLIGIBLE_PROBABILITY = 0.01;
 /** The bytes that queue on a link with a rate limit: a few messages, and a large batch. */
 const [USUAL_QUEUE_BYTES, WORST_QUEUE_BYTES] = [1_000, 100_000];
 
@@ -114,7 +114,7 @@ function estimateLosses(share: number, limitNs: Nanoseconds, { heartbeatNs }: Ru
   return {
     part: 'link',
     usualNs: Math.min((heartbeatNs * share) / (1 - share), limitNs),
-    worstNs: Math.min(heartbeatNs * Math.floor(Math.log(BAD_LUCK) / Math.log(share)), limitNs),
+    worstNs: Math.min(heartbeatNs * Math.floor(Math.log(NEGLIGIBLE_PROBABILITY) / Math.log(share)), limitNs),
   };
 }
 

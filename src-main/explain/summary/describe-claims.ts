@@ -84,6 +84,14 @@ export function isOutage({ kind }: Pick<Incident, 'kind'>): boolean {
   return kind === 'writes-stalled' || isAboutLeader({ kind });
 }
 
+export function endsWithStall({ claims, toNs }: Pick<Incident, 'claims' | 'toNs'>): boolean {
+  return selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
+}
+
+export function endsWithRelapse({ claims, toNs }: Pick<Incident, 'claims' | 'toNs'>): boolean {
+  return toNs !== null && selectClaims(claims, 'leaderless').length > 1;
+}
+
 export function isAboutLeader({ kind }: Pick<Incident, 'kind'>): boolean {
   return kind === 'leader-lost' || kind === 'no-leader';
 }

@@ -42,7 +42,7 @@ export interface IncidentRows {
   readonly troubles: readonly IncidentClaim[];
 }
 
-/** A crash loop has at least this many crashes, and the process runs for at most this long between them. */
+/** A crash loop has at least this many crashes. */
 const LOOP_CRASHES_MIN = 3;
 
 const OUTAGES: ReadonlySet<string> = new Set([...NODE_DOWN_FAULT_TYPES, 'crash', 'pause']);

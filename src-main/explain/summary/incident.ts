@@ -16,7 +16,13 @@ import { dropTimeUnit, getBoundRounding } from '../wording/time.ts';
 import { summarizeCauses } from './cause-sentences.ts';
 import { claimIncident } from './claims.ts';
 import { describeClientImpact, describeUnknownImpact, explainLongWait, getWaitNs } from './client-effect.ts';
-import { describeClaims, isAboutLeader, isOutage } from './describe-claims.ts';
+import {
+  describeClaims,
+  endsWithRelapse,
+  endsWithStall,
+  isAboutLeader,
+  isOutage,
+} from './describe-claims.ts';
 import { findStartBound, isTimed, selectFaults } from './fault-sentences.ts';
 import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { putExplainedFirst } from './incident-title.ts';
@@ -145,15 +151,14 @@ function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): strin
 
 /** One commit just before the trace ends is no recovery while the fault behind a recurring outage is still active. */
 function mayRecur(
-  { claims, causes, toNs }: Pick<Incident, 'claims' | 'causes' | 'toNs'>,
+  incident: Pick<Incident, 'claims' | 'causes' | 'toNs'>,
   { info, faults }: RunRows,
 ): boolean {
+  const { causes, toNs } = incident;
   if (toNs === null || info.durationNs - toNs >= WINDOW_NS.stable) return false;
-  const endsWithStall = selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
-  const hasRecurred = selectClaims(claims, 'leaderless').length > 1;
   // A leader that was down or cut off outright is not lost a second time.
   const recurring = causes.filter(
-    ({ certainty }) => endsWithStall || (hasRecurred && certainty !== 'logged'),
+    ({ certainty }) => endsWithStall(incident) || (endsWithRelapse(incident) && certainty !== 'logged'),
   );
   return faults.some(
     (fault) => fault.toNs === null && recurring.some(({ injected }) => injected.includes(fault.id)),

@@ -14,7 +14,7 @@ import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
-import { isAboutLeader, isOutage } from './describe-claims.ts';
+import { endsWithRelapse, endsWithStall, isAboutLeader, isOutage } from './describe-claims.ts';
 import { hedge } from './fault-sentences.ts';
 import { isPlanned, selectMainIncidents, type RunResult } from './headline.ts';
 import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
@@ -34,14 +34,6 @@ const OTHER_KINDS: Readonly<Partial<Record<Incident['kind'], string>>> = {
 
 function stopsWrites(incident: Incident): boolean {
   return isOutage(incident) || incident.kind === 'space-alarm';
-}
-
-function endsWithStall({ claims, toNs }: Incident): boolean {
-  return selectClaims(claims, 'writes-stalled').at(-1)?.toNs === toNs;
-}
-
-function endsWithRelapse({ claims, toNs }: Incident): boolean {
-  return toNs !== null && selectClaims(claims, 'leaderless').length > 1;
 }
 
 /** Returns the last incident that stopped writes, if the trace does not show that they could resume. */

@@ -256,11 +256,12 @@ export class WriteWaitTracker {
   #isWaitForCluster(): boolean {
     const { leader } = this.#leadership;
     if (leader === null) return this.#leader === undefined;
-    return this.#hasPendingEntry() || this.#received !== undefined || this.#hasFault(leader, hidesWrites);
+    return this.#hasPendingEntry() || this.#received !== undefined || this.#mayHideWrites(leader);
   }
 
-  #hasFault(node: string, matches: (fault: FaultStart) => boolean): boolean {
-    for (const fault of this.#faults.values()) if (fault.targets[0] === node && matches(fault)) return true;
+  #mayHideWrites(node: NodeId): boolean {
+    for (const fault of this.#faults.values())
+      if (fault.targets[0] === node && hidesWrites(fault)) return true;
     return false;
   }
 
