@@ -24,6 +24,7 @@ import {
   checkScenarioHasWrites,
 } from './requirements.ts';
 import { readMeasuresFromTrace } from './from-trace.ts';
+import { WriteMetricsCollector } from './writes.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
 interface MeasureDefinition {
@@ -56,7 +57,8 @@ interface MeasureDefinition {
 
 const LEADER_CHANGE = { missing: checkScenarioDisruptsLeader, needsLeader: true } as const;
 const ELECTIONS = { gauge: FailoverMetricsCollector, ...LEADER_CHANGE };
-const WRITE_LATENCY = { unit: 'ms', missing: checkScenarioHasWrites, isWriteLatency: true } as const;
+const WRITES = { gauge: WriteMetricsCollector, missing: checkScenarioHasWrites };
+const WRITE_LATENCY = { unit: 'ms', isWriteLatency: true } as const;
 
 const needsCommands = (scenario: Scenario): string | undefined =>
   checkScenarioHasMultipleNodes(scenario) ?? checkScenarioHasOperations(scenario);
@@ -100,9 +102,9 @@ const ALL: readonly MeasureDefinition[] = [
     missing: () => undefined,
     needsAllSteps: true,
   },
-  { id: 'commitLatency', title: 'Write latency, median', ...WRITE_LATENCY },
-  { id: 'commitLatencyP99', title: 'Write latency, 99th percentile', ...WRITE_LATENCY },
-  { id: 'throughput', title: 'Write throughput', unit: 'per second', missing: checkScenarioHasWrites },
+  { id: 'commitLatency', title: 'Write latency, median', ...WRITES, ...WRITE_LATENCY },
+  { id: 'commitLatencyP99', title: 'Write latency, 99th percentile', ...WRITES, ...WRITE_LATENCY },
+  { id: 'throughput', title: 'Write throughput', unit: 'per second', ...WRITES },
   { id: 'lostWrites', title: 'Acknowledged writes lost', unit: 'count', missing: checkScenarioHasWrites },
   { id: 'messagesPerCommand', title: 'Messages per command', unit: 'count', missing: needsCommands },
   { id: 'bytesPerCommand', title: 'Bytes per command', unit: 'bytes', missing: needsCommands },
@@ -222,7 +224,7 @@ const ALL: readonly MeasureDefinition[] = [
 ];
 
 const OF_GROUPS = { needsGroups: true, missing: () => undefined } as const;
-const OF_GROUP_WRITES = { ...OF_GROUPS, ...WRITE_LATENCY } as const;
+const OF_GROUP_WRITES = { ...OF_GROUPS, ...WRITE_LATENCY, missing: checkScenarioHasWrites } as const;
 
 const GROUP_MEASURES: readonly MeasureDefinition[] = [
   { id: 'unavailableShare', title: 'Ranges unavailable at once', unit: '%', ...OF_GROUPS },
@@ -261,6 +263,8 @@ export function listStoredValues(ids: readonly string[]): readonly string[] {
 
 /** Collects the requested measures for one trial. */
 export class MeasureCollector {
+  /** The event kinds that must be passed to `feed`. */
+  readonly kinds: ReadonlySet<EventKind>;
   readonly #ids: readonly string[];
   readonly #gauges: readonly IncrementalMetricCollector[];
   #endNs: Nanoseconds = 0;
@@ -274,22 +278,19 @@ export class MeasureCollector {
     );
     const quorums = readQuorums(options);
     this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums, readHeartbeatNs(options)));
-  }
-
-  /** The event kinds that must be passed to `feed`. */
-  get kinds(): ReadonlySet<EventKind> {
-    return new Set<EventKind>(['operator', ...this.#gauges.flatMap(({ kinds }) => [...kinds])]);
+    this.kinds = new Set<EventKind>(['operator', ...this.#gauges.flatMap((gauge) => [...gauge.kinds])]);
   }
 
   /**
-   * Processes the next event. Events after the scenario's last step belong to the cluster's shutdown and are
-   * ignored.
+   * Processes the next event. Events after the scenario's last step belong to the cluster's shutdown, and reach
+   * only the collectors that ask for them.
    */
   feed(event: TraceEvent): void {
+    for (const gauge of this.#gauges)
+      if (gauge.kinds.has(event.kind) && (!this.#isOver || gauge.needsShutdown)) gauge.feed(event);
     if (this.#isOver) return;
     this.#endNs = event.atNs;
     this.#isOver = event.kind === 'operator' && parseRecordedCommand(event.command)?.kind === 'end';
-    for (const gauge of this.#gauges) if (gauge.kinds.has(event.kind)) gauge.feed(event);
   }
 
   /**
@@ -299,9 +300,10 @@ export class MeasureCollector {
    * @param failure Why a step of the trial failed, or null if none did.
    */
   read(trace?: SqliteDatabase, failure: string | null = null): Record<string, MeasuredValue> {
-    const asked = this.#ids.filter((id) => MEASURES_BY_ID.get(id)?.gauge === undefined);
-    const all = trace === undefined ? {} : readMeasuresFromTrace(trace, asked);
+    const all: Record<string, MeasuredValue> = {};
     for (const gauge of this.#gauges) Object.assign(all, gauge.read(this.#endNs));
+    const remaining = this.#ids.filter((id) => !(id in all));
+    if (trace !== undefined) Object.assign(all, readMeasuresFromTrace(trace, remaining));
     if (failure !== null)
       for (const id of this.#ids) if (MEASURES_BY_ID.get(id)?.needsAllSteps) all[id] = null;
     const coverage = trace === undefined ? FULL_COVERAGE : readCoverageTable(trace);

@@ -10,6 +10,8 @@ export type MeasuredValue = number | { readonly atLeast: number } | null;
 export interface IncrementalMetricCollector {
   /** The event kinds that must be passed to `feed`. */
   readonly kinds: ReadonlySet<EventKind>;
+  /** Set if the collector also needs the events after the trial's last step. */
+  readonly needsShutdown?: true;
   feed(event: TraceEvent): void;
   /** Returns the measured values, keyed by measure id. `endNs` is the time at which the trial ended. */
   read(endNs: Nanoseconds): Readonly<Record<string, MeasuredValue>>;

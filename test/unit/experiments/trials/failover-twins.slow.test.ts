@@ -6,7 +6,7 @@ import { copyFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
 import { readMeasuresFromTrace } from '../../../../src-main/experiments/measures/from-trace.ts';
-import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
+import { listStoredValues, MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
 import type { MeasuredValue } from '../../../../src-main/experiments/measures/metric-collector.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
@@ -161,7 +161,7 @@ it(
       const isSettled = isDeepStrictEqual(read(file, readPeriodsUpToEnd), read(upToEnd, readPeriodsUpToEnd));
       for (const trace of isSettled ? [upToEnd, file] : [upToEnd]) {
         const { messagesPerLeaderChange, ...fromSql } = read(trace, (database) =>
-          readMeasuresFromTrace(database, [...COLLECTED, 'messagesPerLeaderChange']),
+          readMeasuresFromTrace(database, [...listStoredValues(COLLECTED), 'messagesPerLeaderChange']),
         );
         // SQL cannot see that a step failed, after which a trial reports no totals.
         if (failure !== null) Object.assign(fromSql, { leaderChanges: null, unavailable: null });
@@ -178,6 +178,8 @@ it(
           )
           .get(),
       );
+      if (Number(readings['unansweredShare']) > 0) seen.add('unanswered writes');
+      if (readings['throughput'] === 0) seen.add('no acknowledged write');
       const kindOf = (value: unknown): string =>
         value === null ? 'none' : typeof value === 'number' ? 'exact' : 'bound';
       seen.add(`leaderless ${kindOf(readings['leaderless'])}, election ${kindOf(readings['election'])}`);
@@ -190,6 +192,8 @@ it(
         'leaderless bound, election exact',
         'leaderless bound, election bound',
         'stalled leader',
+        'unanswered writes',
+        'no acknowledged write',
       ]),
     );
   },

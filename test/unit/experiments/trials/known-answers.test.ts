@@ -152,6 +152,22 @@ it('measures the latency of a write from when it was due, which can be long befo
   });
 });
 
+it('counts a compare-and-set that did not match as answered, and ignores reads', async () => {
+  const invoke = { kind: 'invoke', client: 'c1', key: 'k' } as const;
+  const complete = { kind: 'complete', attempts: 1 } as const;
+  run.at(100).record('load', { ...invoke, operation: 'c1/1', call: 'cas' });
+  run.at(110).record('load', { ...complete, operation: 'c1/1', outcome: 'fail', index: 1 });
+  run.at(120).record('load', { ...invoke, operation: 'c1/2', call: 'cas' });
+  run.at(130).record('load', { ...complete, operation: 'c1/2', outcome: 'fail' });
+  run.at(140).record('load', { ...invoke, operation: 'c1/3', call: 'get' });
+  run.at(150).record('load', { ...complete, operation: 'c1/3', outcome: 'ok' });
+  expect(await measure(300, 'commitLatency', 'throughput')).toEqual({
+    commitLatency: null,
+    throughput: 0,
+    unansweredShare: 0.5,
+  });
+});
+
 it.each([
   ['that timed out', 150, 200, 'unknown', 0.5],
   ['that was stuck until the shutdown', 150, 305, 'ok', 0.5],
