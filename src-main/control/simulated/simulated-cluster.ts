@@ -193,6 +193,11 @@ export class SimulatedCluster implements ControllableCluster {
     return this.#simulation.journal.recordedNs;
   }
 
+  /** Speeds up a run of one group whose `hash` will not be read. */
+  disableHash(): void {
+    if (this.groups === undefined) this.#single.journal.disableHash();
+  }
+
   /** A hash over the content of all events so far, in order. */
   get hash(): string {
     return this.#simulation.journal.hash;

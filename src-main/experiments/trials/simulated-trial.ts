@@ -117,6 +117,7 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
   const collector = new MeasureCollector(experiment.measures, plan.options);
   const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
   const staged = new VirtualTimeScenarioRun({ ...plan, nodes }, createFeed(collector));
+  staged.cluster.disableHash();
   const { performed } = await staged.perform();
   const { groups } = staged.cluster;
   const readings = groups

@@ -18,7 +18,13 @@ export type JournalListener = (payload: EventPayload, head: EventHeader) => void
 
 /** Adapts a listener that takes complete events. */
 export function toJournalListener(take: (event: TraceEvent) => void): JournalListener {
-  return (payload, head) => take({ ...head, ...payload });
+  // Listing the header's fields is faster than spreading both objects.
+  return (payload, { source, incarnation, seq, atNs, step, cause }) =>
+    take(
+      cause === undefined
+        ? { source, incarnation, seq, atNs, step, ...payload }
+        : { source, incarnation, seq, atNs, step, cause, ...payload },
+    );
 }
 
 /**
@@ -31,7 +37,7 @@ export function toJournalListener(take: (event: TraceEvent) => void): JournalLis
 export class EventJournal {
   readonly #timeline: VirtualTimeline;
   readonly #listener: JournalListener;
-  readonly #hash = new ContentHash();
+  #hash: ContentHash | null = new ContentHash();
   /** The number of messages that reached a replica. */
   delivered = 0;
   events = 0;
@@ -52,9 +58,15 @@ export class EventJournal {
     return Math.max(this.#timeline.nowNs, this.#lastStampNs);
   }
 
-  /** A hash over the content of all events so far, in order. */
+  /** A hash over the content of all events so far, in order. Throws after `disableHash`. */
   get hash(): string {
+    if (this.#hash === null) throw new Error('The events of this run were not hashed.');
     return this.#hash.digest();
+  }
+
+  /** Stops hashing events, which saves about a tenth of a run's CPU time. */
+  disableHash(): void {
+    this.#hash = null;
   }
 
   source(source: SourceId, incarnation: number): ProcessEventJournal {
@@ -71,7 +83,7 @@ export class EventJournal {
   take(head: EventHeader, payload: EventPayload, virtualNs: Nanoseconds): void {
     this.events++;
     if (payload.kind === 'deliver') this.delivered++;
-    hashEvent(this.#hash, head, payload, virtualNs);
+    if (this.#hash !== null) hashEvent(this.#hash, head, payload, virtualNs);
     this.#listener(payload, head);
   }
 }
