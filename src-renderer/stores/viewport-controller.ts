@@ -42,6 +42,8 @@ export interface ViewportCursorState {
 export interface ViewportController {
   readonly view: ShallowRef<Viewport>;
   readonly follow: Ref<ViewportFollowMode>;
+  /** Lets the viewport move up to this time even if the run ends earlier, as when it is compared with a longer run. */
+  readonly extendedEndNs: Ref<number>;
   /** Returns the viewport for the current follow mode when the recording ends at `edgeNs`. */
   viewAt(edgeNs: number): Viewport;
   /** Moves the viewport to a range that the user chose, and stops following the recording. */
@@ -79,6 +81,8 @@ export function createViewportController(
 ): ViewportController {
   const view = shallowRef<Viewport>(fitViewportToRun(0));
   const follow = ref<ViewportFollowMode>('none');
+  const extendedEndNs = ref(0);
+  const getLimitNs = (): number => Math.max(run.endNs, extendedEndNs.value);
   /**
    * The time span that the viewport shows while following a live run. A run that is still shorter than this
    * gets a narrower viewport.
@@ -101,17 +105,17 @@ export function createViewportController(
     knownFor = run.runId;
     isAwaited = false;
     follow.value = 'none';
-    view.value = clampViewport(next, run.endNs);
+    view.value = clampViewport(next, getLimitNs());
   }
 
   function zoom(factor: number, aroundNs?: number): void {
     const inView = viewportContains(view.value, cursor.atNs);
     const middle = (view.value.fromNs + view.value.toNs) / 2;
-    look(zoomViewport(view.value, aroundNs ?? (inView ? cursor.atNs : middle), factor, run.endNs));
+    look(zoomViewport(view.value, aroundNs ?? (inView ? cursor.atNs : middle), factor, getLimitNs()));
   }
 
   function pan(share: number): void {
-    look(panViewport(view.value, getViewportDurationNs(view.value) * share, run.endNs));
+    look(panViewport(view.value, getViewportDurationNs(view.value) * share, getLimitNs()));
   }
 
   function fit(): void {
@@ -189,11 +193,11 @@ export function createViewportController(
       // Scroll to the cursor if it jumped. Also do so when playback starts from the live position, because
       // the view may still be at the last drawn position.
       if (!cursor.playing || follow.value === 'edge')
-        view.value = scrollTimeIntoView(view.value, atNs, atNs >= before, run.endNs);
+        view.value = scrollTimeIntoView(view.value, atNs, atNs >= before, getLimitNs());
       // During playback, scroll only if the cursor is visible, so that the view does not jump back after the
       // user has panned away.
       else if (viewportContains(view.value, before))
-        view.value = scrollWithCursor(view.value, before, atNs, run.endNs);
+        view.value = scrollWithCursor(view.value, before, atNs, getLimitNs());
     },
   );
   watch(
@@ -213,5 +217,19 @@ export function createViewportController(
     },
   );
 
-  return { view, follow, viewAt, look, zoom, pan, fit, followLive, show, place, appear, leave };
+  return {
+    view,
+    follow,
+    extendedEndNs,
+    viewAt,
+    look,
+    zoom,
+    pan,
+    fit,
+    followLive,
+    show,
+    place,
+    appear,
+    leave,
+  };
 }

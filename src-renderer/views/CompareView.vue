@@ -1,7 +1,13 @@
 <script setup lang="ts">
-import { ChevronsLeftRight, Minus, Plus } from '@lucide/vue';
-import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
+import { ChevronsLeftRight, Focus, Minus, Plus } from '@lucide/vue';
+import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
 import type { EventSourceDivergence, RunId } from '../../src-main/api/index.ts';
+import {
+  fitViewportToRun,
+  getViewportDurationNs,
+  viewportContains,
+  type Viewport,
+} from '../../src-main/explain/drawing/viewport.ts';
 import { defineCommands } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
@@ -15,12 +21,12 @@ import CompareSide from '../features/compare/CompareSide.vue';
 import DivergenceBar from '../features/compare/DivergenceBar.vue';
 import type { ComparisonSide } from '../features/compare/linked-sides.ts';
 import LinkedSides from '../features/compare/LinkedSides.vue';
+import { getIncidentRange, getWholeRange } from '../features/compare/opening-range.ts';
 import OtherRun from '../features/compare/OtherRun.vue';
 import { getSetupMismatchWarning } from '../features/compare/setup-warning.ts';
 import ComparedFix from '../features/gallery/ComparedFix.vue';
 import { useGalleryStore } from '../features/gallery/gallery-store.ts';
 import { useComparisonRunStore } from '../stores/other-run.ts';
-import { usePanel } from '../stores/panels.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
@@ -32,7 +38,10 @@ const compare = useCompareStore();
 const other = useComparisonRunStore();
 const gallery = useGalleryStore();
 const timeline = useTimelineStore();
-const showsPanel = usePanel('compare-metrics', true);
+const showsPanel = computed({
+  get: () => compare.panel !== null,
+  set: (isOpen) => (compare.panel = isOpen ? 'figures' : null),
+});
 const inspector = useTemplateRef('inspector');
 
 const ids = computed<Record<ComparisonSide, RunId> | null>(() =>
@@ -60,28 +69,58 @@ const linked = computed(() => {
 const selected = computed(() => compare.shown[compare.active]?.selection.item ?? null);
 const hasSelection = computed(() => selected.value !== null);
 watch(selected, (item) => {
-  if (item === null) compare.panel = 'figures';
-  else showsPanel.value = true;
+  if (item === null && compare.panel === 'selected') compare.panel = null;
 });
 
-const BEFORE_NS = 0.6e9;
-const AFTER_NS = 1.8e9;
-/**
- * Set the initial viewport, unless the URL already did. Show the time around the events that the runs are
- * aligned on, or the whole run if they are aligned at the start.
- */
+const incidentRange = computed(() => both.value && getIncidentRange(both.value, compare.alignNs));
+const wholeRange = computed(() => both.value && getWholeRange(both.value, compare.alignNs));
+const getBothEndNs = (side: ComparisonSide): number =>
+  wholeRange.value ? wholeRange.value.toNs - compare.alignNs.a + compare.alignNs[side] : 0;
+
+/** Shows a range that is given in the time of run A. */
+function showRange(range: Viewport | null): void {
+  if (!range) return;
+  compare.active = 'a';
+  timeline.showExactly(range.fromNs, range.toNs);
+  // The timeline keeps a range within its own run, but run B may start earlier.
+  timeline.view = range;
+}
+
+/** A URL is applied before run B has loaded, so a range that is longer than run A is cut to that run's length. */
+function isCutToRunA(): boolean {
+  return (
+    Math.abs(getViewportDurationNs(timeline.view) - getViewportDurationNs(fitViewportToRun(run.endNs))) < 1
+  );
+}
+
+/** Set the initial viewport, unless the URL already did. */
 watch(
   both,
-  (asked) => {
-    if (!asked || other.placed) return;
+  async () => {
+    const range = compare.firstRange === 'whole' ? wholeRange.value : incidentRange.value;
+    if (!range || (other.placed && !isCutToRunA())) return;
     other.placed = true;
     const atNs = compare.alignNs.a;
-    if (atNs === 0 || compare.firstRange === 'whole') timeline.fit();
-    else timeline.show(Math.max(0, atNs - BEFORE_NS), atNs + AFTER_NS, 0);
-    compare.shown.a?.cursor.seek(atNs);
+    compare.shown.a?.cursor.seek(viewportContains(range, atNs) ? atNs : range.fromNs);
+    // A timeline scrolls after its cursor has moved, which would shift the range.
+    await nextTick();
+    showRange(range);
   },
   { flush: 'post' },
 );
+
+/** True if the user asked for the first difference before the search had found it. */
+let isDifferenceAwaited = false;
+function goToDifference(): void {
+  isDifferenceAwaited = !compare.showsDifference || searched.value !== null;
+  compare.showsDifference = true;
+  show(divergence.value?.first);
+}
+watch(searched, (count) => {
+  if (count !== null || !isDifferenceAwaited) return;
+  isDifferenceAwaited = false;
+  show(divergence.value?.first);
+});
 
 function show(parting: EventSourceDivergence | undefined): void {
   if (!parting) return;
@@ -104,71 +143,63 @@ function show(parting: EventSourceDivergence | undefined): void {
 const dispose = defineCommands(
   createCompareViewCommands(
     () => compare.shown[compare.active]?.timeline,
-    () => show(divergence.value?.first),
+    {
+      outage: () => showRange(incidentRange.value),
+      whole: () => showRange(wholeRange.value),
+      difference: goToDifference,
+    },
     () => unlike.value,
   ),
 );
 onUnmounted(dispose);
-
-const partings = computed({
-  get: () => (compare.whole ? 'start' : 'aligned'),
-  set: (next: 'start' | 'aligned') => (compare.whole = next === 'start'),
-});
 </script>
 
 <template>
   <div v-if="!ids" class="max-w-lg px-4 py-6">
     <p class="mb-1.5 text-large font-semibold">Compare two runs</p>
     <p class="mb-4 text-t2">
-      The runs are aligned at a point in each, such as the moment the leader was killed. The first difference
-      is marked, and their metrics are shown side by side.
+      The runs are aligned at a point in each, such as the moment the leader was killed. Their outages are
+      shown one above the other, on equal scales.
     </p>
     <CommandButton command="run.compare" class="button-primary">Choose the other run…</CommandButton>
   </div>
   <div v-else class="flex h-full flex-col">
-    <CompareOutcome v-if="both" :a="both.a" :b="both.b" class="shrink-0 border-b border-line bg-s1 px-4 py-2">
+    <CompareOutcome v-if="both" :a="both.a" :b="both.b" class="shrink-0 border-b border-line bg-s1 px-4 py-1">
       <ComparedFix v-if="gallery.compared" :incident="gallery.compared" />
-    </CompareOutcome>
-    <WorkPane v-model:open="showsPanel" class="flex-1" inspector-label="Metrics and selection">
-      <template #toolbar>
-        <div class="flex items-center gap-1">
+      <template #actions>
+        <div class="flex shrink-0 items-center gap-1 pb-1">
           <CommandButton command="compare.zoom-out" label="Zoom out" hide-key class="button-bare">
             <Minus class="size-4" />
           </CommandButton>
           <CommandButton command="compare.zoom-in" label="Zoom in" hide-key class="button-bare">
             <Plus class="size-4" />
           </CommandButton>
-          <CommandButton command="compare.fit" label="Show the whole run" hide-key class="button-bare"
+          <CommandButton command="compare.fit" label="Show both runs in full" hide-key class="button-bare"
             ><ChevronsLeftRight class="size-4"
           /></CommandButton>
-        </div>
-        <label v-if="!unlike" class="flex min-w-0 items-center gap-1.5 text-t2">
-          Differences in
-          <select
-            v-model="compare.scope"
-            class="field field-sizing-content min-w-0 text-t1"
-            aria-label="Differences in"
+          <CommandButton command="compare.outage" label="Show the outage" hide-key class="button-bare">
+            <Focus class="size-4" />
+          </CommandButton>
+          <button
+            type="button"
+            class="chip"
+            :aria-expanded="compare.showsDifference"
+            @click="compare.showsDifference = !compare.showsDifference"
           >
-            <option value="everything">everything</option>
-            <option value="elections">elections and faults</option>
-          </select>
-        </label>
-        <label v-if="!unlike" class="flex min-w-0 items-center gap-1.5 text-t2">
-          from
-          <select
-            v-model="partings"
-            class="field field-sizing-content min-w-0 text-t1"
-            aria-label="Differences from"
+            First difference
+          </button>
+          <button
+            type="button"
+            class="chip"
+            :aria-expanded="compare.panel === 'figures'"
+            @click="showsPanel = compare.panel !== 'figures'"
           >
-            <option value="start">the start</option>
-            <option value="aligned">the alignment</option>
-          </select>
-        </label>
-        <button v-if="!showsPanel" type="button" class="button ml-auto" @click="showsPanel = true">
-          Metrics
-        </button>
-      </template>
-
+            Metrics
+          </button>
+        </div></template
+      >
+    </CompareOutcome>
+    <WorkPane v-model:open="showsPanel" class="flex-1" inspector-label="Metrics and selection">
       <div class="flex h-full min-h-0 flex-col overflow-y-auto">
         <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
           The runs cannot be compared: {{ error }}
@@ -182,6 +213,7 @@ const partings = computed({
           {{ warning }}
         </p>
         <DivergenceBar
+          v-if="compare.showsDifference"
           :divergence="divergence"
           :searched="searched"
           :ready="both !== null"
@@ -193,6 +225,7 @@ const partings = computed({
           :run-id="ids.a"
           :title="titleOf('a')"
           :started-at="startedAt('a')"
+          :both-end-ns="getBothEndNs('a')"
           :divergence="divergence"
           :inspector="inspector"
         />
@@ -202,6 +235,7 @@ const partings = computed({
             :run-id="ids.b"
             :title="titleOf('b')"
             :started-at="startedAt('b')"
+            :both-end-ns="getBothEndNs('b')"
             :divergence="divergence"
             :inspector="inspector"
           />
@@ -211,7 +245,7 @@ const partings = computed({
 
       <template #inspector>
         <div
-          v-if="hasSelection || compare.panel === 'selected'"
+          v-if="hasSelection && compare.panel"
           class="sticky top-0 z-10 border-b border-line bg-s1 px-4 py-1"
         >
           <ChoiceRow

@@ -4,6 +4,7 @@
  */
 import type { ElectionRow, OperationBucket, OperationRow } from '../../api/index.ts';
 import { formatDuration } from '../../api/index.ts';
+import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { getElectionEndNs, assignSpansToRows } from '../drawing/spans.ts';
 import type { TimelineLayout } from './layout.ts';
@@ -83,6 +84,22 @@ export function getMaxAcknowledgedPerBucket(buckets: readonly OperationBucket[])
   let most = 0;
   for (const bucket of buckets) most = Math.max(most, bucket.acknowledged);
   return Math.max(most, 1);
+}
+
+/** A bucket counts as a burst if its rate exceeds the 75th percentile by this factor. */
+const BURST_FACTOR = 1.5;
+
+/**
+ * Returns a rate for a full-height bar, in acknowledged operations per second, or 0 if there are none. It ignores
+ * bursts, because the queue that drains after an outage would flatten all other bars.
+ */
+export function chooseFullBarRate(buckets: readonly OperationBucket[]): number {
+  const rates = sortAscending(
+    buckets
+      .filter(({ acknowledged }) => acknowledged > 0)
+      .map(({ acknowledged, fromNs, toNs }) => (acknowledged * 1e9) / (toNs - fromNs)),
+  );
+  return rates.length === 0 ? 0 : BURST_FACTOR * quantile(rates, 0.75);
 }
 
 /** The position of an operation in the clients row, in drawing pixels. */

@@ -18,17 +18,18 @@ export function drawClientOperationsRow(
     readonly silences: readonly DowntimePeriod[];
     /** The individual operations, or null if there are too many to tell apart. */
     readonly operations: readonly OperationRow[] | null;
+    readonly fullBarRate?: number | undefined;
   },
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
 ): number {
-  const { buckets, silences, operations } = given;
+  const { buckets, silences, operations, fullBarRate } = given;
   const shaded = drawSilences(context, silences, layout, axis, palette);
   // When operations are drawn individually, their long bars already show the downtime, so its label is
   // omitted.
   if (operations) return shaded + drawOperations(context, operations, layout, axis, palette);
-  const drawn = drawBuckets(context, buckets, layout, axis, palette);
+  const drawn = drawBuckets(context, buckets, fullBarRate, layout, axis, palette);
   return shaded + drawn + writeSilences(context, silences, layout, axis, palette);
 }
 
@@ -53,6 +54,7 @@ function drawSilences(
 function drawBuckets(
   context: CanvasRenderingContext2D,
   buckets: readonly OperationBucket[],
+  fullBarRate: number | undefined,
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -60,7 +62,7 @@ function drawBuckets(
   const { topPx, heightPx } = layout.clients;
   const base = topPx + heightPx - 8;
   const reach = heightPx - 14;
-  const scale = getMaxAcknowledgedPerBucket(buckets);
+  const most = getMaxAcknowledgedPerBucket(buckets);
   let drawn = 0;
   context.fillStyle = palette.follower;
   for (const bucket of buckets) {
@@ -68,8 +70,12 @@ function drawBuckets(
     const left = axis.x(bucket.fromNs);
     const right = axis.x(bucket.toNs);
     if (right < 0 || left > layout.plotPx) continue;
-    const height = Math.max((bucket.acknowledged / scale) * reach, 1.5);
-    context.fillRect(left, base - height, Math.max((right - left) * 0.62, 1), height);
+    const full = fullBarRate ? (fullBarRate * (bucket.toNs - bucket.fromNs)) / 1e9 : most;
+    const height = Math.max(Math.min(bucket.acknowledged / full, 1) * reach, 1.5);
+    const width = Math.max((right - left) * 0.62, 1);
+    context.fillRect(left, base - height, width, height);
+    // A detached tip marks a bar that exceeds the scale.
+    if (bucket.acknowledged > full) context.fillRect(left, base - reach - 4, width, 2);
     drawn++;
   }
   return drawn;

@@ -13,14 +13,11 @@ const BOOKMARK_PX = 14;
 export const SPAN_ROW_HEIGHT_PX = 20;
 export const SPAN_BAR_HEIGHT_PX = 16;
 export const FAULT_ROWS_MAX = 4;
-const CLIENTS_PX = 44;
 const LANE_PITCH_MAX = 112;
-/**
- * The minimum height of a node's row. In a smaller row the labels would overlap, so the Timeline scrolls
- * instead of shrinking further.
- */
-const LANE_PITCH_MIN = 24;
-const BOTTOM_PX = 8;
+/** The heights of the rows. Below `lanePitchMin` the labels would overlap, so the Timeline scrolls instead. */
+const REGULAR = { lanePitchMin: 24, clientsPx: 44, bottomPx: 8 } as const;
+/** A lane that is lower than the regular minimum has no band for log activity. */
+const COMPACT = { lanePitchMin: 16, clientsPx: 32, bottomPx: 0 } as const;
 
 export interface NodeLaneLayout {
   readonly node: NodeId;
@@ -38,6 +35,8 @@ export interface TimelineLayout {
   readonly widthPx: number;
   /** The height of the whole drawing. It exceeds the visible height if the lanes do not fit. */
   readonly heightPx: number;
+  /** The smallest height at which all rows are visible. */
+  readonly minHeightPx: number;
   readonly gutterPx: number;
   /** The width of the plot area, excluding the column of row labels on the left. */
   readonly plotPx: number;
@@ -47,7 +46,7 @@ export interface TimelineLayout {
   readonly faultRows: number;
   readonly lanesPx: number;
   readonly lanes: readonly NodeLaneLayout[];
-  /** False if the trace does not record the nodes' logs, so that the lanes have no band for log activity. */
+  /** False if the lanes have no band for log activity, because they are too low or the trace has no logs. */
   readonly hasLogActivity: boolean;
   /** The height is 0 if the trace does not record clients. */
   readonly clients: { readonly topPx: number; readonly heightPx: number };
@@ -64,18 +63,22 @@ export function layoutTimeline(size: {
   faultRows: number;
   /** What the trace records. Rows that would always be empty are left out. */
   coverage?: Coverage;
+  /** Allows lower rows, for a view with two timelines. */
+  isCompact?: boolean;
 }): TimelineLayout {
-  const clientsHeightPx = size.coverage?.clients === 'none' ? 0 : CLIENTS_PX;
+  const rows = size.isCompact ? COMPACT : REGULAR;
+  const clientsHeightPx = size.coverage?.clients === 'none' ? 0 : rows.clientsPx;
   const faultRows = Math.min(Math.max(size.faultRows, 1), FAULT_ROWS_MAX);
   const electionsPx = RULER_HEIGHT_PX;
   const faultsPx = electionsPx + SPAN_ROW_HEIGHT_PX;
   const lanesPx = faultsPx + faultRows * SPAN_ROW_HEIGHT_PX + 4;
   const count = Math.max(size.nodes.length, 1);
-  const free = size.heightPx - lanesPx - clientsHeightPx - BOTTOM_PX;
-  const pitchPx = Math.floor(Math.min(Math.max(free / count, LANE_PITCH_MIN), LANE_PITCH_MAX));
+  const free = size.heightPx - lanesPx - clientsHeightPx - rows.bottomPx;
+  const pitchPx = Math.floor(Math.min(Math.max(free / count, rows.lanePitchMin), LANE_PITCH_MAX));
   // Reserve space for the log activity band and its margins first. A leader's bar is twice as tall as a
   // follower's.
-  const leaderPx = 2 * Math.floor(Math.min(Math.max(pitchPx - 16, 16), Math.max(44, pitchPx / 2)) / 2);
+  const leaderPx =
+    2 * Math.floor(Math.min(Math.max(pitchPx - 16, 16), Math.max(44, pitchPx / 2), pitchPx - 2) / 2);
   const followerPx = Math.max(leaderPx < 20 ? 12 : 14, leaderPx / 2);
   const lanes = size.nodes.map((node, position) => {
     const topPx = lanesPx + position * pitchPx;
@@ -93,7 +96,8 @@ export function layoutTimeline(size: {
   const clientsPx = lanesPx + count * pitchPx;
   return {
     widthPx: size.widthPx,
-    heightPx: Math.max(size.heightPx, clientsPx + clientsHeightPx + BOTTOM_PX),
+    heightPx: Math.max(size.heightPx, clientsPx + clientsHeightPx + rows.bottomPx),
+    minHeightPx: lanesPx + count * rows.lanePitchMin + clientsHeightPx + rows.bottomPx,
     gutterPx: ROW_LABEL_WIDTH_PX,
     plotPx: Math.max(1, size.widthPx - ROW_LABEL_WIDTH_PX),
     bookmarksPx: electionsPx - BOOKMARK_PX,
@@ -102,7 +106,7 @@ export function layoutTimeline(size: {
     faultRows,
     lanesPx,
     lanes,
-    hasLogActivity: size.coverage?.logs !== 'none',
+    hasLogActivity: size.coverage?.logs !== 'none' && pitchPx >= REGULAR.lanePitchMin,
     clients: { topPx: clientsPx, heightPx: clientsHeightPx },
   };
 }

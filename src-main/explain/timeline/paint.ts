@@ -56,6 +56,8 @@ export interface TimelineDrawing {
   readonly faults: readonly FaultWithDisplayRow[];
   /** The followed entry or operation, which is highlighted. */
   readonly followed?: FollowedItem | null;
+  /** The operations per second of a full-height client bar. By default, the tallest bar has the full height. */
+  readonly fullBarRate?: number | undefined;
   /** The positions of the election and fault labels. Only known after painting. */
   readonly names?: readonly PositionedLabel[];
 }
@@ -166,7 +168,13 @@ export function paintTimeline(
     primitives += drawRejectedUserCommands(context, data.refused, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);
     if (layout.clients.heightPx > 0)
-      primitives += drawClientOperationsRow(context, data, layout, axis, palette);
+      primitives += drawClientOperationsRow(
+        context,
+        { ...data, fullBarRate: picture.fullBarRate },
+        layout,
+        axis,
+        palette,
+      );
   }
   if (picture.followed) drawFollowedItem(context, picture.followed, bars, layout, axis, palette);
   context.restore();

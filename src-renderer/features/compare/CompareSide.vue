@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onUnmounted, ref, watch } from 'vue';
+import { computed, onBeforeUnmount, onUnmounted, ref, watch, watchEffect } from 'vue';
 import { formatImplementation } from '../../../src-main/explain/wording/systems.ts';
 import { formatUtcTime, type RunDivergence, type RunId } from '../../../src-main/api/index.ts';
 import { defineCommands } from '../../commands/registry.ts';
@@ -8,6 +8,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { formatDateTime } from '../../../src-main/explain/wording/format.ts';
+import { chooseFullBarRate } from '../../../src-main/explain/timeline/clients.ts';
 import CursorInspector from '../inspector/CursorInspector.vue';
 import { createPlaybackCommands } from '../playback/playback-commands.ts';
 import type { TimelineViewState, TimelineDependencies } from '../timeline/scope.ts';
@@ -28,6 +29,8 @@ const props = defineProps<{
   runId: RunId;
   title: string;
   startedAt: string;
+  /** The time in this run at which both runs have ended. */
+  bothEndNs: number;
   divergence: RunDivergence | null;
   /** The element into which this side renders its inspector. */
   inspector: HTMLElement | null;
@@ -39,6 +42,7 @@ const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const compare = useCompareStore();
 const plotPx = ref(0);
+const minHeightPx = ref(0);
 // In a comparison, each ruler shows the time relative to the event at which the runs are aligned, regardless
 // of the ruler mode chosen in the Timeline view.
 const own = useTimelineDependencies();
@@ -67,6 +71,8 @@ const scope: TimelineDependencies = {
 };
 provideTimelineDependencies(scope);
 const { data, error } = useTimelineData(scope, plotPx);
+watchEffect(() => (compare.fullBarRates[props.side] = chooseFullBarRate(data.value?.buckets ?? [])));
+watchEffect(() => (timeline.extendedEndNs = props.bothEndNs));
 
 function pickActions({ viewAt, look, zoom, pan, show }: TimelineViewState) {
   return { viewAt, look, zoom, pan, show };
@@ -92,6 +98,7 @@ compare.shown = { ...compare.shown, [props.side]: { timeline, cursor, selection 
 onBeforeUnmount(() => {
   const { [props.side]: _gone, ...others } = compare.shown;
   compare.shown = others;
+  timeline.extendedEndNs = 0;
   cursor.pause();
   // Close only run B. Run A stays open for the other views.
   if (props.side === 'b') run.close();
@@ -128,7 +135,8 @@ function activate(): void {
 
 <template>
   <section
-    class="relative flex min-h-58 flex-1 flex-col border-t border-line first-of-type:border-t-0"
+    class="relative flex shrink-0 flex-col border-t border-line first-of-type:border-t-0"
+    :style="{ flexGrow: Math.max(run.nodes.length, 1) }"
     :aria-label="`Run ${letter}: ${title}`"
     @pointerdown.capture="activate"
     @focusin="activate"
@@ -170,8 +178,16 @@ function activate(): void {
     <p v-if="run.error ?? error" class="border-b border-line px-3.5 py-1.5 text-fault" role="alert">
       {{ run.error ?? error }}
     </p>
-    <div class="relative min-h-0 flex-1">
-      <TimelineCanvas :data="data" @plot-width="plotPx = $event" />
+    <div class="relative flex-1" :style="{ minHeight: `${minHeightPx}px` }">
+      <div class="absolute inset-0">
+        <TimelineCanvas
+          :data="data"
+          is-compact
+          :full-bar-rate="Math.max(compare.fullBarRates.a, compare.fullBarRates.b)"
+          @plot-width="plotPx = $event"
+          @min-height="minHeightPx = $event"
+        />
+      </div>
       <CompareMarks
         :plot-px="plotPx"
         :view="timeline.view"

@@ -4,8 +4,9 @@ import type { RunDivergence } from '../../../src-main/api/index.ts';
 import { describeEventSourceDivergence } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
+import { useCompareStore } from './compare-store.ts';
 
-/** Describes the first difference between the two runs. */
+/** Describes the first difference between the two runs, and lets the user choose which events are compared. */
 const props = defineProps<{
   divergence: RunDivergence | null;
   searched: number | null;
@@ -15,6 +16,7 @@ const props = defineProps<{
   /** Why the runs cannot be compared event by event, or null if they can. */
   unlike: string | null;
 }>();
+const compare = useCompareStore();
 const words = computed(() => {
   if (props.unlike !== null) return props.unlike;
   if (props.searched !== null)
@@ -25,8 +27,8 @@ const words = computed(() => {
 </script>
 
 <template>
-  <div class="flex min-h-9 shrink-0 items-center gap-3 border-b border-line px-3.5 py-1">
-    <p class="line-clamp-2 min-w-0 flex-1" role="status" :title="words" data-testid="divergence">
+  <div class="flex min-h-9 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line px-3.5 py-1">
+    <p class="line-clamp-2 min-w-0 flex-1 basis-96" role="status" :title="words" data-testid="divergence">
       <span v-if="divergence" class="font-semibold text-violation"
         >First difference ({{ divergence.first.source }}):
       </span>
@@ -35,6 +37,28 @@ const words = computed(() => {
         One run has gaps. Missing events count as differences.</span
       >
     </p>
+    <label v-if="!unlike" class="flex min-w-0 items-center gap-1.5 text-t2">
+      Differences in
+      <select
+        v-model="compare.scope"
+        class="field field-sizing-content min-w-0 text-t1"
+        aria-label="Differences in"
+      >
+        <option value="everything">everything</option>
+        <option value="elections">elections and faults</option>
+      </select>
+    </label>
+    <label v-if="!unlike" class="flex min-w-0 items-center gap-1.5 text-t2">
+      from
+      <select
+        v-model="compare.whole"
+        class="field field-sizing-content min-w-0 text-t1"
+        aria-label="Differences from"
+      >
+        <option :value="true">the start</option>
+        <option :value="false">the alignment</option>
+      </select>
+    </label>
     <CommandButton v-if="divergence" command="compare.difference" class="shrink-0">Show</CommandButton>
   </div>
 </template>

@@ -87,9 +87,14 @@ export function chooseDefaultAlignment(
   a: readonly AlignmentChoice[],
   b: readonly AlignmentChoice[],
 ): { a: string; b: string } {
+  const isFault = ({ key }: AlignmentChoice): boolean => key.startsWith('fault:');
+  const findLoss = (choices: readonly AlignmentChoice[]) => choices.find(({ lostLeader }) => lostLeader)?.key;
+  // Two runs of one scenario can lose their leaders at different faults. Aligning those would shift all the others.
+  const wouldShiftFaults =
+    a.filter(isFault).length === b.filter(isFault).length && findLoss(a) !== findLoss(b);
   const kinds: ((choice: AlignmentChoice) => boolean)[] = [
-    ({ lostLeader }) => lostLeader,
-    ({ key }) => key.startsWith('fault:'),
+    ({ lostLeader }) => lostLeader && !wouldShiftFaults,
+    isFault,
     ({ key }) => key === 'leader',
   ];
   for (const isOfKind of kinds) {

@@ -50,7 +50,7 @@ type Timeline = ReturnType<typeof useTimelineStore>;
  */
 export function createCompareViewCommands(
   activeTimeline: () => Timeline | undefined,
-  show: () => void,
+  show: Record<'outage' | 'whole' | 'difference', () => void>,
   unlike: () => string | null,
 ): CommandDefinition[] {
   const compare = useCompareStore();
@@ -64,18 +64,20 @@ export function createCompareViewCommands(
   return [
     command('zoom-in', 'zoom in', ['+', '='], () => activeTimeline()?.zoom(ZOOM_IN)),
     command('zoom-out', 'zoom out', ['-'], () => activeTimeline()?.zoom(1 / ZOOM_IN)),
-    command('fit', 'fit the active run', ['0'], () => activeTimeline()?.fit()),
+    command('fit', 'show both runs in full', ['0'], show.whole),
+    command('outage', 'show the outage', [], show.outage),
     command('pan-earlier', 'pan left', ['A'], () => activeTimeline()?.pan(-PAN_SHARE)),
     command('pan-later', 'pan right', ['D'], () => activeTimeline()?.pan(PAN_SHARE)),
     command('lead', 'switch the active run', ['B'], () => {
       compare.active = compare.active === 'a' ? 'b' : 'a';
     }),
     {
-      ...command('difference', 'go to the first difference', ['X'], show),
+      ...command('difference', 'go to the first difference', ['X'], show.difference),
       when: () => unlike() ?? true,
     },
-    command('panel', 'switch between metrics and selection', ['T'], () => {
-      compare.panel = compare.panel === 'figures' ? 'selected' : 'figures';
+    command('panel', 'show or hide the metrics', ['T'], () => {
+      if (compare.panel !== 'figures') compare.panel = 'figures';
+      else compare.panel = compare.shown[compare.active]?.selection.item ? 'selected' : null;
     }),
   ];
 }

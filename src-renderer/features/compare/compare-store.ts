@@ -30,14 +30,19 @@ export const useCompareStore = makeStoreAppWide(
     const other = useComparisonRunStore();
     const choices = shallowRef<Record<ComparisonSide, readonly AlignmentChoice[]> | null>(null);
     const active = ref<ComparisonSide>('a');
-    const panel = ref<'figures' | 'selected'>('figures');
+    /** What the side panel shows, or null if it is closed. */
+    const panel = ref<'figures' | 'selected' | null>(null);
+    /** The first difference is searched for only while it is shown. */
+    const showsDifference = ref(false);
+    /** The scale that each run's client bars need, in operations per second. Both timelines use the larger one. */
+    const fullBarRates = ref<Record<ComparisonSide, number>>({ a: 0, b: 0 });
     const scope = ref<RunComparisonScope>('everything');
     /**
      * If true, the search for the first difference between the runs begins at their start. Otherwise it
      * begins at the events on which they are aligned.
      */
     const whole = ref(true);
-    /** What the timelines show at first: the time around the alignment, or the whole of run A. */
+    /** What the timelines show at first: the outages of the aligned runs, or the whole of both. */
     const firstRange = ref<'aligned' | 'whole'>('aligned');
     const dialogOpen = ref(false);
     /** The runs that the user has selected for comparison in the Home view, at most two. */
@@ -73,7 +78,8 @@ export const useCompareStore = makeStoreAppWide(
     function reset(): void {
       choices.value = null;
       active.value = 'a';
-      panel.value = 'figures';
+      panel.value = null;
+      showsDifference.value = false;
       firstRange.value = 'aligned';
     }
 
@@ -96,6 +102,8 @@ export const useCompareStore = makeStoreAppWide(
       alignNs,
       active,
       panel,
+      showsDifference,
+      fullBarRates,
       scope,
       whole,
       firstRange,

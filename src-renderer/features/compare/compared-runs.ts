@@ -11,6 +11,7 @@ import type {
   ElectionRow,
   FaultRow,
   LeaderlessPeriodRow,
+  OutageRow,
   ConsensusCosts,
   RunHighlights,
   RunMetrics,
@@ -38,6 +39,7 @@ interface ComparedRunData {
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
+  readonly outages: readonly OutageRow[];
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
   readonly figures: RunMetrics;
@@ -85,21 +87,24 @@ export function useComparedRuns(
   let searchGeneration = 0;
 
   async function loadRun(runId: RunId): Promise<ComparedRunData> {
-    const [info, elections, leaderless, faults, bookmarks, figures, { unanswered }] = await Promise.all([
-      queryTrace(bridge, runId, 'info', {}),
-      queryTrace(bridge, runId, 'elections', {}),
-      queryTrace(bridge, runId, 'leaderless', {}),
-      queryTrace(bridge, runId, 'faults', {}),
-      queryTrace(bridge, runId, 'bookmarks', {}),
-      queryTrace(bridge, runId, 'figures', {}),
-      queryTrace(bridge, runId, 'keyMoments', {}),
-    ]);
+    const [info, elections, leaderless, { outages }, faults, bookmarks, figures, { unanswered }] =
+      await Promise.all([
+        queryTrace(bridge, runId, 'info', {}),
+        queryTrace(bridge, runId, 'elections', {}),
+        queryTrace(bridge, runId, 'leaderless', {}),
+        queryTrace(bridge, runId, 'outages', {}),
+        queryTrace(bridge, runId, 'faults', {}),
+        queryTrace(bridge, runId, 'bookmarks', {}),
+        queryTrace(bridge, runId, 'figures', {}),
+        queryTrace(bridge, runId, 'keyMoments', {}),
+      ]);
     const totals = isLeaderlessProtocol(info.protocol) ? await queryTrace(bridge, runId, 'totals', {}) : null;
     const loaded = {
       runId,
       info,
       elections: elections.elections,
       leaderless: leaderless.leaderless,
+      outages,
       faults: faults.faults,
       bookmarks: bookmarks.bookmarks,
       figures,
@@ -162,7 +167,7 @@ export function useComparedRuns(
     const number = ++searchGeneration;
     const runs = both.value;
     divergence.value = null;
-    const isSearched = runs !== null && unlike.value === null;
+    const isSearched = runs !== null && unlike.value === null && compare.showsDifference;
     searched.value = isSearched ? 0 : null;
     if (!isSearched) return;
     const { alignNs, whole, scope } = compare;
@@ -202,7 +207,10 @@ export function useComparedRuns(
     ask,
     { immediate: true },
   );
-  watch([both, () => compare.scope, () => compare.whole, () => compare.alignNs], search);
+  watch(
+    [both, () => compare.showsDifference, () => compare.scope, () => compare.whole, () => compare.alignNs],
+    search,
+  );
   onScopeDispose(() => {
     loadGeneration++;
     searchGeneration++;

@@ -11,6 +11,7 @@ import type {
   BallotOutcomeCounts,
   MeasureCertainty,
   ElectionRow,
+  FaultRow,
   LeaderlessPeriodRow,
   OperationMetrics,
   ProtocolVocabulary,
@@ -29,6 +30,7 @@ export interface RunMetricsInput {
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
+  readonly faults?: readonly FaultRow[];
   readonly figures: RunMetrics;
   readonly unanswered: RunHighlights['unanswered'];
   /** The ballot counts. Only present for basic Paxos. */
@@ -126,7 +128,23 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
                 'count',
                 'elections',
               ),
-              row('leader changes', ifLeaderBased(countLeaderChanges), 'count', 'elections'),
+              row('new elections', ifLeaderBased(countNewElections), 'count', 'elections'),
+              row(
+                'new elections won by another node',
+                ifLeaderBased(countReplacedLeaders),
+                'count',
+                'elections',
+              ),
+              ...(hasElectionsBeforeFaults(a, b)
+                ? [
+                    row(
+                      'new elections since the first fault',
+                      ifLeaderBased(countElectionsSinceFault),
+                      'count',
+                      'elections',
+                    ),
+                  ]
+                : []),
               row(
                 splitVotes,
                 ifLeaderBased(({ elections }) => sum(elections.map(({ splitVotes }) => splitVotes))),
@@ -165,8 +183,30 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
 }
 
 /** Counts the elections that replaced or re-elected a leader. A run's first election usually does neither. */
-function countLeaderChanges({ elections }: RunMetricsInput): number {
+function countNewElections({ elections }: RunMetricsInput): number {
   return elections.filter(({ previousLeader }) => previousLeader !== null).length;
+}
+
+function countReplacedLeaders({ elections }: RunMetricsInput): number {
+  return elections.filter(
+    ({ previousLeader, leader }) => previousLeader !== null && previousLeader !== leader,
+  ).length;
+}
+
+function countElectionsSinceFault(run: RunMetricsInput): number {
+  const faultNs = run.faults?.[0]?.fromNs ?? 0;
+  return countNewElections({
+    ...run,
+    elections: run.elections.filter(({ electedNs }) => electedNs >= faultNs),
+  });
+}
+
+/** True if both runs have faults, and one had a new election before them, for example to set up its first leader. */
+function hasElectionsBeforeFaults(...runs: RunMetricsInput[]): boolean {
+  return (
+    runs.every(({ faults = [] }) => faults.length > 0) &&
+    runs.some((run) => countElectionsSinceFault(run) < countNewElections(run))
+  );
 }
 
 /** Wraps a metric so that it is null for basic Paxos, which has no elections. */
@@ -207,8 +247,8 @@ const COSTS: readonly (readonly [name: string, of: keyof ConsensusCosts, unit: M
   ['round trips per write', 'roundTrips', 'mean'],
   ['fsyncs per command', 'syncs', 'mean'],
   ['client downtime at the failover', 'downtimeMs', 'ms'],
-  ['messages sent per leader change', 'changeMessages', 'count'],
-  ['bytes sent per leader change', 'changeBytes', 'count'],
+  ['election messages at the failover', 'changeMessages', 'count'],
+  ['election bytes at the failover', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
   ['no-ops', 'noOps', 'count'],
 ];

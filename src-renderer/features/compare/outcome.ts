@@ -11,10 +11,11 @@ interface ComparedResult {
   readonly isNotable: boolean;
 }
 
+const ELECTIONS_SINCE_FAULT = 'new elections since the first fault';
 /** The label of each result, by the name of its row in the table of metrics. */
 const RESULTS: Readonly<Record<string, string>> = {
-  // The same node can win again, so this is not called a change of leader.
-  'leader changes': 'New elections',
+  'new elections': 'New elections',
+  [ELECTIONS_SINCE_FAULT]: 'Elections since the fault',
   acknowledged: 'Acknowledged operations',
   'acknowledged, p50': 'Median latency',
   'longest client downtime': 'Longest client downtime',
@@ -22,6 +23,7 @@ const RESULTS: Readonly<Record<string, string>> = {
   findings: 'Violations found',
 };
 const NOTABLE_RATIO = 1.5;
+const SIMILAR_DURATION_RATIO = 1.25;
 /** More changed settings than this are only counted. */
 const SETTINGS_MAX = 4;
 
@@ -31,12 +33,21 @@ export function selectResults(table: readonly MetricGroup[]): ComparedResult[] {
   return Object.entries(RESULTS).flatMap(([name, label]) => {
     const row = rows.find((one) => one.name === name);
     if (!row || (row.a === null && row.b === null)) return [];
+    // An election that only sets up the scenario is not a result.
+    if (name === 'new elections' && rows.some((one) => one.name === ELECTIONS_SINCE_FAULT)) return [];
     // A trace without findings may never have been checked, so two zeros must not look like a verdict.
     if (name === 'findings' && !row.a && !row.b) return [];
+    // A longer run acknowledges more operations, even if its outage is the reason why it is longer.
+    if (name === 'acknowledged' && !haveSimilarDurations(rows)) return [];
     // Similar medians prove little, because a run that stalls completes few of its slow operations.
     if (name === 'acknowledged, p50' && !isNotable(row)) return [];
     return [{ label, a: formatWithUnit(row, 'a'), b: formatWithUnit(row, 'b'), isNotable: isNotable(row) }];
   });
+}
+
+function haveSimilarDurations(rows: readonly MetricRow[]): boolean {
+  const { a, b } = rows.find(({ name }) => name === 'duration') ?? {};
+  return !a || !b || Math.max(a, b) <= SIMILAR_DURATION_RATIO * Math.min(a, b);
 }
 
 function formatWithUnit(row: MetricRow, side: 'a' | 'b'): string {
@@ -49,7 +60,7 @@ function isNotable({ a, b, certainty }: MetricRow): boolean {
   return Math.max(a, b) >= NOTABLE_RATIO * Math.min(a, b);
 }
 
-type Settings = Pick<TraceInfo, 'protocol' | 'options' | 'groups'>;
+type Settings = Pick<TraceInfo, 'protocol' | 'options' | 'groups' | 'nodes'>;
 
 /** Names the options with which the runs started, if they differ and can be compared. */
 export function describeChangedSettings(a: Settings, b: Settings): string | null {
@@ -66,8 +77,9 @@ export function describeChangedSettings(a: Settings, b: Settings): string | null
     : `B changes ${changes.join(', and ')}.`;
 }
 
-function listSettings({ options, groups }: Settings): Map<string, string> {
+function listSettings({ options, groups, nodes }: Settings): Map<string, string> {
   return flatten({
+    'the number of nodes': nodes.length,
     bug: 'none',
     ...options,
     ranges: groups?.count ?? 1,

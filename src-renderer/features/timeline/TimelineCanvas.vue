@@ -42,8 +42,14 @@ import { buildTooltipText } from './tooltip.ts';
  * with the visible range and the data. The overlay changes with the cursor and the pointer. The canvas with
  * the row labels rarely changes.
  */
-const props = defineProps<{ data: TimelineData | null }>();
-const emit = defineEmits<{ plotWidth: [px: number] }>();
+const props = defineProps<{
+  data: TimelineData | null;
+  /** Allows lower rows, for a view with two timelines. */
+  isCompact?: boolean;
+  /** The operations per second of a full-height client bar, if the scale is shared with another timeline. */
+  fullBarRate?: number;
+}>();
+const emit = defineEmits<{ plotWidth: [px: number]; minHeight: [cssPx: number] }>();
 
 /** The minimum time between updates of the accessible description. */
 const DESCRIPTION_MS = 150;
@@ -81,11 +87,17 @@ const layout = computed(() =>
     nodes: run.nodes,
     faultRows: faultRowCount.value,
     coverage: run.coverage,
+    isCompact: props.isCompact,
   }),
 );
 watch(
   () => layout.value.plotPx,
   (px) => emit('plotWidth', px),
+  { immediate: true },
+);
+watch(
+  () => layout.value.minHeightPx * scale.value,
+  (px) => emit('minHeight', px),
   { immediate: true },
 );
 
@@ -157,12 +169,12 @@ useCanvasRedraw(
 useCanvasRedraw(
   sceneCanvas,
   size,
-  () => [picture.value, palette.value, following.followed],
+  () => [picture.value, palette.value, following.followed, props.fullBarRate],
   (context) => {
     const atMs = performance.now();
     const { names: written, ...painted } = paintTimeline(
       context,
-      { ...picture.value, followed: following.followed },
+      { ...picture.value, followed: following.followed, fullBarRate: props.fullBarRate },
       palette.value,
     );
     names.value = written;

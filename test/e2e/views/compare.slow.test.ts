@@ -55,10 +55,7 @@ async function compareByKeys(window: LabWindow): Promise<Page> {
   await takeScreenshot(window, 'compare-dialog');
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: /^Run B/ }).waitFor({ timeout: WAIT_MS });
-  await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });
-  await expect
-    .poll(() => page.getByTestId('divergence').textContent(), { timeout: WAIT_MS })
-    .toContain('First difference');
+  await page.getByRole('region', { name: 'Main results' }).waitFor({ timeout: WAIT_MS });
   return page;
 }
 
@@ -83,12 +80,39 @@ async function figure(page: Page, name: string, group: string): Promise<string[]
   return row.getByRole('cell').allTextContents();
 }
 
+/** Counts the timelines that the user would have to scroll to see in full. */
+function countCutTimelines(page: Page): Promise<number> {
+  return page.getByRole('img', { name: /^Timeline from/ }).evaluateAll(
+    (timelines) =>
+      timelines.filter((timeline) => {
+        const { left, bottom } = timeline.getBoundingClientRect();
+        return !timeline.contains(document.elementFromPoint(left + 10, bottom - 2));
+      }).length,
+  );
+}
+
 const count = (value: number): string => new Intl.NumberFormat('en').format(value);
 
 inOneWindow('desktop', 'comparing two runs', (look) => {
   it('aligns the runs at the kill, and shows the first difference and the metrics of both', async () => {
     const window = await openBoth(look);
     const page = await compareByKeys(window);
+
+    expect(await page.getByTestId('figures').or(page.getByTestId('divergence')).count()).toBe(0);
+    await checkAllSizes(window, 'compare-opened');
+    await window.resize(1024, 700);
+    await expect.poll(() => countCutTimelines(page)).toBe(0);
+    await window.resize(1280, 800);
+    const [rangeA, rangeB] = await page
+      .getByRole('img', { name: /^Timeline from/ })
+      .evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
+    expect(rangeA).toBe(rangeB);
+
+    await page.getByRole('button', { name: 'Metrics' }).click();
+    await page.getByRole('button', { name: 'First difference' }).click();
+    await expect
+      .poll(() => page.getByTestId('divergence').textContent(), { timeout: WAIT_MS })
+      .toContain('First difference');
 
     const kills = { a: killOf(traces.b), b: killOf(traces.a) };
     for (const side of ['A', 'B'] as const) {
@@ -160,7 +184,7 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
     // The URL holds the whole state, so it survives a reload.
     await expect.poll(() => page.url()).toMatch(/view=compare.*from=\d+/);
     await page.reload();
-    await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });
+    await page.getByRole('region', { name: 'Main results' }).waitFor({ timeout: WAIT_MS });
     await page.getByRole('region', { name: /^Run B/ }).waitFor();
     await page.keyboard.press('Shift+T');
     await page.getByRole('region', { name: /^Run B/ }).waitFor({ state: 'detached' });
@@ -175,6 +199,6 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
     for (const box of await boxes.all()) await box.check();
     await takeScreenshot(window, 'compare-home');
     await page.getByRole('button', { name: 'Compare selected runs' }).click();
-    await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });
+    await page.getByRole('region', { name: 'Main results' }).waitFor({ timeout: WAIT_MS });
   });
 });

@@ -28,6 +28,7 @@ import {
 } from '../../../src-renderer/features/compare/metrics-table.ts';
 import type { MetricRow, RunMetricsInput } from '../../../src-renderer/features/compare/metrics-table.ts';
 import { describeChangedSettings, selectResults } from '../../../src-renderer/features/compare/outcome.ts';
+import { getIncidentRange, getWholeRange } from '../../../src-renderer/features/compare/opening-range.ts';
 import { syncComparedTimelines } from '../../../src-renderer/features/compare/linked-sides.ts';
 import type { ComparisonSide } from '../../../src-renderer/features/compare/linked-sides.ts';
 import { getSetupMismatchWarning } from '../../../src-renderer/features/compare/setup-warning.ts';
@@ -95,11 +96,56 @@ describe('the alignment of two runs', () => {
     expect(usual(killed, none)).toEqual({ a: 'start', b: 'start' });
   });
 
+  it('uses the same fault in two runs of one scenario that lost their leaders at different faults', () => {
+    const early = { ...killed, elections: [election(2, { previousLeader: 'n3', lostNs: 1.5e9 })] };
+    expect(chooseDefaultAlignment(listAlignmentChoices(killed), listAlignmentChoices(early))).toEqual({
+      a: 'fault:f1',
+      b: 'fault:f1',
+    });
+  });
+
   it('is looked up by key, accepts an arbitrary time, and falls back to the start for an unknown key', () => {
     const choices = listAlignmentChoices(killed);
     expect(getAlignmentTimeNs(choices, 'election:2')).toBe(2e9);
     expect(getAlignmentTimeNs(choices, 'at:1234')).toBe(1_234);
     expect(getAlignmentTimeNs(choices, 'bookmark:gone')).toBe(0);
+  });
+});
+
+describe('the range with which a comparison opens', () => {
+  /** Returns a run with one fault that never ends. All times are in seconds. */
+  const run = (duration: number, faultAt: number, ...outages: { from: number; to?: number }[]) => ({
+    info: { durationNs: duration * 1e9, options: {} },
+    faults: [fault('f1', 'kill', 'n1', faultAt * 1e9)],
+    outages: outages.map(({ from, to }) => ({
+      kind: 'leaderless' as const,
+      fromNs: from * 1e9,
+      toNs: to === undefined ? null : to * 1e9,
+    })),
+  });
+  const alignNs = { a: 5e9, b: 8e9 };
+
+  it.each([
+    ['the outage of A if B has none', run(60, 5, { from: 6, to: 15 }), run(60, 8), 4, 16],
+    [
+      'an outage of B that outlasts run A',
+      run(10, 5, { from: 5, to: 6 }),
+      run(60, 8, { from: 8, to: 28 }),
+      3,
+      27,
+    ],
+    ['every outage', run(60, 5, { from: 5, to: 6 }, { from: 24, to: 25 }), run(60, 8), 3, 27],
+    ['an outage that never ends', run(25, 5, { from: 5 }), run(60, 8), 3, 27],
+    ['no outage of the setup', run(60, 5, { from: 1, to: 2 }, { from: 5, to: 15 }), run(60, 8), 4, 16],
+    ['the faults if they caused no outage', run(15, 5, { from: 1, to: 2 }), run(18, 8), 4, 16],
+  ])('covers %s', (_, a, b, from, to) => {
+    expect(getIncidentRange({ a, b }, alignNs)).toEqual({ fromNs: from * 1e9, toNs: to * 1e9 });
+  });
+
+  it('covers both runs if nothing went wrong', () => {
+    const runs = { a: { ...run(10, 0), faults: [] }, b: { ...run(53, 0), faults: [] } };
+    expect(getWholeRange(runs, alignNs)).toEqual({ fromNs: -3e9, toNs: 51e9 });
+    expect(getIncidentRange(runs, alignNs)).toEqual(getWholeRange(runs, alignNs));
   });
 });
 
@@ -167,11 +213,31 @@ describe('the table of metrics', () => {
       { label: 'New elections', a: '1', b: '0', isNotable: true },
       { label: 'Acknowledged operations', a: '100', b: '110', isNotable: false },
     ]);
+    const longer = { ...b, info: { ...b.info, durationNs: 8e9 } };
+    expect(selectResults(buildMetricsTable(a, longer))).toMatchObject([{ label: 'New elections' }]);
     const broken = { ...a, info: { ...a.info, findings: 1 }, snapshotsInstalled: 4 };
     expect(selectResults(buildMetricsTable(broken, b)).slice(-2)).toMatchObject([
       { label: 'Snapshots installed', a: '4', b: '–', isNotable: false },
       { a: '1', b: '0', isNotable: true },
     ]);
+  });
+
+  it('tells a re-election from a new leader, and does not lead with an election of the setup', () => {
+    const faults = [fault('f1', 'kill', 'n2', 2.5e9)];
+    const reElected = { ...run([election(1), election(3, { previousLeader: 'n1' })]), faults };
+    const transferred = {
+      ...run([election(1), election(2, { previousLeader: 'n1', leader: 'n3' })]),
+      faults,
+    };
+    expect(rows(reElected, transferred, /^Elections$/)).toMatchObject({
+      'new elections': { a: 1, b: 1 },
+      'new elections won by another node': { a: 0, b: 1 },
+    });
+    expect(selectResults(buildMetricsTable(reElected, transferred))[0]).toMatchObject({
+      label: 'Elections since the fault',
+      a: '1',
+      b: '0',
+    });
   });
 
   it('pairs elections in order, and shows no values for a missing one', () => {
@@ -263,10 +329,18 @@ describe('the table of metrics', () => {
 });
 
 it('names the settings that differ, but not one that only one trace records', () => {
-  const a = { protocol: 'raft', options: { preVote: false, electionTimeoutMs: { min: 150, max: 300 } } };
-  const b = { protocol: 'raft', options: { electionTimeoutMs: { min: 150, max: 900 }, bug: 'stale-read' } };
+  const nodes = ['n1', 'n2', 'n3'];
+  const a = {
+    protocol: 'raft',
+    nodes,
+    options: { preVote: false, electionTimeoutMs: { min: 150, max: 300 } },
+  };
+  const b = { ...a, options: { electionTimeoutMs: { min: 150, max: 900 }, bug: 'stale-read' } };
   expect(describeChangedSettings(a, b)).toBe(
     'B changes bug from none to stale-read, and electionTimeoutMs.max from 300 to 900.',
+  );
+  expect(describeChangedSettings(a, { ...a, nodes: [...nodes, 'n4', 'n5'] })).toBe(
+    'B changes the number of nodes from 3 to 5.',
   );
   expect(describeChangedSettings(a, a)).toBeNull();
   expect(describeChangedSettings(a, { ...b, protocol: 'paxos' })).toBeNull();

@@ -8,11 +8,14 @@ import type {
   LaneSegment,
   LeaderlessPeriodRow,
   MessageRow,
+  OperationBucket,
 } from '../../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../../src-main/explain/drawing/axis.ts';
 import { createPalette } from '../../../../src-main/explain/drawing/palette.ts';
 import type { ColourName } from '../../../../src-main/explain/drawing/tokens.ts';
 import { layOutMessageArrows } from '../../../../src-main/explain/timeline/arrows.ts';
+import { chooseFullBarRate } from '../../../../src-main/explain/timeline/clients.ts';
+import { drawClientOperationsRow } from '../../../../src-main/explain/timeline/draw-clients.ts';
 import {
   drawElections,
   drawQuorumLossPeriods,
@@ -52,6 +55,30 @@ function drawnLane(given: Partial<LaneSegment>): DrawnCall[] {
   drawLaneLabels(context, rects, palette);
   return drawn;
 }
+
+it('draws equal rates equally high on a shared scale, whatever the bursts and the bucket widths', () => {
+  const toBuckets = (widthNs: number, counts: number[]) =>
+    counts.map(
+      (acknowledged, at) =>
+        ({ fromNs: at * widthNs, toNs: (at + 1) * widthNs, acknowledged }) as OperationBucket,
+    );
+  const runs = [toBuckets(1e8, [2, 2, 0, 0, 60, 2]), toBuckets(2e8, [4, 4, 4])];
+  const fullBarRate = Math.max(...runs.map(chooseFullBarRate));
+  const [withBurst, steady] = runs.map((buckets) => {
+    const { context, drawn } = recordedCanvas();
+    drawClientOperationsRow(
+      context,
+      { buckets, silences: [], operations: null, fullBarRate },
+      layout,
+      axis,
+      palette,
+    );
+    return drawn.filter(({ call }) => call === 'fillRect').map(({ args }) => args[3]);
+  });
+  expect(steady).toEqual([20, 20, 20]);
+  // The burst is cut at the full height, and has a detached tip.
+  expect(withBurst).toEqual([20, 20, 30, 2, 20]);
+});
 
 describe('the lane of a process', () => {
   it('keeps both ends of a name that is too long for the gutter', () => {
